@@ -76,9 +76,9 @@ bench() {
 
 # With its archive of classes, as it was shipped.
 require_earlier() {
-    local agent=target/version-0.2/agent
+    local agent=target/version-0.3/agent
     tool versions
-    [[ ! -d $agent ]] || step "Preparing quick starts of version 0.2" prepare-0.2 "see the lines above" \
+    [[ ! -d $agent ]] || step "Preparing quick starts of version 0.3" prepare-0.3 "see the lines above" \
         "$agent/src/main/dist/prepare" "$agent/src/main/dist/weft" "$agent/target/weft.jar" "$agent/src/main/dist/classes"
 }
 

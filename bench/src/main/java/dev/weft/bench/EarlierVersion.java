@@ -4,15 +4,24 @@ import dev.weft.lab.process.Launcher;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Version 0.2, which {@code ./run} builds from the repository's history. */
-public final class EarlierVersion {
-    public static final Launcher LAUNCHER =
-            new Launcher(Path.of("target/version-0.2/agent/src/main/dist/weft").toAbsolutePath());
+/** The versions that {@code ./run} builds from the repository's history. */
+public enum EarlierVersion {
+    V0_2("0.2"),
+    V0_3("0.3");
 
-    private EarlierVersion() {}
+    private final String number;
+
+    EarlierVersion(String number) {
+        this.number = number;
+    }
+
+    public Launcher launcher() {
+        return new Launcher(
+                Path.of("target/version-" + number, "agent/src/main/dist/weft").toAbsolutePath());
+    }
 
     /** False in a shallow clone. */
-    public static boolean isBuilt() {
-        return Files.isExecutable(LAUNCHER.program());
+    public boolean isBuilt() {
+        return Files.isExecutable(launcher().program());
     }
 }

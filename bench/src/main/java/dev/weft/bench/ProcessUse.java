@@ -90,10 +90,18 @@ public final class ProcessUse {
 
     /** What an interface in this process's network namespace has sent, with link-layer headers. */
     public static long sentBytes(long pid, String device) {
+        return deviceCounter(pid, device, 9);
+    }
+
+    public static long sentPackets(long pid, String device) {
+        return deviceCounter(pid, device, 10);
+    }
+
+    private static long deviceCounter(long pid, String device, int column) {
         return lines("/proc/" + pid + "/net/dev").stream()
                 .map(line -> line.strip().split(":?\\s+|:", -1))
                 .filter(fields -> fields[0].equals(device))
-                .mapToLong(fields -> Long.parseLong(fields[9]))
+                .mapToLong(fields -> Long.parseLong(fields[column]))
                 .sum();
     }
 }

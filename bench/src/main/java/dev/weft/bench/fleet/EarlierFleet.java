@@ -6,9 +6,9 @@ import dev.weft.lab.process.LabException;
 import dev.weft.lab.process.LabTool;
 import java.util.List;
 
-/** Complete agents of version 0.2, whose own commands create the state folders. */
+/** Complete agents of version 0.3, whose own commands create the state folders. */
 final class EarlierFleet extends WeftFleet {
-    private final Lab earlier = lab.runBy(EarlierVersion.LAUNCHER);
+    private final Lab earlier = lab.runBy(EarlierVersion.V0_3.launcher());
 
     EarlierFleet(int hosts) {
         super(hosts);
@@ -16,7 +16,7 @@ final class EarlierFleet extends WeftFleet {
 
     @Override
     String name() {
-        return "Weft 0.2";
+        return "Weft 0.3";
     }
 
     @Override
@@ -42,7 +42,7 @@ final class EarlierFleet extends WeftFleet {
     private String run(int number, String... command) {
         LabTool.Outcome outcome = earlier.attempt(number, List.of(command));
         if (outcome.exitCode() != 0) {
-            throw new LabException("weft %s of version 0.2 failed: %s".formatted(command[1], outcome.errors()));
+            throw new LabException("weft %s of version 0.3 failed: %s".formatted(command[1], outcome.errors()));
         }
         return outcome.output();
     }

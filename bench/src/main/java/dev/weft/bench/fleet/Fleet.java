@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /** One program on each host of a lab. It is watched through its logs, since asking would add to its load. */
 abstract class Fleet implements AutoCloseable {
@@ -106,12 +107,19 @@ abstract class Fleet implements AutoCloseable {
 
     /** All that these nodes have put on the wire, with Ethernet headers and ARP. */
     final long sentBytes(List<Integer> nodes) {
+        return hostPids(nodes).map(pid -> ProcessUse.sentBytes(pid, "eth0")).sum();
+    }
+
+    final long sentPackets(List<Integer> nodes) {
+        return hostPids(nodes).map(pid -> ProcessUse.sentPackets(pid, "eth0")).sum();
+    }
+
+    private LongStream hostPids(List<Integer> nodes) {
         LabState state = lab.state();
         return nodes.stream()
                 .map(number ->
                         Objects.requireNonNull(state.find(number).orElseThrow().host()))
-                .mapToLong(host -> ProcessUse.sentBytes(host.pid(), "eth0"))
-                .sum();
+                .mapToLong(host -> host.pid());
     }
 
     @Override

@@ -64,9 +64,7 @@ final class FleetBench extends BenchCommand {
     @Option(names = "--only", paramLabel = "NAME", description = "Measure only weft, or only serf.")
     private String only = "";
 
-    @Option(
-            names = "--earlier",
-            description = "Also measure version 0.2, which holds no more than about 50 on 2 cores.")
+    @Option(names = "--earlier", description = "Also measure version 0.3.")
     private boolean earlier;
 
     @Option(
@@ -97,7 +95,7 @@ final class FleetBench extends BenchCommand {
         require(List.of("", "weft", "serf").contains(only), "--only takes weft or serf");
         require(settleSeconds >= 0 && restSeconds > 0, "--settle and --rest take a number of seconds");
         require(!only.equals("serf") || SerfFleet.isInstalled(), "serf is not installed: apt-get install serf");
-        require(!earlier || EarlierVersion.isBuilt(), "--earlier needs version 0.2, which a shallow clone lacks");
+        require(!earlier || EarlierVersion.V0_3.isBuilt(), "--earlier needs version 0.3, which a shallow clone lacks");
         for (int size : sizes) {
             if (earlier) {
                 try (EarlierFleet fleet = new EarlierFleet(size + RUNS)) {
@@ -251,12 +249,17 @@ final class FleetBench extends BenchCommand {
                             .toList()
                     : List.of();
             pings.forEach(ping -> ping.awaitReply(0));
+            long entries = entriesHeldBy(one);
+            Cost splitCost = new Cost();
             long cut = Fleet.nowMillis();
             fleet.lab.changeFaults(faults -> faults.withGroups(List.of(one, other)));
             long known =
                     Math.max(fleet.await(one, other, Beliefs.State.DEAD), fleet.await(other, one, Beliefs.State.DEAD));
             addSeconds("split", "split -> each half shows the other dead", cut, known);
+            splitCost.report("split", "for the split");
             rest(SPLIT_HELD);
+            long written = entriesHeldBy(one) + entriesHeldBy(other) - 2 * entries;
+            Cost healCost = new Cost();
             long healed = Fleet.nowMillis();
             fleet.lab.changeFaults(faults -> Faults.NONE);
             addSeconds("heal", "heal -> one view", healed, fleet.awaitOneView(nodes));
@@ -264,7 +267,37 @@ final class FleetBench extends BenchCommand {
                     .mapToLong(ping -> ping.awaitReply(healed))
                     .max()
                     .ifPresent(last -> addSeconds("healPing", "heal -> the last pair's ping", healed, last));
+            healCost.report("heal", "for the heal");
             pings.forEach(Pings::stop);
+            if (fleet instanceof WeftFleet) {
+                add("splitEntries", "entries written for the split", 0, (double) written);
+                add("healEntries", "entries written for the heal", 0, (double)
+                        (entriesHeldBy(one) - entries - written));
+            }
+        }
+
+        private long entriesHeldBy(List<Integer> side) {
+            return fleet instanceof WeftFleet weft ? weft.entriesHeldBy(side.get(0)) : 0;
+        }
+
+        /** All that the nodes use from now on, including what they would use at rest and for the pings. */
+        private final class Cost {
+            private final List<Long> pids = fleet.pids(nodes);
+            private final double cpuSeconds = Fleet.cpuSeconds(pids);
+            private final long packets = fleet.sentPackets(nodes);
+
+            void report(String key, String when) {
+                add(
+                        key + "CpuMillis",
+                        "CPU per member " + when + ", ms",
+                        0,
+                        1e3 * (Fleet.cpuSeconds(pids) - cpuSeconds) / nodes.size());
+                add(
+                        key + "Packets",
+                        "packets sent per member " + when,
+                        0,
+                        (fleet.sentPackets(nodes) - packets) / (double) nodes.size());
+            }
         }
 
         private void restartAll() {

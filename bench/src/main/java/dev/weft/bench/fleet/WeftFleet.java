@@ -136,6 +136,10 @@ class WeftFleet extends Fleet {
                 .sum();
     }
 
+    long entriesHeldBy(int number) {
+        return lab.agents().status(lab.node(number)).orElseThrow().ledger().entries();
+    }
+
     /** When one of these events was last logged; 0 if none was. */
     long lastMillis(String... events) {
         readLogs();

@@ -68,7 +68,7 @@ final class PathsBench extends BenchCommand {
     @Override
     public Integer call() throws IOException {
         require(runs >= 1 && runs <= MAX_RUNS, "--runs takes 1 to " + MAX_RUNS);
-        require(EarlierVersion.isBuilt(), "the readable relay needs version 0.2, which a shallow clone lacks");
+        require(EarlierVersion.V0_2.isBuilt(), "the readable relay needs version 0.2, which a shallow clone lacks");
         List<TunnelPath> paths = List.of(TunnelPath.values());
         int server = Hosts.node(paths.size());
         Figures figures = new Figures();
@@ -106,7 +106,7 @@ final class PathsBench extends BenchCommand {
         weft.foundWithoutTcp();
         weft.enrol(old);
         weft.offerTcp();
-        lab.runBy(EarlierVersion.LAUNCHER).start(List.of(old));
+        lab.runBy(EarlierVersion.V0_2.launcher()).start(List.of(old));
         for (int node = Hosts.node(0); node <= server; node++) {
             if (node != old) {
                 weft.enrol(node);
