@@ -20,8 +20,11 @@ public final class FeatureLevel {
      */
     public static final int LASTING_DECISIONS = 4;
 
+    /** From this level on, an agent takes one entry for many members that are unreachable at once. */
+    public static final int OUTAGES = 5;
+
     /** The level of this version. */
-    public static final int CURRENT = 4;
+    public static final int CURRENT = 5;
 
     /** The attribute of {@link Service#MESH} that holds the level. */
     public static final String ATTRIBUTE = "level";

@@ -2,6 +2,7 @@ package dev.weft.controlplane.detector;
 
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event.Evidence;
+import java.util.List;
 
 /** The actions that the detector requests from the node that hosts it. */
 public interface DetectorActions {
@@ -27,6 +28,15 @@ public interface DetectorActions {
 
     /** Reports that this node has confirmed a verdict; the target is shown as dead from now on. */
     void confirmedDead(NodeId target);
+
+    /** Sends a ping that starts no sync, since many members would all start theirs with this node. */
+    default void call(NodeId target) {}
+
+    /** Appends an outage that lists these members to this node's feed; see {@link RollCall}. */
+    default void declareOutage(List<NodeId> silent) {}
+
+    /** Takes these members off this node's outages; see {@link Reunion}. */
+    default void retractOutage(List<NodeId> answered) {}
 
     /** Also pings by a path that costs a handshake. */
     default void pingThroughIdleTunnel(NodeId target, long probeId) {}

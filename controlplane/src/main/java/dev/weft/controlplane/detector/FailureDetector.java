@@ -5,6 +5,7 @@ import dev.weft.controlplane.MeshSize;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event.Evidence;
 import dev.weft.controlplane.ledger.event.Event.Incarnation;
+import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
@@ -43,6 +44,11 @@ import java.util.random.RandomGenerator;
  *   the check fails                                 shown as dead, unless it may merely stand still
  *   the same, and it may merely stand still         check it once more
  *   it is answered                                  check again after a period, until the target refutes
+ *
+ *   of a mass failure
+ *   several are suspected of silence at once        no further accusation or verdict: see {@link RollCall}
+ *   an outage of another member lists the target    a verdict of others, checked once a stall would be over
+ *   a member that this node has listed answers      see {@link Reunion}
  * </pre>
  */
 public final class FailureDetector {
@@ -63,6 +69,8 @@ public final class FailureDetector {
     private final StartupGrace startQuiet;
     private final MemberStatusQueries queries;
     private final DeadContacts contacts;
+    private final RollCall rollCall;
+    private final Reunion reunion;
     private boolean running;
     private int roundsSkipped;
     /** The wall clock's offset from the monotonic clock when the detector last ran. */
@@ -82,6 +90,8 @@ public final class FailureDetector {
         this.isolation = new Isolation(config);
         this.queries = new MemberStatusQueries(self, config, members, suspicions);
         this.contacts = new DeadContacts(config, random);
+        this.rollCall = new RollCall(self, config, members, suspicions, probes, strain, startQuiet, random);
+        this.reunion = new Reunion(config, members, actions, strain, random);
     }
 
     /** Starts probing. Members that are dead now were already dead when this node last ran, and count as verified. */
@@ -94,6 +104,7 @@ public final class FailureDetector {
         contacts.start(now);
         members.dead().forEach(node -> members.incarnation(node).ifPresent(life -> deaths.settle(node, life)));
         members.present().forEach(node -> review(node, now));
+        reunion.review(now);
     }
 
     /** Ends all probing. */
@@ -102,11 +113,13 @@ public final class FailureDetector {
         probes.clear();
         suspicions.clear();
         deaths.clear();
+        rollCall.clear();
+        reunion.clear();
     }
 
     /** Whether a member that is dead in the ledger should be shown as dead; see {@link DeathChecks}. */
     public boolean isShownDead(NodeId node) {
-        return !running || !deaths.isOpen(node);
+        return !running || (!deaths.isOpen(node) && !node.equals(self));
     }
 
     /** The local health score: 0 if this node is healthy, up to 7 if it is slow itself. */
@@ -130,6 +143,7 @@ public final class FailureDetector {
             return Long.MAX_VALUE;
         }
         long next = Math.min(Math.min(rounds.nextMillis(), contacts.nextMillis()), probes.nextMillis());
+        next = Math.min(next, Math.min(rollCall.nextMillis(), reunion.nextMillis()));
         return Math.min(next, Math.min(suspicions.nextMillis(), deaths.nextMillis()));
     }
 
@@ -142,14 +156,41 @@ public final class FailureDetector {
         expireProbes(now);
         expireSuspicions(now);
         checkDeaths(now);
+        declareOutage(rollCall.advance(now), now);
+        reunion.wake(now);
         for (NodeId node : rounds.due(now, wallMillis)) {
             // On a machine that is short of CPU, probes and their answers are much of the load.
             if (queries.isPresent(node) && ++roundsSkipped >= Math.min(MAX_ROUNDS_PER_PROBE, strain.slowness())) {
                 roundsSkipped = 0;
-                probes.begin(node, now);
+                if (rollCall.holdsBack() && !probes.isOpen(node)) {
+                    probes.check(node, now);
+                } else {
+                    probes.begin(node, now);
+                }
             }
         }
-        contacts.due(now, members).ifPresent(actions::contact);
+        contacts.due(now, members).ifPresent(dead -> {
+            actions.contact(dead);
+            pronounceForOldAgents();
+        });
+    }
+
+    private void declareOutage(List<NodeId> silent, long now) {
+        if (silent.isEmpty()) {
+            return;
+        }
+        silent.forEach(node -> members.incarnation(node).ifPresent(life -> deaths.settle(node, life)));
+        actions.declareOutage(silent);
+        // The feed may have had no room for all of them.
+        silent.forEach(node -> review(node, now));
+    }
+
+    /** An agent that does not know outages sees only the suspicion, and waits for the verdict of the accusers. */
+    private void pronounceForOldAgents() {
+        KnownOutages outages = members.outages();
+        if (!outages.areUnderstood()) {
+            outages.dead().stream().filter(queries::isAccuser).toList().forEach(actions::declareDead);
+        }
     }
 
     /** Silence while this node was stalled is not evidence against any member. */
@@ -179,6 +220,7 @@ public final class FailureDetector {
 
     /** Handles the target's direct response to a probe. */
     public void acknowledged(NodeId target, long probeId, long now) {
+        reunion.acknowledged(target, now);
         if (probes.acknowledged(target, probeId, now)) {
             checkAgain(target, now);
         }
@@ -187,6 +229,7 @@ public final class FailureDetector {
     /** Handles the target's response through a helper. */
     public void acknowledgedByHelper(NodeId target, long probeId, long now) {
         if (probes.acknowledgedByHelper(target, probeId, now)) {
+            rollCall.heardFrom(target);
             checkAgain(target, now);
         }
     }
@@ -206,6 +249,10 @@ public final class FailureDetector {
         startQuiet.heardFrom(node, now);
         probes.heardFrom(node);
         suspicions.heardFrom(node);
+        rollCall.heardFrom(node);
+        if (running) {
+            reunion.heardFrom(node, now);
+        }
         if (queries.isSuspect(node)) {
             deaths.forget(node);
         }
@@ -238,9 +285,14 @@ public final class FailureDetector {
 
     /** Called when the ledger's information about the member has changed. */
     public void review(NodeId node, long now) {
-        if (!running) {
-            return;
+        if (running) {
+            reviewMember(node, now);
+            rollCall.review(now);
+            reunion.review(now);
         }
+    }
+
+    private void reviewMember(NodeId node, long now) {
         MemberStatus status = members.status(node).orElse(MemberStatus.LEFT);
         Incarnation life = members.incarnation(node).orElse(null);
         boolean wasHeard = suspicions.wasHeard(node);
@@ -262,14 +314,17 @@ public final class FailureDetector {
         }
         if (status == MemberStatus.SUSPECT || status == MemberStatus.DEAD) {
             deaths.doubt(node, life, now);
-            strain.accused(node, members.refusals(node) > 0, now);
+            // The end of an outage is no refutation, and says nothing about load.
+            if (!members.accusers(node).isEmpty()) {
+                strain.accused(node, members.refusals(node) > 0, now);
+            }
         } else if (status == MemberStatus.ALIVE) {
             strain.cleared(node, now);
         }
         switch (status) {
             case SUSPECT -> {
                 boolean isNews = suspicions.hear(node, life, now);
-                if (isNews && !queries.isAccuser(node) && !suspicions.areMany()) {
+                if (isNews && !queries.isAccuser(node) && !suspicions.areMany() && !isHeldBack(node)) {
                     checkSuspicion(node, now);
                 }
                 if (!queries.isAccuser(node) && queries.enoughAccuse(node)) {
@@ -282,7 +337,8 @@ public final class FailureDetector {
                 if (isAgreed && couldRefute(node, now) && !deaths.isOpen(node)) {
                     deaths.confirm(node, life);
                 } else if (!deaths.isOpen(node)) {
-                    deaths.check(node, now);
+                    // One late check for each listed member, instead of an early one that proves nothing and a second.
+                    deaths.check(node, members.outages().dead().contains(node) ? now + standstillMillis() : now);
                 }
             }
             case ALIVE, UNKNOWN -> {}
@@ -322,6 +378,9 @@ public final class FailureDetector {
     }
 
     private void probeSuspect(NodeId target, long now) {
+        if (isHeldBack(target) && !queries.isAccuser(target)) {
+            return; // the roll call does it for all
+        }
         if (!queries.isAccuser(target) && queries.enoughAccuse(target)) {
             probes.check(target, now);
         } else {
@@ -337,6 +396,7 @@ public final class FailureDetector {
             if (!probe.refused
                     && !probe.isCheck
                     && queries.isAlive(target)
+                    && !rollCall.holdsBack()
                     && probe.unheardHelpers == probe.askedHelpers) {
                 health.worse(1);
             }
@@ -374,6 +434,7 @@ public final class FailureDetector {
             actions.confirmedDead(target);
         }
         if (mayAccuse
+                && (evidence == Evidence.REFUSED || !rollCall.holdsBack())
                 && startQuiet.mayAccuse(target, evidence, now)
                 && status.isPresent()
                 && !queries.isAccuser(target)
@@ -391,8 +452,11 @@ public final class FailureDetector {
      */
     private boolean couldRefute(NodeId target, long now) {
         return members.refusals(target) >= DetectorConfig.REFUSALS_NEEDED
-                || deaths.isDoubtedFor(
-                        target, config.standstillMillis(members.present().size() + 1), now);
+                || deaths.isDoubtedFor(target, standstillMillis(), now);
+    }
+
+    private long standstillMillis() {
+        return config.standstillMillis(members.present().size() + 1);
     }
 
     private boolean isVerdictToBeChecked(NodeId target) {
@@ -400,12 +464,16 @@ public final class FailureDetector {
                 && members.status(target).filter(MemberStatus.DEAD::equals).isPresent();
     }
 
+    private boolean isHeldBack(NodeId suspect) {
+        return rollCall.holdsBack() && members.refusals(suspect) == 0;
+    }
+
     private void expireSuspicions(long now) {
         for (NodeId target : suspicions.due(now)) {
             if (!queries.isSuspect(target)) {
                 // Another node's entry has ended the target's membership.
                 suspicions.forget(target);
-            } else if (queries.isAccuser(target) && !suspicions.wasHeard(target)) {
+            } else if (queries.isAccuser(target) && !suspicions.wasHeard(target) && !isHeldBack(target)) {
                 // If the verdict turns out not to count, repeating it immediately would not help.
                 suspicions.postponeUntil(target, now + config.probePeriodMillis());
                 actions.declareDead(target);

@@ -26,6 +26,10 @@ public interface Membership {
     /** How many of the accusers were told by the node's host that the port is closed. */
     int refusals(NodeId node);
 
+    default KnownOutages outages() {
+        return KnownOutages.NONE;
+    }
+
     /** Whether the node has announced itself since its admission. */
     default boolean hasAnnounced(NodeId node) {
         return true;

@@ -111,6 +111,14 @@ final class Probes {
         return probe.isCheck ? millis : Math.max(health.scale(millis), millis * strain.patience(now));
     }
 
+    int count() {
+        return open.size();
+    }
+
+    boolean isOpen(NodeId target) {
+        return open.containsKey(target);
+    }
+
     boolean isOpen(NodeId target, long probeId) {
         Probe probe = open.get(target);
         return probe != null && probe.id == probeId;

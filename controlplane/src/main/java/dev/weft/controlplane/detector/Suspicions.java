@@ -110,6 +110,17 @@ final class Suspicions {
         return due;
     }
 
+    int count() {
+        return suspicions.size();
+    }
+
+    /** The suspects whose hosts have refused nobody. */
+    List<NodeId> silent() {
+        return suspicions.keySet().stream()
+                .filter(target -> members.refusals(target) == 0)
+                .toList();
+    }
+
     /** Whether so many are suspected that confirming each would swamp the mesh with entries. */
     boolean areMany() {
         return suspicions.size() >= DetectorConfig.MANY_FAILURES;

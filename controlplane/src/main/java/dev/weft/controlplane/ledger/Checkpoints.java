@@ -31,9 +31,9 @@ public final class Checkpoints {
 
     /**
      * The checkpoint that the author would write now. It keeps the author's newest announcement; accusations that
-     * determine a member's state; invites that are valid, recently expired or used; revocations and withdrawals; access
-     * rules and facts in force; and entries unknown to this version. A cloned author has two entries with the same
-     * number, which is listed once.
+     * determine a member's state; the newest outage of each slot; invites that are valid, recently expired or used;
+     * revocations and withdrawals; access rules and facts in force; and entries unknown to this version. A cloned
+     * author has two entries with the same number, which is listed once.
      *
      * @return empty if more entries matter than one checkpoint can list: see {@link #parts}
      */
@@ -103,6 +103,9 @@ public final class Checkpoints {
                     && ledger.record(target)
                             .map(record -> record.restsOn(entry, accusation))
                             .orElse(true);
+        }
+        if (event instanceof Event.Outage) {
+            return ledger.outages().stands(entry);
         }
         if (event instanceof InviteIssued issued) {
             Invite invite = issued.invite();

@@ -43,7 +43,7 @@ public final class IncarnationRecord {
         return event;
     }
 
-    Incarnation incarnation() {
+    public Incarnation incarnation() {
         return new Incarnation(beginning.author(), beginning.sequence(), beginning.shortHash());
     }
 

@@ -77,7 +77,7 @@ public final class Ledger {
         this.crypto = crypto;
         this.feeds = new FeedSet(new LastingEntries(reach, this::wasPromoted));
         this.trust = new Trust(self, feeds);
-        this.records = new Records(feeds, trust);
+        this.records = new Records(self, feeds, trust);
         this.additions = new RebuildPolicy(feeds, records);
         this.inspection = new Inspection(network, crypto, self, feeds, records, trust);
         this.publishedRules = new PublishedRules(feeds, trust);
@@ -180,6 +180,7 @@ public final class Ledger {
 
     /** Avoids a full rebuild, since a member can write any number of checkpoints. */
     private void reread(NodeId author, Set<NodeId> accused) {
+        records.rereadOutages(author);
         if (!accused.isEmpty()) {
             rebuilds++;
             records.reread(author, accused);
@@ -188,7 +189,18 @@ public final class Ledger {
 
     /** A counter that advances whenever the state changes beyond what the newly accepted entries are about. */
     public long rebuilds() {
-        return rebuilds;
+        return rebuilds + outages().changes();
+    }
+
+    /** The view of somebody who is on no side of any split: see {@link Outages}. This ledger keeps that view. */
+    public View viewOfAllSides() {
+        outages().believeAll();
+        view = null;
+        return view();
+    }
+
+    public Outages outages() {
+        return records.outages();
     }
 
     /** Entries accepted along with an offered entry: the other sides of forks. */

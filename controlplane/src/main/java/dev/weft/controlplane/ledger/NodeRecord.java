@@ -1,6 +1,7 @@
 package dev.weft.controlplane.ledger;
 
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Role;
@@ -39,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  *   thrown out (see {@code Trust})                             revoked
  *   S is Left (nothing after it counts)                        left
  *   some Dead against S, with a Suspected of its author        dead
+ *   an outage lists S (see {@link Outages})                    dead
  *   some Suspected against S                                   suspect
  *   else                                                       alive
  * </pre>
@@ -56,6 +58,8 @@ public final class NodeRecord {
     private boolean left;
     private @Nullable Entry revocation;
     private @Nullable Announced announced;
+    private boolean followsOutages;
+    private @Nullable Entry outage;
     /** The cached result of {@code shown}; null after a change. */
     private @Nullable Member shown;
 
@@ -85,6 +89,7 @@ public final class NodeRecord {
         left = event instanceof Left;
         if (event instanceof Announced facts) {
             announced = facts;
+            followsOutages = FeatureLevel.of(facts.services()) >= FeatureLevel.OUTAGES;
         }
         suspicions.settle(entry.sequence());
         verdicts.settle(entry.sequence());
@@ -105,6 +110,28 @@ public final class NodeRecord {
             Accusations accusations = accusation instanceof Dead ? verdicts : suspicions;
             accusations.add(new Charge(entry, accusation), newestSelf.sequence());
         }
+    }
+
+    void setOutage(@Nullable Entry listing) {
+        if (!Objects.equals(outage, listing)) {
+            shown = null;
+            outage = listing;
+        }
+    }
+
+    /** Whether the node knows outages. One that does not would never refute them, so none counts against it. */
+    public boolean followsOutages() {
+        return followsOutages;
+    }
+
+    /** Whether an outage counts against the node. */
+    boolean isListed() {
+        return outage != null;
+    }
+
+    /** Whether an outage makes the node dead, and no verdict does. */
+    public boolean isDeadByOutage() {
+        return outage != null && cause().equals(outage);
     }
 
     void forgetAccusationsBy(NodeId accuser) {
@@ -184,8 +211,10 @@ public final class NodeRecord {
         if (left) {
             return MemberStatus.LEFT;
         }
-        if (suspicions.isEmpty()) {
-            // The usual case; a verdict counts only with a suspicion.
+        if (outage != null) {
+            return MemberStatus.DEAD;
+        }
+        if (suspicions.isEmpty()) { // The usual case; a verdict counts only with a suspicion.
             return MemberStatus.ALIVE;
         }
         if (countingVerdicts().findAny().isPresent()) {
@@ -204,7 +233,9 @@ public final class NodeRecord {
             case SUSPECT -> countingSuspicions();
             case ALIVE, LEFT, REVOKED, UNKNOWN -> Stream.empty();
         };
-        return charges.min(Accusations.EARLIEST).map(Charge::entry).orElse(newestSelf);
+        return charges.min(Accusations.EARLIEST)
+                .map(Charge::entry)
+                .orElse(outage == null || left ? newestSelf : outage);
     }
 
     /**

@@ -43,10 +43,12 @@ final class Records {
     private final List<Entry> termsMet = new ArrayList<>();
     private final Seniority seniority = new Seniority();
     private final EntryTimes times = new EntryTimes();
+    private final Outages outages;
     private @Nullable Genesis genesis;
     private @Nullable NodeId founder;
 
-    Records(FeedSet feeds, Trust trust) {
+    Records(NodeId self, FeedSet feeds, Trust trust) {
+        this.outages = new Outages(self, byId);
         this.feeds = feeds;
         this.trust = trust;
     }
@@ -59,16 +61,43 @@ final class Records {
         times.clear();
         accusedStrangers.clear();
         termsMet.clear();
+        outages.clear();
         for (NodeId author : feeds.authors()) {
             feeds.first(author).ifPresent(first -> admit(first, EventCodec.decode(first)));
         }
         for (NodeId author : feeds.authors()) {
             for (Entry entry : feeds.counting(author)) {
-                if (entry.sequence() > 1) {
+                if (entry.sequence() > 1 && entry.kind() != EventCodec.OUTAGE) {
                     apply(entry, EventCodec.decode(entry));
                 }
             }
         }
+        feeds.authors().forEach(this::readOutages);
+        outages.apply();
+    }
+
+    /** Called when a checkpoint may have changed which of the author's outages count. */
+    void rereadOutages(NodeId author) {
+        boolean hadAny = outages.forget(author);
+        if (readOutages(author) || hadAny) {
+            outages.apply();
+        }
+    }
+
+    /** Returns whether the author has any. */
+    private boolean readOutages(NodeId author) {
+        boolean hasAny = false;
+        for (Entry entry : feeds.counting(author)) {
+            if (entry.kind() == EventCodec.OUTAGE && EventCodec.decode(entry) instanceof Event.Outage outage) {
+                outages.add(entry, outage);
+                hasAny = true;
+            }
+        }
+        return hasAny;
+    }
+
+    Outages outages() {
+        return outages;
     }
 
     /** Applies one entry, which must not retract anything. */
@@ -76,7 +105,13 @@ final class Records {
         if (entry.sequence() == 1) {
             admit(entry, event);
         } else if (event instanceof AboutSelf && !(event instanceof Genesis) && !(event instanceof Admission)) {
-            of(entry.author()).ifPresent(record -> record.applySelf(entry, event));
+            of(entry.author()).ifPresent(record -> {
+                record.applySelf(entry, event);
+                outages.renewed(record);
+            });
+        } else if (event instanceof Event.Outage outage) {
+            outages.add(entry, outage);
+            outages.apply();
         } else if (event instanceof Accusation accusation) {
             accuse(entry, accusation);
         } else if (event instanceof InviteIssued issued) {

@@ -57,11 +57,12 @@ public record Revocation(EntryRef entry, Instant time, long cut) {
     }
 
     /**
-     * Omits accusations, because their targets are rechecked, and checkpoints, because the cut carries the same
-     * information. Lists of forgotten members may be too many to name, so an owner signs them again.
+     * Omits accusations and outages, because their targets are rechecked, and checkpoints, because the cut carries the
+     * same information. Lists of forgotten members may be too many to name, so an owner signs them again.
      */
     static boolean isWorthNaming(Entry entry) {
         return !(EventCodec.decode(entry) instanceof Accusation)
+                && entry.kind() != EventCodec.OUTAGE
                 && entry.kind() != EventCodec.CHECKPOINT
                 && entry.kind() != EventCodec.FORGOTTEN;
     }

@@ -16,8 +16,11 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.EntryTimes;
 import dev.weft.controlplane.ledger.event.Event.Announced;
 import dev.weft.controlplane.ledger.event.Event.Genesis;
+import dev.weft.controlplane.ledger.event.Event.Outage;
+import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.trust.RecoveryKeys;
 import java.net.Inet4Address;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -76,6 +79,13 @@ final class Views {
                 roleChanges);
     }
 
+    /** An entry that takes others off an outage's list does not make the outage younger. */
+    private static Instant since(Entry cause, EntryTimes times) {
+        return cause.kind() == EventCodec.OUTAGE && EventCodec.decode(cause) instanceof Outage outage
+                ? times.at(cause).minusMillis(outage.lastedMillis())
+                : times.at(cause);
+    }
+
     static Member member(
             NodeRecord record,
             @org.jspecify.annotations.Nullable Inet4Address meshIp4,
@@ -91,7 +101,7 @@ final class Views {
                 record.name(),
                 record.status(),
                 record.incarnation().sequence(),
-                times.at(cause),
+                since(cause, times),
                 cause.ref(),
                 record.isAdmin(),
                 meshIp4,

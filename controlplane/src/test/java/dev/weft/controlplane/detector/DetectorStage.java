@@ -68,7 +68,8 @@ final class DetectorStage implements DetectorActions {
                 EAGER_CONFIRMERS,
                 config.stallMillis(),
                 0,
-                0);
+                0,
+                config.outageMembers());
     }
 
     DetectorStage(int count, int self, DetectorConfig config) {

@@ -2,7 +2,6 @@ package dev.weft.simulator.mesh;
 
 import dev.weft.controlplane.nodeplane.core.NodeCore;
 import dev.weft.controlplane.nodeplane.step.CoreConfig;
-import dev.weft.controlplane.nodeplane.step.RetentionConfig;
 import dev.weft.controlplane.nodeplane.step.Step;
 import dev.weft.controlplane.nodeplane.wire.SealedDatagrams;
 import java.util.List;
@@ -24,6 +23,8 @@ final class Machines {
     private static final List<Detail> DEATHS = List.of(
             Detail.DIED_BETWEEN_WRITE_AND_SYNC, Detail.DIED_BETWEEN_SYNC_AND_SENDING, Detail.DIED_WHILE_SENDING);
 
+    private static final int OUTAGE_MEMBERS = 4;
+
     private final World world;
     private final Oracles oracles;
     private final ReachabilityOracle reachability;
@@ -33,15 +34,16 @@ final class Machines {
 
     Machines(World world, Oracles oracles) {
         this.world = world;
-        this.config = withRetention(CoreConfig.DEFAULT, world.plan.retention());
+        this.config = configOf(world);
         this.oracles = oracles;
         this.reachability = new ReachabilityOracle(world.network);
         this.traffic = new Traffic(world.schedule, world.plan.nodes());
     }
 
-    private static CoreConfig withRetention(CoreConfig usual, RetentionConfig retention) {
+    private static CoreConfig configOf(World world) {
+        CoreConfig usual = CoreConfig.DEFAULT;
         return new CoreConfig(
-                usual.detector(),
+                world.hasOutages ? usual.detector().withOutageMembers(OUTAGE_MEMBERS) : usual.detector(),
                 usual.gossipPeriodMillis(),
                 usual.gossipPeers(),
                 usual.gossipFactor(),
@@ -50,7 +52,7 @@ final class Machines {
                 usual.syncWindowPackets(),
                 usual.recoveryMillis(),
                 usual.introductionMillis(),
-                retention);
+                world.plan.retention());
     }
 
     void boot(SimulatedNode node) {

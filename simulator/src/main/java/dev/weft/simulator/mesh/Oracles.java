@@ -4,6 +4,7 @@ import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.MeshAddresses;
@@ -99,7 +100,9 @@ final class Oracles {
         if (node.isInRunningPhase()) {
             MemberStatus own = view.member(node.id).map(Member::status).orElse(MemberStatus.ALIVE);
             // A cloned node first collects the entries that its clone wrote.
-            require(own == MemberStatus.ALIVE || node.mayFork, node, "runs and does not refute that it is", own);
+            // A node that an outage lists gives its author some time to take it off the list.
+            boolean mayWait = node.mayFork || node.core().ledger().outages().isSelfAccusedAcrossASplit();
+            require(own == MemberStatus.ALIVE || mayWait, node, "runs and does not refute that it is", own);
         }
     }
 
@@ -174,6 +177,7 @@ final class Oracles {
                         || member.forked()
                         || isOtherLife
                         || isOverruled
+                        || wasListed(node, earlier)
                         || member.incarnation() > earlier.incarnation(),
                 node,
                 member,
@@ -234,6 +238,13 @@ final class Oracles {
         return restsOnNothing
                 || isOut(view, author)
                 || world.nodeOf(author).filter(by -> by.isTraitor).isPresent();
+    }
+
+    /** The end of an outage needs no entry of the member. */
+    private static boolean wasListed(SimulatedNode node, Member accused) {
+        EntryRef cause = accused.cause();
+        return node.core().ledger().feeds().range(cause.author(), cause.sequence(), cause.sequence()).stream()
+                .anyMatch(entry -> entry.kind() == EventCodec.OUTAGE);
     }
 
     private static boolean isOut(View view, NodeId author) {

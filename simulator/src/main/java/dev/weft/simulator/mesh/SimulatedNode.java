@@ -1,6 +1,7 @@
 package dev.weft.simulator.mesh;
 
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.feed.Entry;
@@ -19,6 +20,7 @@ import dev.weft.controlplane.time.Moment;
 import dev.weft.simulator.engine.SimulatedDisk;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -61,6 +63,9 @@ public final class SimulatedNode {
 
     /** Fixed services to announce instead of the generated ones. */
     public List<Service> services = List.of();
+
+    /** Whether it announces this version's level. Otherwise it stands for an agent that knows no outages. */
+    public boolean announcesLevel;
 
     /** Whether the host answers for a process that is gone. */
     public boolean hostIsUp = true;
@@ -209,10 +214,18 @@ public final class SimulatedNode {
                 crypto.agreementPublicKey(keys.wireguard()),
                 List.of(new Endpoint(address.getAddress(), 51820)),
                 List.of(Endpoint.of(address)),
-                !services.isEmpty()
-                        ? services
-                        : announcements == 0
-                                ? List.of()
-                                : List.of(new Service("web", 1 + announcements % 60_000, Map.of())));
+                services.isEmpty() ? generatedServices() : services);
+    }
+
+    private List<Service> generatedServices() {
+        List<Service> generated = new ArrayList<>();
+        if (announcesLevel) {
+            generated.add(new Service(
+                    Service.MESH, 51_820, Map.of(FeatureLevel.ATTRIBUTE, Integer.toString(FeatureLevel.CURRENT))));
+        }
+        if (announcements > 0) {
+            generated.add(new Service("web", 1 + announcements % 60_000, Map.of()));
+        }
+        return generated;
     }
 }

@@ -35,6 +35,7 @@ public final class SimulationReport implements RunReport<SimulationReport> {
     long pruned;
     long jumped;
     long forks;
+    long outages;
     long trace;
     double largestLoss;
     double largestRepetition;
@@ -48,6 +49,7 @@ public final class SimulationReport implements RunReport<SimulationReport> {
         pruned += counters.getOrDefault("feeds.pruned", 0L);
         jumped += counters.getOrDefault("entries.jumped", 0L);
         forks += counters.getOrDefault("entries.fork", 0L);
+        outages += counters.getOrDefault("outages.written", 0L);
     }
 
     void count(Fault fault) {
@@ -94,6 +96,7 @@ public final class SimulationReport implements RunReport<SimulationReport> {
         pruned += other.pruned;
         jumped += other.jumped;
         forks += other.forks;
+        outages += other.outages;
         nodeMillis += other.nodeMillis;
         if (other.worstConvergenceMillis > worstConvergenceMillis) {
             worstConvergenceMillis = other.worstConvergenceMillis;
@@ -122,7 +125,7 @@ public final class SimulationReport implements RunReport<SimulationReport> {
                         + "  of these: %s%n"
                         + "  datagrams: at most %.0f %% lost on a link, %.0f %% repeated; %d lost, %d duplicated, %d replayed later, %d cut off, %d overflowed;"
                         + " %d times somebody was where nobody looked for it%n"
-                        + "  feeds: %d times pruned, %d times gone on from a checkpoint, %d forks seen%n"
+                        + "  feeds: %d times pruned, %d times gone on from a checkpoint, %d forks seen, %d entries about outages%n"
                         + "  worst convergence %d ms (seed %d); one node sent at most %d bytes in a second,"
                         + " and was at rest at most %d ms after all agreed; largest collection %d",
                 runs,
@@ -147,6 +150,7 @@ public final class SimulationReport implements RunReport<SimulationReport> {
                 pruned,
                 jumped,
                 forks,
+                outages,
                 worstConvergenceMillis,
                 worstSeed,
                 peakBytesPerSecond,

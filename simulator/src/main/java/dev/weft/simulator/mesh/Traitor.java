@@ -63,7 +63,7 @@ final class Traitor {
 
     /** {@link Detail} includes constants with the same names. A separate enum keeps the switch exhaustive. */
     private enum Vice {
-        /** Accuses live members, in their current and future incarnations. */
+        /** Accuses live members, in their current and future incarnations, or lists them in outages. */
         SLANDER,
         /** Sends different entries with the same sequence number to different peers. */
         EQUIVOCATION,
@@ -143,6 +143,14 @@ final class Traitor {
     }
 
     private void slander(NodeRecord victim) {
+        if (world.hasOutages && random.nextBoolean()) {
+            List<Long> silent = ledger.records().stream()
+                    .filter(record -> random.nextBoolean())
+                    .map(record -> record.incarnation().shortHash())
+                    .toList();
+            sendToSome(write(new Event.Outage(random.nextInt(Event.Outage.SLOTS), 0, silent)));
+            return;
+        }
         Incarnation life = random.nextInt(3) > 0
                 ? victim.incarnation()
                 : new Incarnation(victim.id(), victim.incarnation().sequence() + random.nextInt(9), random.nextLong());

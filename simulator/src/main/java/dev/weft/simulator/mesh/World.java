@@ -27,6 +27,8 @@ final class World {
     private static final boolean VERBOSE = Boolean.getBoolean("simulator.verbose");
     private static final int GOVERNED_PERIOD = 10;
     private static final int GOVERNED_REMAINDER = 7;
+    private static final int OUTAGES_PERIOD = 3;
+    private static final int OUTAGES_REMAINDER = 2;
     private static final long START_WALL_MILLIS = 1_800_000_000_000L;
 
     final Crypto crypto;
@@ -54,6 +56,12 @@ final class World {
     /** Whether the network has a recovery phrase, and its owners set roles; see {@link OwnerFaults}. */
     final boolean isGoverned;
 
+    /** Whether even a mesh of four treats a mass failure as one event. */
+    final boolean hasOutages;
+
+    /** The one machine of such a run that knows no outages; in three of four runs, none. */
+    private final int oldAgent;
+
     final RecoveryPhrase phrase;
     final RightsOracle rights = new RightsOracle(this);
 
@@ -72,11 +80,18 @@ final class World {
         this.expectedNodes = plan.nodes();
         this.isGoverned = Math.floorMod(seed, GOVERNED_PERIOD) == GOVERNED_REMAINDER;
         this.phrase = RecoveryPhrase.random(new SplittableRandom(seed));
+        this.hasOutages = Math.floorMod(seed, OUTAGES_PERIOD) == OUTAGES_REMAINDER;
+        this.oldAgent = Math.floorMod(seed, 4) == 0 ? plan.nodes() - 1 : -1;
     }
 
     /** The seed of the governed run with this number. */
     static long governedSeed(long number) {
         return number * GOVERNED_PERIOD + GOVERNED_REMAINDER;
+    }
+
+    /** The seed of the run with outages that has this number. */
+    static long outageSeed(long number) {
+        return number * OUTAGES_PERIOD + OUTAGES_REMAINDER;
     }
 
     long now() {
@@ -96,6 +111,7 @@ final class World {
     }
 
     void add(SimulatedNode node) {
+        node.announcesLevel = hasOutages && node.index != oldAgent;
         nodes.add(node);
         holders.put(node.address, node);
     }

@@ -1,8 +1,10 @@
 package dev.weft.simulator.planted;
 
 import dev.weft.simulator.mesh.GovernedSeedRunner;
+import dev.weft.simulator.mesh.OutageSeedRunner;
 import dev.weft.simulator.mesh.SeedRunner;
 import dev.weft.simulator.planted.PlantedSource.Bug;
+import dev.weft.simulator.scenario.MassFailureTest;
 import dev.weft.simulator.scenario.OwnersSeedRunner;
 import dev.weft.simulator.scenario.ProductWalkTest;
 import dev.weft.simulator.sync.SyncSeedRunner;
@@ -24,6 +26,7 @@ class PlantedBugsTest extends PlantedBugs {
                 SyncSeedRunner.class,
                 OwnersSeedRunner.class,
                 GovernedSeedRunner.class,
+                MassFailureTest.class,
                 ProductWalkTest.class);
     }
 
@@ -106,7 +109,7 @@ class PlantedBugsTest extends PlantedBugs {
                 bug(
                         "a verdict of others is shown unchecked",
                         "detector/FailureDetector.java",
-                        "return !running || !deaths.isOpen(node);",
+                        "return !running || (!deaths.isOpen(node) && !node.equals(self));",
                         "return true;"),
                 bug(
                         "own entries follow the clock back",
@@ -236,6 +239,48 @@ class PlantedBugsTest extends PlantedBugs {
                         "events.addAll(0, restatements.facts());",
                         "",
                         ProductWalkTest.class),
+                bug(
+                        "an outage is never retracted",
+                        "detector/Reunion.java",
+                        "if (!back.isEmpty()) {",
+                        "if (back.size() > 1_000) {",
+                        MassFailureTest.class),
+                bug(
+                        "a listed member waits for the author for ever",
+                        "nodeplane/admission/Announcer.java",
+                        "RETRACTION_MILLIS = 8_000;",
+                        "RETRACTION_MILLIS = 8_000_000;",
+                        MassFailureTest.class),
+                bug(
+                        "a member believes the outage that lists it",
+                        "ledger/Outages.java",
+                        "if (takesSides && own != null",
+                        "if (!takesSides && own != null",
+                        MassFailureTest.class),
+                bug(
+                        "a member that is heard but does not answer is taken off the list",
+                        "detector/Reunion.java",
+                        "ask(node);\n            periodEndsAt",
+                        "answered.add(node);\n            periodEndsAt",
+                        MassFailureTest.class),
+                bug(
+                        "an old agent gets no verdict after an outage",
+                        "detector/FailureDetector.java",
+                        "if (!outages.areUnderstood()) {",
+                        "if (outages.dead().isEmpty()) {",
+                        MassFailureTest.class),
+                bug(
+                        "the older of two entries about an outage stands",
+                        "ledger/Outages.java",
+                        "NEWEST.compare(one.entry, other.entry) >= 0",
+                        "NEWEST.compare(one.entry, other.entry) <= 0",
+                        MassFailureTest.class),
+                bug(
+                        "an outage outlasts the member's refutation",
+                        "ledger/Records.java",
+                        "outages.renewed(record);",
+                        "",
+                        OutageSeedRunner.class),
                 bug(
                         "one that has left finds no rest",
                         "nodeplane/core/NodeCore.java",

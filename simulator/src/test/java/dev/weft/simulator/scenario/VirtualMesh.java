@@ -16,9 +16,11 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.StandInCrypto;
 import dev.weft.controlplane.invite.InviteToken;
 import dev.weft.controlplane.ledger.Verdict;
+import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.Genesis;
 import dev.weft.controlplane.nodeplane.Enrolment;
 import dev.weft.controlplane.nodeplane.core.NodeCore;
+import dev.weft.controlplane.nodeplane.replication.OwnFeed;
 import dev.weft.controlplane.nodeplane.step.CoreConfig;
 import dev.weft.controlplane.nodeplane.step.Step;
 import dev.weft.controlplane.time.Moment;
@@ -60,13 +62,14 @@ final class VirtualMesh {
     private final Map<Integer, Double> busyUntil = new HashMap<>();
     private final Map<Integer, Double> suspendedUntil = new HashMap<>();
     private final Map<Integer, Long> farAway = new HashMap<>();
-    private final Set<Set<Integer>> broken = new HashSet<>();
+    private final Set<List<Integer>> broken = new HashSet<>();
     private final SimulatedNats nats = new SimulatedNats();
     private final SimulatedTunnels tunnels = new SimulatedTunnels();
     private final Map<Integer, Queue<Runnable>> sockets = new HashMap<>();
     private @Nullable SharedProcessors processors;
     private List<Long> replayDelays = List.of();
     private double now;
+    private double loss;
     private long planned;
     private long skippedMillis;
 
@@ -298,7 +301,26 @@ final class VirtualMesh {
 
     /** Breaks the link between two nodes. */
     void breakLink(SimulatedNode one, SimulatedNode two) {
-        broken.add(Set.of(one.index, two.index));
+        breakOneWay(one, two);
+        breakOneWay(two, one);
+    }
+
+    void breakOneWay(SimulatedNode from, SimulatedNode to) {
+        broken.add(List.of(from.index, to.index));
+    }
+
+    /** From now on, this share of all datagrams is lost. */
+    void lose(double share) {
+        loss = share;
+    }
+
+    /** Restarts the node with any event added to its feed, as whoever holds its key could. */
+    void sign(SimulatedNode node, Event event) {
+
+        Entry entry = new OwnFeed(crypto, node.keys(), node.loadLedger()).write(event, clock().wallMillis());
+        node.halt();
+        node.disk.write(List.of(entry), List.of(), true);
+        boot(node);
     }
 
     /** Breaks all of the node's links. */
@@ -390,7 +412,9 @@ final class VirtualMesh {
             boolean isNode = address[0] == (byte) 198 && nats.isOutside(send.address());
             SimulatedNode to =
                     behind != null || !isNode ? behind : nodes.get(((address[2] & 255) << 8) | (address[3] & 255));
-            if (to != null && !broken.contains(Set.of(node.index, to.index))) {
+            if (to != null
+                    && !broken.contains(List.of(node.index, to.index))
+                    && !(loss > 0 && random.nextDouble() < loss)) {
                 at(
                         now + delayMillis(node, to),
                         () -> arrive(node, to, nats.seenAt(node), send.datagram(), send.probe()));

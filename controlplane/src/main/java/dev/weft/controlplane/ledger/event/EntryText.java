@@ -53,6 +53,7 @@ public final class EntryText {
                 yield "declared " + names.apply(dead.target().node()) + " dead, based on "
                         + suspicions(dead.suspicions());
             }
+            case OUTAGE -> outage((Event.Outage) event);
             case INVITE_WITHDRAWN -> "withdrew the invite " + Invite.nameOf(((InviteWithdrawn) event).inviteKey());
             case REVOKED -> revoked((Revoked) event);
             case CHECKPOINT ->
@@ -120,6 +121,16 @@ public final class EntryText {
         String time = suspected.hasPingTime() ? " for " + suspected.unansweredMillis() + " ms" : "";
         return "could not reach " + names.apply(suspected.target().node()) + " (" + evidence(suspected.evidence())
                 + time + ")";
+    }
+
+    private static String outage(Event.Outage outage) {
+        int count = outage.silent().size();
+        String members = Phrases.count(count, "member");
+        if (outage.lastedMillis() == 0) {
+            return "lost contact with " + members + " at once";
+        }
+        String lasted = " after " + Phrases.duration(Duration.ofMillis(outage.lastedMillis()));
+        return count == 0 ? "ended the outage" + lasted : "was still cut off from " + members + lasted;
     }
 
     private String revoked(Revoked revoked) {

@@ -165,6 +165,31 @@ public sealed interface Event {
     }
 
     /**
+     * Says that many members are unreachable from the author at once, and makes them dead. A later entry of the same
+     * author and slot replaces it; one that lists nobody ends it.
+     *
+     * @param slot which of the author's outages this is, below {@link #SLOTS}
+     * @param lastedMillis 0 at first; in an entry that takes members off the list, the time since the first
+     * @param silent the {@link Incarnation#shortHash} of each member; at most {@link #MAX_SILENT}
+     */
+    record Outage(int slot, long lastedMillis, List<Long> silent) implements Event {
+        public static final int SLOTS = 16;
+        public static final int MAX_SILENT = 100;
+
+        /** Ten years. */
+        public static final long MAX_LASTED_MILLIS = 3_650L * 86_400_000;
+
+        public Outage {
+            silent = List.copyOf(silent);
+        }
+
+        @Override
+        public EventType type() {
+            return EventType.OUTAGE;
+        }
+    }
+
+    /**
      * Prevents further joins with an invite. Counts if its author issued the invite, or directly or indirectly invited
      * the issuer. A long list of nodes takes several entries, which count once all have arrived.
      *

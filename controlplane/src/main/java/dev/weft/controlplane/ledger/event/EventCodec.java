@@ -42,6 +42,7 @@ public final class EventCodec {
     public static final int TERMS_MET = 17;
     public static final int FORGOTTEN = 18;
     public static final int ADDRESSES_KEPT = 19;
+    public static final int OUTAGE = 20;
 
     public static final int STATED = 30;
 
@@ -66,6 +67,7 @@ public final class EventCodec {
             case LEFT -> writer.array(0).end();
             case SUSPECTED -> StatusCodec.encodeSuspected(writer, (Suspected) event);
             case DEAD -> StatusCodec.encodeDead(writer, (Dead) event);
+            case OUTAGE -> StatusCodec.encodeOutage(writer, (Event.Outage) event);
             case INVITE_WITHDRAWN -> AdmissionCodec.encodeInviteWithdrawn(writer, (InviteWithdrawn) event);
             case REVOKED -> AdmissionCodec.encodeRevoked(writer, (Revoked) event);
             case CHECKPOINT -> {
@@ -113,6 +115,7 @@ public final class EventCodec {
             case LEFT -> StatusCodec.decodeLeft(reader);
             case SUSPECTED -> StatusCodec.decodeSuspected(reader);
             case DEAD -> StatusCodec.decodeDead(reader);
+            case OUTAGE -> StatusCodec.decodeOutage(reader);
             case INVITE_WITHDRAWN -> AdmissionCodec.decodeInviteWithdrawn(reader);
             case REVOKED -> AdmissionCodec.decodeRevoked(reader);
             case CHECKPOINT -> decodeCheckpoint(reader);

@@ -23,6 +23,7 @@ public enum EventType {
     TERMS_MET(EventCodec.TERMS_MET, "terms-met"),
     FORGOTTEN(EventCodec.FORGOTTEN, "forgotten"),
     ADDRESSES_KEPT(EventCodec.ADDRESSES_KEPT, "addresses-kept"),
+    OUTAGE(EventCodec.OUTAGE, "outage"),
     STATED(EventCodec.STATED, "stated"),
     /** Any other kind, or an unreadable body. */
     UNKNOWN(-1, "unknown");

@@ -16,6 +16,7 @@ import dev.weft.controlplane.ledger.event.Event.Dead;
 import dev.weft.controlplane.ledger.event.Event.Evidence;
 import dev.weft.controlplane.ledger.event.Event.Incarnation;
 import dev.weft.controlplane.ledger.event.Event.Left;
+import dev.weft.controlplane.ledger.event.Event.Outage;
 import dev.weft.controlplane.ledger.event.Event.Suspected;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The bodies of the entries that decide a member's status: announcements, leaves, suspicions and verdicts. */
+/** The bodies of the entries that decide a member's status: announcements, leaves, suspicions, verdicts and outages. */
 final class StatusCodec {
     private StatusCodec() {}
 
@@ -110,6 +111,32 @@ final class StatusCodec {
         reader.end();
         reader.end();
         return new Dead(target, List.copyOf(suspicions));
+    }
+
+    static void encodeOutage(CborWriter writer, Outage outage) {
+        ByteBuffer silent = ByteBuffer.allocate(Long.BYTES * outage.silent().size());
+        outage.silent().forEach(silent::putLong);
+        writer.array(3)
+                .number(outage.slot())
+                .number(outage.lastedMillis())
+                .bytes(silent.array())
+                .end();
+    }
+
+    static Outage decodeOutage(CborReader reader) throws MalformedException {
+        reader.array(3);
+        int slot = (int) reader.number(0, Outage.SLOTS - 1);
+        long lastedMillis = reader.number(0, Outage.MAX_LASTED_MILLIS);
+        ByteBuffer hashes = ByteBuffer.wrap(reader.bytes(0, Long.BYTES * Outage.MAX_SILENT));
+        reader.end();
+        if (hashes.remaining() % Long.BYTES != 0) {
+            throw new MalformedException("a list of " + hashes.remaining() + " bytes");
+        }
+        List<Long> silent = new ArrayList<>();
+        while (hashes.hasRemaining()) {
+            silent.add(hashes.getLong());
+        }
+        return new Outage(slot, lastedMillis, silent);
     }
 
     private static Service decodeService(CborReader reader) throws MalformedException {

@@ -36,6 +36,7 @@ final class Activity {
     private final List<Line> lines = new ArrayList<>();
     private final Announcements announcements = new Announcements();
     private final RulesHistory rules;
+    private final OutageHistory outages;
     private final Map<Slot, Stated> facts = new HashMap<>();
 
     /** Also of void nodes and of removed guests, which the view lacks. */
@@ -69,6 +70,7 @@ final class Activity {
     Activity(LedgerCopy ledger) {
         this.ledger = ledger;
         this.times = EntryTimes.of(ledger.entries());
+        this.outages = new OutageHistory(ledger.entries(), times);
         this.cutOff = new HashSet<>(ledger.uncounted().cutOff());
         this.rules = new RulesHistory(ledger.view().owners().founder());
         Stream.concat(ledger.entries().stream(), ledger.uncounted().cutOff().stream())
@@ -185,6 +187,8 @@ final class Activity {
             }
             case SUSPECTED -> announcements.suspected((Event.Suspected) event, counts);
             case DEAD -> announcements.dead((Event.Dead) event, counts);
+            case OUTAGE ->
+                outages.of(entry).map(announcements::outage).orElse(Happening.notable(EntryTopic.AVAILABILITY, plain));
             case GENESIS, ADMISSION, INVITE_ISSUED, INVITE_TERMS, TERMS_MET, LEFT, FORGOTTEN ->
                 Happening.notable(EntryTopic.MACHINES, plain);
             // A long decision takes several entries, of which the first tells it all.

@@ -46,6 +46,12 @@ final class Announcements {
                 names -> "marked " + names.apply(verdict.target().node()) + " as offline" + (isRepeated ? " too" : ""));
     }
 
+    Happening outage(OutageHistory.Change change) {
+        dead.addAll(change.listed());
+        change.reached().forEach(dead::remove);
+        return Happening.notable(EntryTopic.AVAILABILITY, change::sentence);
+    }
+
     Happening announced(Entry entry, Announced now) {
         Life before = latest.put(
                 entry.author(), new Life(new Incarnation(entry.author(), entry.sequence(), entry.shortHash()), now));

@@ -38,11 +38,14 @@ final class Explainer {
     /** How many recent incarnations are always reported. The last accused one before them is reported too. */
     static final int REPORTED_LIVES = 3;
 
+    private static final int MAX_REPORTED_OUTAGES = 10;
+
     private final LedgerCopy ledger;
     private final Member member;
     private final EntryText text;
     private final EntryTimes times;
     private final IncarnationHistory incarnationHistory;
+    private final OutageHistory outages;
     private final Deque<Entry> asides;
     private final List<Line> lines = new ArrayList<>();
 
@@ -51,6 +54,7 @@ final class Explainer {
         this.member = member;
         this.text = new EntryText(node -> node.equals(member.id()) ? "it" : ledger.nameOf(node));
         this.times = EntryTimes.of(ledger.entries());
+        this.outages = new OutageHistory(ledger.entries(), times);
         this.incarnationHistory = IncarnationHistory.of(ledger, member.id(), times);
         this.asides = new ArrayDeque<>(incarnationHistory.otherContradictions());
     }
@@ -78,6 +82,7 @@ final class Explainer {
                 reportFirstProbe(incarnationRecord);
                 incarnationRecord.reported().forEach(charge -> report(incarnationRecord, charge));
                 leftOut += incarnationRecord.unreported();
+                leftOut += reportOutages(incarnationRecord);
             } else {
                 leftOut += incarnationRecord.reported().size() + incarnationRecord.unreported() + (isReported ? 0 : 1);
             }
@@ -115,7 +120,7 @@ final class Explainer {
             add(entry, "it " + text.of(incarnationRecord.event()) + incarnationHistory.contradiction(entry), List.of());
         } else {
             String what;
-            if (before.wasDeadBefore(entry)) {
+            if (before.wasDeadBefore(entry) || wasListedBefore(before, entry)) {
                 what = "it came back online";
             } else if (before.wasAccusedBefore(entry)) {
                 what = "it answered, which cleared the suspicion";
@@ -195,6 +200,33 @@ final class Explainer {
             Evidence evidence = charge.accusation() instanceof Suspected suspected ? suspected.evidence() : null;
             add(charge.entry(), sentence, evidence, probedAt(charge), List.of());
         }
+    }
+
+    /** Returns how many older entries it has left out: a member can outlive any number of outages. */
+    private int reportOutages(IncarnationRecord incarnationRecord) {
+        List<OutageHistory.Change> changes = outagesOf(incarnationRecord);
+        int leftOut = Math.max(0, changes.size() - MAX_REPORTED_OUTAGES);
+        for (OutageHistory.Change change : changes.subList(leftOut, changes.size())) {
+            change.sentenceAbout(incarnationRecord.incarnation())
+                    .ifPresent(
+                            what -> add(change.entry(), subject(change.entry().author()) + " " + what, List.of()));
+        }
+        return leftOut;
+    }
+
+    private List<OutageHistory.Change> outagesOf(IncarnationRecord incarnationRecord) {
+        return outages.all().stream()
+                .filter(change ->
+                        change.sentenceAbout(incarnationRecord.incarnation()).isPresent())
+                .toList();
+    }
+
+    private boolean wasListedBefore(IncarnationRecord incarnationRecord, Entry next) {
+        return outagesOf(incarnationRecord).stream()
+                .filter(change -> times.hybrid(change.entry()) < times.hybrid(next))
+                .reduce((earlier, later) -> later)
+                .filter(last -> last.listed().contains(incarnationRecord.incarnation()))
+                .isPresent();
     }
 
     /** Ensures that the chain includes the entry that caused the state, whatever its kind; a revocation comes last. */

@@ -41,7 +41,7 @@ public record PastView(
                         NonVerifyingCrypto.CRYPTO,
                         ledger.self(),
                         LedgerPage.until(ledger, time))
-                .view();
+                .viewOfAllSides();
         Gaps gaps = Gaps.of(ledger);
         Instant over = gaps.overAt(time).orElse(null);
         if (over == null) {

@@ -32,6 +32,8 @@ import java.util.stream.Collectors;
  *   <li>A node that went on accusing others while it was accused itself had not crashed: it and its accuser were on
  *       different sides. Starting from this node, such <em>splits</em> assign the others to the near or the far side.
  * </ul>
+ *
+ * <p>An outage counts as an accusation of each member that it lists. Two whose authors list each other show a split.
  */
 final class Sides {
     /** The two sides of a partition notice its start, and its end, within this time of each other. */
@@ -61,6 +63,8 @@ final class Sides {
     private final Set<Life> accusedWhileRunning = new HashSet<>();
     private final Map<Life, Boolean> isNear = new HashMap<>();
     private final List<Charge> againstSelf;
+    private final Map<Entry, Long> replacedMillis = new HashMap<>();
+    private final Set<Entry> mutualOutages = new HashSet<>();
 
     Sides(LedgerCopy ledger, Instant time) {
         self = ledger.self();
@@ -75,6 +79,7 @@ final class Sides {
 
     private void read(LedgerCopy ledger) {
         EntryTimes times = EntryTimes.of(ledger.entries());
+        OutageHistory outages = new OutageHistory(ledger.entries(), times);
         Map<NodeId, Life> lives = new HashMap<>();
         for (Entry entry : ledger.entries().stream()
                 .sorted(Comparator.comparingLong(Entry::sequence))
@@ -96,14 +101,48 @@ final class Sides {
                 charges.add(new Charge(entry, life, target, written, missed, refused));
                 lastAccusingMillis.merge(life, written, Math::max);
                 firstMissedMillis.merge(target, missed, Math::min);
+            } else if (event instanceof Event.Outage) {
+                outages.of(entry).ifPresent(change -> readOutage(change, life, written));
             }
         }
+        findMutualOutages();
+    }
+
+    private void readOutage(OutageHistory.Change change, Life author, long written) {
+        change.replaced().ifPresent(before -> replacedMillis.put(before, written));
+        long missed = written - change.outage().lastedMillis();
+        for (Event.Incarnation listed : change.listed()) {
+            Life target = new Life(listed.node(), listed.sequence());
+            charges.add(new Charge(change.entry(), author, target, written, missed, false));
+        }
+    }
+
+    private void findMutualOutages() {
+        List<Charge> listings = charges.stream()
+                .filter(charge ->
+                        charge.entry().kind() == EventCodec.OUTAGE && lasts(charge.entry(), charge.missedMillis()))
+                .toList();
+        listings.forEach(charge -> firstMissedMillis.merge(charge.target(), charge.missedMillis(), Math::min));
+        Set<List<Life>> pairs = listings.stream()
+                .map(charge -> List.of(charge.accuser(), charge.target()))
+                .collect(Collectors.toSet());
+        listings.stream()
+                .filter(charge -> pairs.contains(List.of(charge.target(), charge.accuser())))
+                .forEach(charge -> mutualOutages.add(charge.entry()));
+    }
+
+    /** Whether the outage's entry stood at about the time. */
+    private boolean lasts(Entry outage, long beganMillis) {
+        return beganMillis <= atMillis + MAX_LAG_MILLIS
+                && replacedMillis.getOrDefault(outage, Long.MAX_VALUE) > atMillis - MAX_LAG_MILLIS;
     }
 
     private void findSplits() {
         for (Charge charge : charges) {
-            if (charge.missedMillis() > atMillis + MAX_LAG_MILLIS
-                    || lastAccusingMillis.getOrDefault(charge.target(), Long.MIN_VALUE) <= charge.missedMillis()) {
+            boolean ranOn = charge.entry().kind() == EventCodec.OUTAGE
+                    ? mutualOutages.contains(charge.entry())
+                    : lastAccusingMillis.getOrDefault(charge.target(), Long.MIN_VALUE) > charge.missedMillis();
+            if (charge.missedMillis() > atMillis + MAX_LAG_MILLIS || !ranOn) {
                 continue;
             }
             accusedWhileRunning.add(charge.target());
@@ -137,7 +176,9 @@ final class Sides {
     }
 
     private boolean stands(Charge charge) {
-        return charge.writtenMillis() <= atMillis && endMillis.getOrDefault(charge.target(), Long.MAX_VALUE) > atMillis;
+        return charge.writtenMillis() <= atMillis
+                && endMillis.getOrDefault(charge.target(), Long.MAX_VALUE) > atMillis
+                && replacedMillis.getOrDefault(charge.entry(), Long.MAX_VALUE) > atMillis;
     }
 
     /** Whether the incarnation was current, or had only just ended: after a heal, the refutations come one by one. */

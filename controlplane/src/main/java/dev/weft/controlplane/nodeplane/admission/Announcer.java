@@ -3,6 +3,7 @@ package dev.weft.controlplane.nodeplane.admission;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.NodeRecord;
@@ -15,6 +16,7 @@ import dev.weft.controlplane.nodeplane.step.Outbox;
 import dev.weft.controlplane.time.TokenBucket;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Announces this node's facts, and refutes accusations against it. */
@@ -33,6 +35,9 @@ public final class Announcer {
 
     private static final int REFUTATIONS_AT_ONCE = 60;
 
+    /** How long a node that an outage lists waits for the author to take it off the list, times its patience. */
+    private static final long RETRACTION_MILLIS = 8_000;
+
     private final TokenBucket refutations = new TokenBucket(REFUTATIONS_PER_SECOND, REFUTATIONS_AT_ONCE);
     private final NodeId self;
     private final CoreClock clock;
@@ -41,11 +46,13 @@ public final class Announcer {
     private final EntryIntake intake;
     private final GossipRounds gossip;
     private final Outbox outbox;
+    private final IntSupplier patience;
     private final EndpointChangeBackoff places = new EndpointChangeBackoff();
     private @Nullable LocalFacts facts;
     private long repeatAt = Long.MAX_VALUE;
     private long endpointChangeAt = Long.MAX_VALUE;
     private long refuteAt = Long.MAX_VALUE;
+    private long listedSince = Long.MAX_VALUE;
     private long lastAt = Long.MIN_VALUE / 2;
 
     public Announcer(
@@ -55,7 +62,9 @@ public final class Announcer {
             OwnFeed ownFeed,
             EntryIntake intake,
             GossipRounds gossip,
-            Outbox outbox) {
+            Outbox outbox,
+            IntSupplier patience) {
+        this.patience = patience;
         this.self = self;
         this.clock = clock;
         this.ledger = ledger;
@@ -82,6 +91,7 @@ public final class Announcer {
             throw new IllegalStateException("started without facts");
         }
         lastAt = clock.millis();
+        listedSince = Long.MAX_VALUE;
         repeatAt = Long.MAX_VALUE;
         endpointChangeAt = Long.MAX_VALUE;
         Announced now = Announced.of(current);
@@ -108,10 +118,16 @@ public final class Announcer {
         }
     }
 
-    /** Refutes an accusation immediately, and makes sure that all members receive the refutation. */
+    /** Refutes an accusation, and makes sure that all members receive the refutation. */
     public void refuteIfAccused() {
+        Optional<Entry> outage = ledger.outages().listingSelf().stream().findFirst();
+        if (awaitsRetraction(ledger.outages().isSelfAccusedAcrossASplit())) {
+            return;
+        }
         Optional<NodeRecord> accused = ledger.record(self)
-                .filter(own -> own.status() == MemberStatus.SUSPECT || own.status() == MemberStatus.DEAD);
+                .filter(own -> outage.isPresent()
+                        || own.status() == MemberStatus.SUSPECT
+                        || own.status() == MemberStatus.DEAD);
         if (accused.isEmpty()) {
             return;
         }
@@ -126,7 +142,7 @@ public final class Announcer {
             return;
         }
         outbox.count("refutations");
-        String accusation = accused.get().cause().ref().shortText();
+        String accusation = outage.orElse(accused.get().cause()).ref().shortText();
         announce();
         ledger.feeds().head(self).ifPresent(refutation -> {
             outbox.log(
@@ -137,6 +153,20 @@ public final class Announcer {
                     refutation.ref().shortText());
             gossip.startRepeating(refutation, clock.millis());
         });
+    }
+
+    /**
+     * One entry of an outage's author saves a refutation by each listed member. Other accusations wait too: with a new
+     * incarnation, this node would begin to believe the outage, and doubt all members on its own side.
+     */
+    private boolean awaitsRetraction(boolean isListed) {
+        listedSince = isListed ? Math.min(listedSince, clock.millis()) : Long.MAX_VALUE;
+        long until = isListed ? listedSince + RETRACTION_MILLIS * patience.getAsInt() : Long.MIN_VALUE;
+        if (clock.millis() >= until) {
+            return false;
+        }
+        refuteAt = until;
+        return true;
     }
 
     /** An announcement with this node's key came from outside. */

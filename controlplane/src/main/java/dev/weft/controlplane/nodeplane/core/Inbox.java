@@ -345,7 +345,9 @@ final class Inbox {
                 Ping ping = (Ping) message;
                 detector.pinged(sender, millis);
                 // Compare before sending the ack, which also carries a digest; otherwise both sides would start a sync.
-                compare(sender, from, ping.digest());
+                if (ping.digest() != Ping.NO_DIGEST) {
+                    compare(sender, from, ping.digest());
+                }
                 transmitter.acknowledge(sender, from, ping);
             }
             case ACK -> acknowledged(sender, from, (Ack) message, millis);

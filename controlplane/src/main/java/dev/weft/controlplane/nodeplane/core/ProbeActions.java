@@ -4,7 +4,9 @@ import dev.weft.controlplane.detector.DetectorActions;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
+import dev.weft.controlplane.ledger.NodeRecord;
 import dev.weft.controlplane.ledger.event.Event.Evidence;
+import dev.weft.controlplane.ledger.event.Event.Outage;
 import dev.weft.controlplane.ledger.event.Event.Suspected;
 import dev.weft.controlplane.nodeplane.delivery.Transmitter;
 import dev.weft.controlplane.nodeplane.replication.EntryIntake;
@@ -13,9 +15,11 @@ import dev.weft.controlplane.nodeplane.step.LruMap;
 import dev.weft.controlplane.nodeplane.step.Outbox;
 import dev.weft.controlplane.nodeplane.wire.Message.Ping;
 import dev.weft.controlplane.nodeplane.wire.Message.PingRequest;
+import dev.weft.controlplane.nodeplane.wire.Packet;
+import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Carries out the detector's actions: sends pings, and writes suspicions and verdicts to this node's feed. */
+/** Carries out the detector's actions: sends pings, and writes suspicions, verdicts and outages to this node's feed. */
 final class ProbeActions implements DetectorActions {
     /** Maximum members for which the first ping of the latest probe is tracked; more than are ever probed at once. */
     private static final int MAX_FIRST_PINGS = 256;
@@ -80,7 +84,11 @@ final class ProbeActions implements DetectorActions {
 
     @Override
     public void contact(NodeId dead) {
-        transmitter.introduce(dead, clock.millis());
+        // After a split, the introductions of all members to the other side would be much of the load.
+        if (!transmitter.wasHeard(dead)
+                || ledger.record(dead).filter(NodeRecord::isDeadByOutage).isEmpty()) {
+            transmitter.introduce(dead, clock.millis());
+        }
         transmitter.send(dead, new Ping(random.nextLong() >>> 1, ledger.digest()), clock.millis());
         transmitter.seek(dead, clock.millis());
     }
@@ -136,6 +144,37 @@ final class ProbeActions implements DetectorActions {
                     "entry",
                     entry.ref().shortText());
         });
+    }
+
+    @Override
+    public void call(NodeId target) {
+        transmitter.send(
+                target, Packet.of(new Ping(random.nextLong() >>> 1, Ping.NO_DIGEST), List.of()), clock.millis());
+    }
+
+    @Override
+    public void declareOutage(List<NodeId> silent) {
+        ledger.outages().declare(silent).forEach(this::write);
+    }
+
+    @Override
+    public void retractOutage(List<NodeId> answered) {
+        ledger.outages().retract(answered, clock.wallMillis()).forEach(this::write);
+    }
+
+    private void write(Outage outage) {
+        if (intake.hasRoom()) {
+            Entry entry = intake.publish(outage);
+            outbox.count("outages.written");
+            outbox.log(
+                    "outage.written",
+                    "unreachable",
+                    outage.silent().size(),
+                    "lastedMillis",
+                    outage.lastedMillis(),
+                    "entry",
+                    entry.ref().shortText());
+        }
     }
 
     @Override

@@ -2,8 +2,10 @@ package dev.weft.controlplane.nodeplane.delivery;
 
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Service;
+import dev.weft.controlplane.detector.KnownOutages;
 import dev.weft.controlplane.detector.Membership;
 import dev.weft.controlplane.detector.Shuffle;
+import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.NodeRecord;
@@ -23,6 +25,7 @@ public final class LedgerMembership implements Membership {
     private final NodeId self;
     private List<NodeId> present = List.of();
     private List<NodeId> dead = List.of();
+    private KnownOutages outages = KnownOutages.NONE;
     private boolean stale = true;
     private boolean awaitsFirstSync;
 
@@ -46,6 +49,12 @@ public final class LedgerMembership implements Membership {
     public List<NodeId> dead() {
         refresh();
         return dead;
+    }
+
+    @Override
+    public KnownOutages outages() {
+        refresh();
+        return outages;
     }
 
     @Override
@@ -156,6 +165,9 @@ public final class LedgerMembership implements Membership {
         }
         List<NodeId> nowPresent = new ArrayList<>();
         List<NodeId> nowDead = new ArrayList<>();
+        Set<NodeId> deadByOutage = new LinkedHashSet<>();
+        boolean areUnderstood =
+                ledger.record(self).filter(NodeRecord::followsOutages).isPresent();
         for (NodeRecord record : ledger.records()) {
             if (record.id().equals(self)) {
                 continue;
@@ -163,12 +175,24 @@ public final class LedgerMembership implements Membership {
             MemberStatus status = record.status();
             if (status.isPresent()) {
                 nowPresent.add(record.id());
+                areUnderstood &= record.followsOutages() || record.announced().isEmpty();
             } else if (status == MemberStatus.DEAD) {
                 nowDead.add(record.id());
+                if (record.isDeadByOutage()) {
+                    deadByOutage.add(record.id());
+                }
             }
         }
         present = List.copyOf(nowPresent);
         dead = List.copyOf(nowDead);
+        outages = new KnownOutages(
+                areUnderstood,
+                deadByOutage,
+                new LinkedHashSet<>(ledger.outages().listedBySelf()),
+                ledger.outages().listingSelf().stream()
+                        .map(Entry::author)
+                        .distinct()
+                        .toList());
         stale = false;
     }
 }

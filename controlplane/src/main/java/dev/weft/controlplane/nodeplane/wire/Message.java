@@ -65,6 +65,9 @@ public sealed interface Message {
 
     /** Asks for an {@link Ack}. */
     record Ping(long probeId, long digest) implements Message {
+        /** In place of a digest: the receiver shall not compare ledgers. */
+        public static final long NO_DIGEST = -1;
+
         @Override
         public Kind kind() {
             return Kind.PING;

@@ -1,0 +1,115 @@
+package dev.weft.controlplane.detector;
+
+import dev.weft.controlplane.identity.NodeId;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.random.RandomGenerator;
+
+/**
+ * Ends an outage with one entry. When a listed member answers the outage's author, the author pings all the others, and
+ * takes those that answer off its list. A member that finds itself listed pings the author, so as to be noticed.
+ */
+final class Reunion {
+    private static final long NEVER = Long.MAX_VALUE;
+
+    /** The author waits while answers keep coming, so that one entry is enough, but no longer than this. */
+    private static final int MAX_GATHERING_PERIODS = 4;
+
+    private final DetectorConfig config;
+    private final Membership members;
+    private final DetectorActions actions;
+    private final Strain strain;
+    private final RandomGenerator random;
+
+    /** The listed members that were pinged in this period, and those that have answered. */
+    private final Set<NodeId> asked = new HashSet<>();
+
+    private final Set<NodeId> answered = new TreeSet<>();
+    private long periodEndsAt = NEVER;
+    private long gatheringEndsAt;
+    private long remindAt = NEVER;
+
+    Reunion(DetectorConfig config, Membership members, DetectorActions actions, Strain strain, RandomGenerator random) {
+        this.config = config;
+        this.members = members;
+        this.actions = actions;
+        this.strain = strain;
+        this.random = random;
+    }
+
+    /** Called when the outages may have changed. */
+    void review(long now) {
+        if (remindAt == NEVER && !members.outages().listingSelf().isEmpty()) {
+            remindAt = now + random.nextLong(periodMillis(now));
+        }
+    }
+
+    /** Only an answer counts: over a one-way link, the member would be listed again and again. */
+    void heardFrom(NodeId node, long now) {
+        if (members.outages().listedBySelf().contains(node)) {
+            ask(node);
+            periodEndsAt = Math.min(periodEndsAt, now + periodMillis(now));
+        }
+        if (remindAt != NEVER && members.outages().listingSelf().equals(List.of(node))) {
+            // The author has noticed this node, and has enough to do.
+            remindAt = now + MAX_GATHERING_PERIODS * periodMillis(now);
+        }
+    }
+
+    void acknowledged(NodeId node, long now) {
+        Set<NodeId> listed = members.outages().listedBySelf();
+        if (!listed.contains(node)) {
+            return;
+        }
+        if (answered.isEmpty()) {
+            asked.add(node);
+            listed.forEach(this::ask);
+            gatheringEndsAt = now + MAX_GATHERING_PERIODS * periodMillis(now);
+        }
+        if (answered.add(node)) {
+            periodEndsAt = answered.containsAll(listed) ? now : Math.min(gatheringEndsAt, now + periodMillis(now));
+        }
+    }
+
+    private void ask(NodeId node) {
+        if (asked.add(node)) {
+            actions.call(node);
+        }
+    }
+
+    private long periodMillis(long now) {
+        return config.probePeriodMillis() * strain.patience(now);
+    }
+
+    long nextMillis() {
+        return Math.min(periodEndsAt, remindAt);
+    }
+
+    void wake(long now) {
+        if (now >= remindAt) {
+            List<NodeId> authors = members.outages().listingSelf();
+            authors.forEach(actions::call);
+            remindAt = authors.isEmpty() ? NEVER : now + periodMillis(now);
+        }
+        if (now >= periodEndsAt) {
+            List<NodeId> back = List.copyOf(answered);
+            endPeriod();
+            if (!back.isEmpty()) {
+                actions.retractOutage(back);
+            }
+        }
+    }
+
+    private void endPeriod() {
+        asked.clear();
+        answered.clear();
+        periodEndsAt = NEVER;
+    }
+
+    void clear() {
+        endPeriod();
+        remindAt = NEVER;
+    }
+}

@@ -1,0 +1,369 @@
+package dev.weft.simulator.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.controlplane.LedgerCopy;
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.ledger.event.Event;
+import dev.weft.controlplane.ledger.inquiry.Explanation;
+import dev.weft.controlplane.ledger.inquiry.OwnPastView;
+import dev.weft.controlplane.ledger.inquiry.PastView;
+import dev.weft.simulator.mesh.SimulatedNode;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A split or another mass failure costs a handful of entries, and ends in one view whatever else goes wrong. */
+@Tag("slow")
+public class MassFailureTest {
+    private static final long SEED = Long.getLong("simulator.seed", 1);
+    private static final int SIZE = 30;
+    private static final int HALF = SIZE / 2;
+
+    /** Two sides with three suspicions and one outage each, and some that cross. */
+    private static final int FEW_ENTRIES = 16;
+
+    private long seed = SEED;
+    private VirtualMesh mesh = new VirtualMesh(SEED, 1, 0);
+
+    /** The pairs of observer and target that have been separated, and those in which a running target seemed dead. */
+    private final Set<List<Integer>> separated = new HashSet<>();
+
+    private final Set<List<Integer>> wronglyDead = new HashSet<>();
+
+    /** For planted bugs; returns the failure message of any failing seed, or null if all pass. */
+    public static @Nullable String anyFinding(long firstSeed, int seeds) {
+        try {
+            for (long seed = firstSeed; seed < firstSeed + Math.min(seeds, 2); seed++) {
+                with(seed).halvesPartAndReuniteWithoutARefutationOfEach();
+                with(seed).theListedRefuteIfTheAuthorIsGone();
+                with(seed).anOldAgentThatComesBackDuringASplitSeesTheSame();
+                with(seed).aOneWaySplitComesToRest();
+            }
+            return null;
+        } catch (AssertionError e) {
+            return e.toString();
+        }
+    }
+
+    private static MassFailureTest with(long seed) {
+        MassFailureTest test = new MassFailureTest();
+        test.seed = seed;
+        return test;
+    }
+
+    @Test
+    void halvesPartAndReuniteWithoutARefutationOfEach() {
+        start(SIZE);
+        long before = written();
+        split(0, HALF, SIZE);
+        await("halves, split", () -> allShow(HALF, HALF), 8_000);
+        run(30_000);
+        assertThat(written() - before).as("seed %d", seed).isLessThanOrEqualTo(FEW_ENTRIES);
+
+        before = written();
+        heal("halves", 3_000);
+        assertThat(written() - before).as("seed %d", seed).isLessThanOrEqualTo(FEW_ENTRIES);
+    }
+
+    @Test
+    void aHundredNodesOnTwoProcessors() {
+        start(100);
+        mesh.runOn(new SharedProcessors(2));
+        long before = written();
+        split(0, 50, 100);
+        await("100 on 2 processors, split", () -> allShow(50, 50), 20_000);
+        run(20_000);
+        long entries = written() - before;
+        heal("100 on 2 processors", 15_000);
+
+        System.out.printf(
+                "measured: %d entries for the split, %d for its end%n", entries, written() - before - entries);
+        assertThat(written() - before).as("seed %d", seed).isLessThanOrEqualTo(4 * FEW_ENTRIES);
+    }
+
+    @Test
+    void aSplitUnderLoss() {
+        start(SIZE);
+        mesh.lose(0.15);
+        split(0, HALF, SIZE);
+        await("15 % loss, split", () -> allShow(HALF, HALF), 20_000);
+        run(20_000);
+        heal("15 % loss", 15_000);
+    }
+
+    @Test
+    void threeSidesThatReuniteOneAfterAnother() {
+        start(SIZE);
+        split(0, 10, 20, SIZE);
+        await("three sides, split", () -> allShow(10, 20), 10_000);
+        Instant since = shown(0, 25).since();
+        run(20_000);
+
+        mesh.heal();
+        split(0, 20, SIZE);
+        await(
+                "three sides, two reunite",
+                () -> mesh.nodes.subList(0, 20).stream().allMatch(node -> shows(node, 20, 10)),
+                5_000);
+        assertThat(shown(0, 25).since()).as("seed %d", seed).isBetween(since.minusSeconds(3), since.plusSeconds(3));
+        heal("three sides", 5_000);
+    }
+
+    @Test
+    void aSplitThatFlaps() {
+        start(SIZE);
+        for (long millis = 1_000; millis <= 9_000; millis += 1_000) {
+            split(0, HALF, SIZE);
+            run(millis);
+            mesh.heal();
+            run(10_000 - millis);
+        }
+        heal("flapping", 15_000);
+    }
+
+    @Test
+    void aOneWaySplitComesToRest() {
+        start(SIZE);
+        for (SimulatedNode one : mesh.nodes.subList(0, HALF)) {
+            for (SimulatedNode other : mesh.nodes.subList(HALF, SIZE)) {
+                mesh.breakOneWay(one, other);
+                separate(one, other);
+            }
+        }
+        run(90_000);
+        long before = mesh.counted("outages.written");
+        run(60_000);
+        assertThat(mesh.counted("outages.written")).as("seed %d", seed).isEqualTo(before);
+        heal("one way", 15_000);
+    }
+
+    @Test
+    void theListedRefuteIfTheAuthorIsGone() {
+        start(SIZE);
+        split(0, HALF, SIZE);
+        await("author gone, split", () -> allShow(HALF, HALF), 8_000);
+        List<SimulatedNode> authors = mesh.nodes.stream()
+                .filter(node -> node.core().counters().containsKey("outages.written"))
+                .toList();
+        assertThat(authors).isNotEmpty();
+        authors.forEach(mesh::losePower);
+        run(20_000);
+        heal("author gone", 30_000);
+    }
+
+    @Test
+    void aRackThatLosesPowerAndComesBack() {
+        start(SIZE);
+        long before = written();
+        List<SimulatedNode> rack = mesh.nodes.subList(20, SIZE);
+        before -= rack.stream().mapToLong(MassFailureTest::written).sum();
+        rack.forEach(mesh::losePower);
+        await("rack, off", () -> allShow(20, 10), 8_000);
+        assertThat(written() - before).as("seed %d", seed).isLessThanOrEqualTo(FEW_ENTRIES / 2);
+
+        rack.forEach(mesh::boot);
+        heal("rack", 5_000);
+    }
+
+    @Test
+    void oneMachineThatIsCutOffAccusesOnlyAFew() {
+        start(SIZE);
+        split(0, 1, SIZE);
+        await("one cut off", () -> shows(mesh.nodes.get(0), 1, SIZE - 1), 60_000);
+        heal("one cut off", 15_000);
+        assertThat(mesh.counted("refutations")).as("seed %d", seed).isLessThanOrEqualTo(FEW_ENTRIES / 2);
+    }
+
+    @Test
+    void aLiarGetsNobodyShownAsDead() {
+        start(SIZE);
+        SimulatedNode liar = mesh.nodes.get(0);
+        // It believes its own lies.
+        mesh.nodes.forEach(victim -> separated.add(List.of(liar.index, victim.index)));
+        for (int round = 1; round <= 3; round++) {
+            List<Long> victims = mesh.nodes.subList(1, round * 10).stream()
+                    .map(node -> liar.core()
+                            .ledger()
+                            .record(node.id)
+                            .orElseThrow()
+                            .incarnation()
+                            .shortHash())
+                    .toList();
+            mesh.sign(liar, new Event.Outage(round, 0, victims));
+            run(5_000);
+        }
+        heal("liar", 15_000);
+    }
+
+    @Test
+    void oldAgentsAmongTheMembersGetAVerdictForEach() {
+        start(SIZE, index -> index % 5 == 0);
+        split(0, HALF, SIZE);
+        await("old agents, split", () -> allShow(HALF, HALF), 20_000);
+        assertThat(mesh.counted("outages.written")).isZero();
+        heal("old agents", 15_000);
+    }
+
+    @Test
+    void anOldAgentThatComesBackDuringASplitSeesTheSame() {
+        start(SIZE, index -> index == 3);
+        SimulatedNode old = mesh.nodes.get(3);
+        mesh.losePower(old);
+        run(15_000);
+        split(0, HALF, SIZE);
+        run(15_000);
+        assertThat(mesh.counted("outages.written")).isPositive();
+
+        mesh.boot(old);
+        run(15_000);
+        // The simulated old agent reads outages, so this looks at what a real one would wait for.
+        assertThat(old.core().ledger().records())
+                .as("seed %d", seed)
+                .filteredOn(record -> !record.accusers().isEmpty())
+                .isNotEmpty()
+                .noneMatch(record -> record.isDeadByOutage());
+        heal("an old agent returns", 15_000);
+    }
+
+    @Test
+    void theLedgerTellsTheSplitAfterwards() {
+        start(SIZE);
+        split(0, HALF, SIZE);
+        run(30_000);
+        Instant during = Instant.ofEpochMilli(mesh.clock().wallMillis());
+        run(30_000);
+        heal("history", 3_000);
+        LedgerCopy ledger = mesh.nodes.get(0).core().ledger().copy();
+
+        assertThat(Explanation.of(ledger, mesh.nodes.get(HALF).id).orElseThrow().lines())
+                .extracting(Explanation.Line::text)
+                .anyMatch(text ->
+                        text.endsWith("lost contact with it and 14 other members at once, as when the network splits"))
+                .anyMatch(text -> text.endsWith("reached it again"));
+        View merged = PastView.at(ledger, during).view();
+        assertThat(merged.count(MemberStatus.DEAD)).isEqualTo(SIZE);
+        OwnPastView own = OwnPastView.of(ledger, merged, during);
+        assertThat(own.view().members())
+                .filteredOn(member -> member.status() == MemberStatus.ALIVE)
+                .extracting(Member::id)
+                .containsExactlyInAnyOrderElementsOf(mesh.nodes.subList(0, HALF).stream()
+                        .map(node -> node.id)
+                        .toList());
+        assertThat(own.disputes()).hasSize(HALF);
+    }
+
+    private void start(int size) {
+        start(size, index -> false);
+    }
+
+    private void start(int size, IntPredicate isOld) {
+        mesh = new VirtualMesh(seed, size, 0);
+        mesh.nodes.forEach(node -> node.announcesLevel = !isOld.test(node.index));
+        mesh.bootAll();
+        // Until then, members that have not been heard from may be starting too.
+        mesh.run(10_000 + 1_000L * size);
+        assertThat(mesh.allShowAlive(size)).isTrue();
+    }
+
+    /** Each side reaches from one bound to the next. */
+    private void split(int... bounds) {
+        for (int side = 1; side < bounds.length - 1; side++) {
+            for (SimulatedNode one : mesh.nodes.subList(bounds[side - 1], bounds[side])) {
+                for (SimulatedNode other : mesh.nodes.subList(bounds[side], mesh.nodes.size())) {
+                    mesh.breakLink(one, other);
+                    separate(one, other);
+                }
+            }
+        }
+    }
+
+    private void separate(SimulatedNode one, SimulatedNode other) {
+        separated.add(List.of(one.index, other.index));
+        separated.add(List.of(other.index, one.index));
+    }
+
+    /** Restores all links, and checks that one true view comes and lasts. */
+    private void heal(String what, long limitMillis) {
+        mesh.heal();
+        int running = (int) running().size();
+        await(what + ", healed", () -> allShow(running, mesh.nodes.size() - running), limitMillis);
+        run(20_000);
+        assertThat(running().stream().map(node -> node.core().shownView()).distinct())
+                .as("seed %d", seed)
+                .hasSize(1);
+        System.out.printf("measured: %s: %d times a reachable member was shown as dead%n", what, wronglyDead.size());
+        assertThat(wronglyDead).as("seed %d", seed).isEmpty();
+    }
+
+    private void await(String what, BooleanSupplier condition, long limitMillis) {
+        long millis = 0;
+        while (!condition.getAsBoolean() && millis < limitMillis) {
+            run(100);
+            millis += 100;
+        }
+        System.out.printf("measured: %s after %d ms%n", what, millis);
+        assertThat(condition.getAsBoolean()).as("%s, seed %d", what, seed).isTrue();
+    }
+
+    private void run(long millis) {
+        for (long passed = 0; passed < millis; passed += 100) {
+            mesh.run(100);
+            List<SimulatedNode> running = running();
+            for (SimulatedNode observer : running) {
+                View view = observer.core().shownView();
+                if (view.count(MemberStatus.DEAD) > 0) {
+                    running.stream()
+                            .filter(target ->
+                                    view.member(target.id).orElseThrow().status() == MemberStatus.DEAD)
+                            .map(target -> List.of(observer.index, target.index))
+                            .filter(pair -> !separated.contains(pair))
+                            .forEach(wronglyDead::add);
+                }
+            }
+            for (SimulatedNode off : mesh.nodes) {
+                if (!off.isRunning()) {
+                    mesh.nodes.forEach(other -> separate(off, other));
+                }
+            }
+        }
+    }
+
+    private List<SimulatedNode> running() {
+        return mesh.nodes.stream().filter(SimulatedNode::isRunning).toList();
+    }
+
+    private boolean allShow(int alive, int dead) {
+        return running().stream().allMatch(node -> shows(node, alive, dead));
+    }
+
+    private static boolean shows(SimulatedNode node, int alive, int dead) {
+        View view = node.core().shownView();
+        return view.count(MemberStatus.ALIVE) == alive && view.count(MemberStatus.DEAD) == dead;
+    }
+
+    private Member shown(int observer, int target) {
+        return mesh.nodes
+                .get(observer)
+                .core()
+                .shownView()
+                .member(mesh.nodes.get(target).id)
+                .orElseThrow();
+    }
+
+    private long written() {
+        return running().stream().mapToLong(MassFailureTest::written).sum();
+    }
+
+    private static long written(SimulatedNode node) {
+        return node.core().ledger().feeds().headSequence(node.id);
+    }
+}
