@@ -137,6 +137,11 @@ public final class FailureDetector {
         return strain.patience(now);
     }
 
+    /** The part of the patience that is due to this machine's own lack of CPU. */
+    public int slowness() {
+        return Math.min(Strain.MAX_PATIENCE, strain.slowness());
+    }
+
     /** The time at which {@link #wake} is next due; {@link Long#MAX_VALUE} if never. */
     public long nextWakeMillis() {
         if (!running) {

@@ -35,7 +35,9 @@ public final class Announcer {
 
     private static final int REFUTATIONS_AT_ONCE = 60;
 
-    /** How long a node that an outage lists waits for the author to take it off the list, times its patience. */
+    /**
+     * How long a node that an outage lists waits for the author to take it off the list, times its machine's slowness.
+     */
     private static final long RETRACTION_MILLIS = 8_000;
 
     private final TokenBucket refutations = new TokenBucket(REFUTATIONS_PER_SECOND, REFUTATIONS_AT_ONCE);
@@ -46,7 +48,7 @@ public final class Announcer {
     private final EntryIntake intake;
     private final GossipRounds gossip;
     private final Outbox outbox;
-    private final IntSupplier patience;
+    private final IntSupplier slowness;
     private final EndpointChangeBackoff places = new EndpointChangeBackoff();
     private @Nullable LocalFacts facts;
     private long repeatAt = Long.MAX_VALUE;
@@ -63,8 +65,8 @@ public final class Announcer {
             EntryIntake intake,
             GossipRounds gossip,
             Outbox outbox,
-            IntSupplier patience) {
-        this.patience = patience;
+            IntSupplier slowness) {
+        this.slowness = slowness;
         this.self = self;
         this.clock = clock;
         this.ledger = ledger;
@@ -161,7 +163,7 @@ public final class Announcer {
      */
     private boolean awaitsRetraction(boolean isListed) {
         listedSince = isListed ? Math.min(listedSince, clock.millis()) : Long.MAX_VALUE;
-        long until = isListed ? listedSince + RETRACTION_MILLIS * patience.getAsInt() : Long.MIN_VALUE;
+        long until = isListed ? listedSince + RETRACTION_MILLIS * slowness.getAsInt() : Long.MIN_VALUE;
         if (clock.millis() >= until) {
             return false;
         }

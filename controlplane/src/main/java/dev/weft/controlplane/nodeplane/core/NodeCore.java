@@ -188,7 +188,7 @@ public final class NodeCore {
         this.retention = new Retention(self, clock, config.retention(), ledger, intake);
         this.ownTimes = new ClockAheadDetector(clock, ledger, ownFeed, intake, outbox);
         this.gossip = new GossipRounds(config, activeRole, ledger, members, news, transmitter, random);
-        this.announcer = new Announcer(self, clock, ledger, ownFeed, intake, gossip, outbox, this::patience);
+        this.announcer = new Announcer(self, clock, ledger, ownFeed, intake, gossip, outbox, this::slowness);
         this.inviter = new Inviter(self, clock, crypto, keys, ledger, members, intake, announcer, random);
         this.ownerDecisions = new OwnerDecisions(ledger, intake, clock);
         this.termsKeeper = new TermsKeeper(ledger, intake, inviter, ownerDecisions);
@@ -732,8 +732,8 @@ public final class NodeCore {
         }
     }
 
-    private int patience() {
-        return detector.patience(clock.millis());
+    private int slowness() {
+        return detector.slowness();
     }
 
     private long ownHead() {
