@@ -17,6 +17,9 @@ final class Reunion {
     /** The author waits while answers keep coming, so that one entry is enough, but no longer than this. */
     private static final int MAX_GATHERING_PERIODS = 4;
 
+    /** A lost ping would cost another entry, and another period. */
+    private static final int PINGS_PER_PERIOD = 3;
+
     private final DetectorConfig config;
     private final Membership members;
     private final DetectorActions actions;
@@ -29,6 +32,7 @@ final class Reunion {
     private final Set<NodeId> answered = new TreeSet<>();
     private long periodEndsAt = NEVER;
     private long gatheringEndsAt;
+    private long repeatAt = NEVER;
     private long remindAt = NEVER;
 
     Reunion(DetectorConfig config, Membership members, DetectorActions actions, Strain strain, RandomGenerator random) {
@@ -67,6 +71,7 @@ final class Reunion {
             asked.add(node);
             listed.forEach(this::ask);
             gatheringEndsAt = now + MAX_GATHERING_PERIODS * periodMillis(now);
+            repeatAt = now + periodMillis(now) / PINGS_PER_PERIOD;
         }
         if (answered.add(node)) {
             periodEndsAt = answered.containsAll(listed) ? now : Math.min(gatheringEndsAt, now + periodMillis(now));
@@ -84,7 +89,7 @@ final class Reunion {
     }
 
     long nextMillis() {
-        return Math.min(periodEndsAt, remindAt);
+        return Math.min(periodEndsAt, Math.min(repeatAt, remindAt));
     }
 
     void wake(long now) {
@@ -99,12 +104,18 @@ final class Reunion {
             if (!back.isEmpty()) {
                 actions.retractOutage(back);
             }
+        } else if (now >= repeatAt) {
+            repeatAt = now + periodMillis(now) / PINGS_PER_PERIOD + 1;
+            members.outages().listedBySelf().stream()
+                    .filter(node -> !answered.contains(node))
+                    .forEach(actions::call);
         }
     }
 
     private void endPeriod() {
         asked.clear();
         answered.clear();
+        repeatAt = NEVER;
         periodEndsAt = NEVER;
     }
 

@@ -294,7 +294,7 @@ public class MassFailureTest {
     /** Restores all links, and checks that one true view comes and lasts. */
     private void heal(String what, long limitMillis) {
         mesh.heal();
-        int running = (int) running().size();
+        int running = running().size();
         await(what + ", healed", () -> allShow(running, mesh.nodes.size() - running), limitMillis);
         run(20_000);
         assertThat(running().stream().map(node -> node.core().shownView()).distinct())

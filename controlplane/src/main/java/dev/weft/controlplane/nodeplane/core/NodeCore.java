@@ -200,7 +200,7 @@ public final class NodeCore {
                 self,
                 config.detector(),
                 members,
-                new ProbeActions(self, clock, ledger, transmitter, intake, outbox, random),
+                new ProbeActions(self, clock, ledger, transmitter, intake, gossip, outbox, random),
                 random);
         TunnelProbes probes = new TunnelProbes(ledger, tunnels, transmitter, detector::patience, random);
         RelayChoice relays = new RelayChoice(self, ledger, members, tunnels, transmitter);

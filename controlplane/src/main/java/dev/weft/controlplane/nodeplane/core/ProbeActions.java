@@ -10,6 +10,7 @@ import dev.weft.controlplane.ledger.event.Event.Outage;
 import dev.weft.controlplane.ledger.event.Event.Suspected;
 import dev.weft.controlplane.nodeplane.delivery.Transmitter;
 import dev.weft.controlplane.nodeplane.replication.EntryIntake;
+import dev.weft.controlplane.nodeplane.replication.GossipRounds;
 import dev.weft.controlplane.nodeplane.step.CoreClock;
 import dev.weft.controlplane.nodeplane.step.LruMap;
 import dev.weft.controlplane.nodeplane.step.Outbox;
@@ -29,6 +30,7 @@ final class ProbeActions implements DetectorActions {
     private final Ledger ledger;
     private final Transmitter transmitter;
     private final EntryIntake intake;
+    private final GossipRounds gossip;
     private final Outbox outbox;
     private final RandomGenerator random;
     private final LruMap<NodeId, FirstPing> firstPings = new LruMap<>(MAX_FIRST_PINGS);
@@ -42,6 +44,7 @@ final class ProbeActions implements DetectorActions {
             Ledger ledger,
             Transmitter transmitter,
             EntryIntake intake,
+            GossipRounds gossip,
             Outbox outbox,
             RandomGenerator random) {
         this.self = self;
@@ -49,6 +52,7 @@ final class ProbeActions implements DetectorActions {
         this.ledger = ledger;
         this.transmitter = transmitter;
         this.intake = intake;
+        this.gossip = gossip;
         this.outbox = outbox;
         this.random = random;
     }
@@ -165,6 +169,8 @@ final class ProbeActions implements DetectorActions {
     private void write(Outage outage) {
         if (intake.hasRoom()) {
             Entry entry = intake.publish(outage);
+            // A member that misses this one entry is wrong about many.
+            gossip.startRepeating(entry, clock.millis());
             outbox.count("outages.written");
             outbox.log(
                     "outage.written",

@@ -24,6 +24,8 @@ public final class SyncDialogue implements EntryIntake.Needs {
     /** A request that leads to follow-up requests is answered only if the rate limit allows all of them. */
     private static final int MIN_ROOM = SyncEngine.MAX_QUESTIONS;
 
+    private static final int FEW_AUTHORS = 3;
+
     private final NodeId self;
     private final CoreClock clock;
     private final BooleanSupplier mayBegin;
@@ -124,8 +126,10 @@ public final class SyncDialogue implements EntryIntake.Needs {
             List<Head> missing = engine.missing(heads.heads());
             List<Packet> beyond = engine.beyond(heads, starts.room(peer, clock.millis()));
             send(peer, from, beyond.isEmpty() && missing.isEmpty() ? engine.nothing() : beyond);
-            // Entries just requested from another peer would arrive twice.
-            if (!starts.isAsking(clock.millis()) || starts.isAsking(peer, clock.millis())) {
+            // Entries just requested from another peer would arrive twice. If that request was lost, a node that lacks
+            // little should not sit out its timeout.
+            boolean asksAnother = starts.isAsking(clock.millis()) && !starts.isAsking(peer, clock.millis());
+            if (!asksAnother || (starts.isOverdue(clock.millis()) && missing.size() <= FEW_AUTHORS)) {
                 offered(peer, from, missing);
             }
         }

@@ -140,6 +140,11 @@ public final class SyncStarts {
         return asked != null && now - askedAt < (isPatient ? PATIENT_ANSWER_MILLIS : config.syncRetryMillis());
     }
 
+    /** Whether the last request would have been answered by now, were it not for load or loss. */
+    boolean isOverdue(long now) {
+        return now - askedAt >= config.syncRetryMillis();
+    }
+
     boolean isAsking(NodeId peer, long now) {
         return peer.equals(asked) && isAsking(now);
     }
