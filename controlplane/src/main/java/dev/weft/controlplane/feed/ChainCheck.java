@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Verifies stored entries as they are read, ordered by author and number. Each entry must follow a stored one, and the
- * heads, which no successor's hash vouches for, must have valid signatures. Up to the base of a pruned feed, each entry
- * is verified by its own signature.
+ * Verifies stored entries as they are read, ordered by author and number. Each entry must follow a stored one, except
+ * up to the base of a pruned feed. An entry contains the hash of its predecessor, so its signature vouches for the
+ * whole chain before it, and only the entries that nothing follows need their own signatures verified.
  */
 final class ChainCheck {
     private final Predicate<Entry> hasValidSignature;
@@ -40,19 +40,21 @@ final class ChainCheck {
                 wrong = advance(isNextLevel);
             }
         }
-        long base = bases.getOrDefault(entry.author(), 1L);
-        if (wrong.isEmpty() && base > 1 && entry.sequence() <= base) {
-            wrong = hasValidSignature.test(entry) ? "" : entry + " has a wrong signature";
-        } else if (wrong.isEmpty() && entry.sequence() > 1) {
-            List<Entry> followedBy =
-                    before.stream().filter(entry::follows).limit(1).toList();
-            followed.addAll(followedBy);
-            if (followedBy.isEmpty()) {
-                wrong = entry + " does not follow an entry before it";
-            }
+        if (wrong.isEmpty() && !findPredecessor(entry) && entry.sequence() > bases.getOrDefault(entry.author(), 1L)) {
+            wrong = entry + " does not follow an entry before it";
         }
         current.add(entry);
         return wrong;
+    }
+
+    private boolean findPredecessor(Entry entry) {
+        for (Entry earlier : before) {
+            if (entry.follows(earlier)) {
+                followed.add(earlier);
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Completes the check after the last entry. */

@@ -50,6 +50,9 @@ public final class Entry {
     private final int bodyLength;
     private final byte[] hash;
 
+    /** Set before a store hands the entry out, and never after. */
+    private boolean isVouchedFor;
+
     private Entry(Payload parts, int payloadLength, byte[] wire) {
         this.authorKey = parts.authorKey;
         this.author = NodeId.of(parts.authorKey);
@@ -97,10 +100,19 @@ public final class Entry {
         return new Entry(parts, outer.payload.length, wire.clone());
     }
 
+    /** Whether the author has signed this entry. For an entry that a store has loaded, this is already known. */
     public boolean hasValidSignature(Crypto crypto) {
+        if (isVouchedFor) {
+            return true;
+        }
         byte[] payload = Arrays.copyOfRange(wire, payloadEnd() - payloadLength, payloadEnd());
         byte[] signature = Arrays.copyOfRange(wire, wire.length - Crypto.SIGNATURE_BYTES, wire.length);
         return crypto.verify(authorKey, signedBytes(payload), signature);
+    }
+
+    /** Records that this entry has passed a complete {@link ChainCheck}, which spares it a second proof. */
+    void vouchFor() {
+        isVouchedFor = true;
     }
 
     private int payloadEnd() {

@@ -194,6 +194,7 @@ public final class SqliteFeedStore implements FeedStore {
                 entries.add(entry);
             }
             refuse(check.finish());
+            entries.forEach(Entry::vouchFor);
         } catch (SQLException e) {
             throw StoreFile.damaged(file, remedy, String.valueOf(e.getMessage()), e);
         }

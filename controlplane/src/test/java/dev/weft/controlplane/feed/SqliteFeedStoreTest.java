@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.NetworkId;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -16,10 +18,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.sqlite.SQLiteConfig;
 
 /** The store gives back exactly what was put into it, or says that it cannot. */
@@ -180,20 +186,66 @@ class SqliteFeedStoreTest {
         }
         sql("UPDATE entry SET sequence = 9 WHERE sequence = 2");
         assertRefused(file, "wrong key");
-        Entry forged = Entry.sign(
-                Chain.CRYPTO,
-                new Chain(random).key,
-                chain.publicKey,
-                2,
-                chain.entries.get(0).hash(),
-                5,
-                77,
-                new byte[0]);
         Path other = folder.resolve("forged.db");
         try (SqliteFeedStore store = open(other)) {
-            store.append(List.of(chain.entries.get(0), forged), true);
+            store.append(List.of(chain.entries.get(0), forged(chain, 2)), true);
         }
         assertRefused(other, "wrong signature");
+    }
+
+    @Test
+    void loadingVerifiesOneSignatureForEachUnbrokenChain() {
+        List<Entry> entries = entries(3, 20);
+        Pruning pruning = new Pruning(entries.get(0).author(), 15, Set.of(5L, 6L, 7L));
+        AtomicInteger verified = new AtomicInteger();
+        Crypto counting = (Crypto) Proxy.newProxyInstance(
+                Crypto.class.getClassLoader(), new Class<?>[] {Crypto.class}, (proxy, method, arguments) -> {
+                    verified.incrementAndGet();
+                    return method.invoke(Chain.CRYPTO, arguments);
+                });
+        try (SqliteFeedStore store = SqliteFeedStore.open(file, NETWORK, counting, MAX_ENTRY_BYTES)) {
+            store.write(entries, List.of(pruning), true);
+            assertThat(store.load()).hasSize(50).allMatch(entry -> entry.hasValidSignature(counting));
+        }
+        // The three heads, and entries 1 and 7 of the pruned feed.
+        assertThat(verified).hasValue(5);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1, wrong signature",
+        "3, wrong signature",
+        "4, wrong signature",
+        "6, does not follow",
+        "7, does not follow",
+        "8, wrong signature"
+    })
+    void aForgedEntryIsNoticedWhereverItStands(int sequence, String reason) {
+        Chain chain = new Chain(random).write(8);
+        List<Entry> entries = new ArrayList<>(chain.entries);
+        entries.set(sequence - 1, forged(chain, sequence));
+        try (SqliteFeedStore store = open(file)) {
+            store.write(entries, List.of(new Pruning(entries.get(0).author(), 6, Set.of(3L, 4L))), true);
+        }
+        assertRefused(file, reason);
+    }
+
+    @Test
+    void aForgedEntryBesideAGenuineChainIsNoticed() {
+        Chain chain = new Chain(random).write(4);
+        try (SqliteFeedStore store = open(file)) {
+            store.append(chain.entries, true);
+            store.append(List.of(forged(chain, 2)), true);
+        }
+        assertRefused(file, "wrong signature");
+    }
+
+    /** An entry that fits behind its predecessor, but is signed with another key. */
+    private Entry forged(Chain chain, int sequence) {
+        byte[] previous = sequence == 1
+                ? Entry.noPrevious()
+                : chain.entries.get(sequence - 2).hash();
+        return Entry.sign(Chain.CRYPTO, new Chain(random).key, chain.publicKey, sequence, previous, 5, 77, new byte[0]);
     }
 
     @Test
