@@ -62,7 +62,7 @@ final class EventLoop {
     private long statusFrom;
     private boolean statusNews;
     private boolean hasStoreProblem;
-    private final PublishPace pace = new PublishPace();
+    private final PublishPace pace = new PublishPace(SystemTime.now().millis());
 
     /** Whether the view has changed since the last snapshot. */
     private boolean viewNews;
@@ -212,7 +212,7 @@ final class EventLoop {
         long statusAlone = statusNews ? statusAt() : statusFrom + STATUS_ALONE_MILLIS;
         // Timers made due by this turn's input run in the next turn, which then does not wait.
         long timersAt = guard.nextWakeMillis();
-        long publishAt = viewNews ? pace.nextMillis() : Long.MAX_VALUE;
+        long publishAt = viewNews ? publishAt() : Long.MAX_VALUE;
         long wait = Math.min(timersAt, Math.min(statusAlone, publishAt))
                 - SystemTime.now().millis();
         sockets.await(commands.isEmpty() ? wait : 0);
@@ -227,7 +227,7 @@ final class EventLoop {
         }
         Step step = core.takeStep();
         carryOut(step);
-        if (viewNews && (now.millis() >= pace.nextMillis() || mayClose(step))) {
+        if (viewNews && (now.millis() >= publishAt() || mayClose(step))) {
             publish();
         }
         if (core.phase() == Phase.GONE) {
@@ -259,6 +259,10 @@ final class EventLoop {
             }
         }
         return problem;
+    }
+
+    private long publishAt() {
+        return pace.nextMillis(publisher.snapshot().standing());
     }
 
     private long statusAt() {

@@ -1,6 +1,7 @@
 package dev.weft.controlplane.nodeplane;
 
 import dev.weft.controlplane.MeshSize;
+import dev.weft.controlplane.Snapshot.Standing;
 
 /**
  * Spaces out the snapshots of a large mesh. Each costs every listener work for every member, so changes that come close
@@ -11,17 +12,31 @@ final class PublishPace {
     static final long MILLIS_PER_MEMBER = 20;
     static final long MAX_GAP_MILLIS = 2_000;
 
+    /**
+     * Nothing acts on a newcomer's view, so it is rebuilt only now and then, to show how far the first sync has come.
+     */
+    static final long JOINING_GAP_MILLIS = 1_000;
+
     /** When all earlier snapshots are paid for. */
     private long paidAt = Long.MIN_VALUE / 2;
 
     private long gapMillis;
 
+    private long publishedAt;
+
+    /** @param now when the first snapshot, that of the stored ledger, was made */
+    PublishPace(long now) {
+        publishedAt = now;
+    }
+
     /** The earliest time for the next snapshot. */
-    long nextMillis() {
-        return paidAt - (AT_ONCE - 1) * gapMillis;
+    long nextMillis(Standing standing) {
+        long next = paidAt - (AT_ONCE - 1) * gapMillis;
+        return standing == Standing.JOINING ? Math.max(next, publishedAt + JOINING_GAP_MILLIS) : next;
     }
 
     void published(int members, long now) {
+        publishedAt = now;
         gapMillis = members <= MeshSize.SMALL ? 0 : Math.min(MAX_GAP_MILLIS, members * MILLIS_PER_MEMBER);
         // A command's snapshot does not wait, and must not make the others wait longer than one gap.
         paidAt = Math.min(Math.max(paidAt, now) + gapMillis, now + AT_ONCE * gapMillis);
