@@ -44,13 +44,23 @@ final class AgentBench extends MeshBench {
     private static final Duration BETWEEN_JOINS = Duration.ofSeconds(3);
     private static final Pattern READY = Pattern.compile("event=ready .*tookMillis=\"?(\\d+)");
 
-    /** This limit and the next are multiples of a {@link JavaHello} run measured alongside. */
-    private static final double MAX_READY_HELLOS = 10;
+    /**
+     * Somebody who has typed {@code weft join} or restarted the service waits for this, and the mesh's resolver is away
+     * meanwhile. It holds for a first ping too, which is the next thing that they try.
+     */
+    private static final double MAX_WAIT_SECONDS = 2;
 
-    private static final double MAX_CPU_HELLOS_A_MINUTE = 5;
-    private static final int HELLOS = 5;
-    private static final int SECONDS_A_MINUTE = 60;
-    private static final double MAX_PRIVATE_MEGABYTES = 50;
+    /** A ledger up to this length must not make them wait longer. */
+    private static final int USUAL_ENTRIES = 5_000;
+
+    /** With a longer one, the limit is the time after which a resolver's clients give up their first try. */
+    private static final double MAX_LONG_WAIT_SECONDS = 5;
+
+    /** Above this, an idle agent stands out in {@code top}, and eats into the allowance of a small rented machine. */
+    private static final double MAX_REST_CPU_PERCENT = 1;
+
+    /** An eighth of a machine with 512 MB, which has its own work to do. */
+    private static final double MAX_PRIVATE_MEGABYTES = 64;
 
     /** What can be measured. */
     enum Part {
@@ -151,13 +161,13 @@ final class AgentBench extends MeshBench {
             System.err.println("start " + run + " of " + runs);
             int number = 1 + run % nodes;
             lab.end(List.of(number), false);
-            figures.add("readySeconds", "process started -> ready, s", 2, secondsUntilReady(lab, number));
-            figures.add("helloSeconds", "Java's hello, s", 3, JavaHello.run().seconds());
+            figures.add(
+                    "readySeconds", "process started -> ready, s", 2, MAX_WAIT_SECONDS, secondsUntilReady(lab, number));
+            figures.add("helloSeconds", "Java's hello, s", 3, JavaHello.seconds());
             if (!Deadline.of(SEEN_LIMIT).until(() -> mesh.allAlive(all))) {
                 throw new LabException("not all are alive again after " + SEEN_LIMIT.toSeconds() + " s");
             }
         }
-        figures.compare("readySeconds", "helloSeconds", 50, "ready, in hellos of Java", MAX_READY_HELLOS);
     }
 
     /** Starts the agent, and returns how long it took by its own account. */
@@ -194,7 +204,12 @@ final class AgentBench extends MeshBench {
             history.store();
             String key = "ledger" + length;
             String words = "%,d entries: ".formatted(length);
-            figures.add(key + "Seconds", words + "started -> ready, s", 2, secondsUntilReady(lab, number));
+            figures.add(
+                    key + "Seconds",
+                    words + "started -> ready, s",
+                    2,
+                    length <= USUAL_ENTRIES ? MAX_WAIT_SECONDS : MAX_LONG_WAIT_SECONDS,
+                    secondsUntilReady(lab, number));
             figures.add(key + "CpuSeconds", words + "CPU until it answers, s", 2, cpuSeconds(lab, number));
             lab.end(List.of(number), false);
         }
@@ -218,13 +233,17 @@ final class AgentBench extends MeshBench {
                 throw new LabException("no ping was answered in " + SEEN_LIMIT.toSeconds() + " s");
             }
             figures.add(
-                    "pingSeconds", "a newcomer's process starts -> its first ping, s", 2, clock.elapsedMillis() / 1e3);
+                    "pingSeconds",
+                    "a newcomer's process starts -> its first ping, s",
+                    2,
+                    MAX_WAIT_SECONDS,
+                    clock.elapsedMillis() / 1e3);
             figures.add("pingCpuSeconds", "its agent's CPU until then, s", 2, cpuSeconds(lab, newcomer));
             lab.leave(newcomer);
         }
     }
 
-    private void rest(Lab lab) throws IOException, InterruptedException {
+    private void rest(Lab lab) {
         System.err.println("at rest for " + (settleSeconds + restSeconds) + " s");
         List<Long> agents = IntStream.rangeClosed(1, nodes)
                 .mapToLong(number ->
@@ -238,19 +257,16 @@ final class AgentBench extends MeshBench {
         long start = System.nanoTime();
         rest(Duration.ofSeconds(restSeconds));
         double seconds = (System.nanoTime() - start) / 1e9;
-        double hello = helloCpuSeconds();
         for (int index = 0; index < agents.size(); index++) {
             long pid = agents.get(index);
             double cpu = ProcessUse.cpuSecondsWithChildren(pid) - before.get(index);
             double own = ProcessUse.cpuSeconds(pid) - ownBefore.get(index);
             figures.add(
-                    "restCpuPercent", "at rest: CPU with the programs it runs, % of a core", 2, 100 * cpu / seconds);
-            figures.add(
-                    "restCpuHellos",
-                    "at rest: CPU a minute, in hellos of Java",
-                    1,
-                    MAX_CPU_HELLOS_A_MINUTE,
-                    SECONDS_A_MINUTE * cpu / seconds / hello);
+                    "restCpuPercent",
+                    "at rest: CPU with the programs it runs, % of a core",
+                    2,
+                    MAX_REST_CPU_PERCENT,
+                    100 * cpu / seconds);
             figures.add("restOwnCpuPercent", "at rest: of that, the agent itself, %", 2, 100 * own / seconds);
             figures.add(
                     "privateMegabytes",
@@ -261,13 +277,5 @@ final class AgentBench extends MeshBench {
             figures.add(
                     "residentMegabytes", "resident memory, with shared files", 1, ProcessUse.residentMegabytes(pid));
         }
-    }
-
-    private static double helloCpuSeconds() throws IOException, InterruptedException {
-        double sum = 0;
-        for (int i = 0; i < HELLOS; i++) {
-            sum += JavaHello.run().cpuSeconds();
-        }
-        return sum / HELLOS;
     }
 }

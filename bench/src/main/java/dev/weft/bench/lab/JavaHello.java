@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A hello-world program that measures the cost of the JVM alone. Limits are multiples of this cost, so that they hold
- * on any machine and under any load.
+ * A hello-world program that measures the cost of the JVM alone. The limits of commands are multiples of this cost, so
+ * that they hold on any machine and under any load.
  */
 final class JavaHello {
     private JavaHello() {}
@@ -18,13 +18,6 @@ final class JavaHello {
         Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
         System.out.println("hello");
     }
-
-    /**
-     * The cost of one run.
-     *
-     * @param cpuSeconds summed over all processors
-     */
-    record Run(double seconds, double cpuSeconds) {}
 
     static List<String> command() {
         try {
@@ -48,8 +41,8 @@ final class JavaHello {
         }
     }
 
-    static Run run() throws IOException, InterruptedException {
-        double before = cpuSecondsOfChildren();
+    /** Runs it once, and returns how long that took. */
+    static double seconds() throws IOException, InterruptedException {
         long start = System.nanoTime();
         int exitCode = new ProcessBuilder(command())
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
@@ -60,7 +53,7 @@ final class JavaHello {
         if (exitCode != 0) {
             throw new IllegalStateException("Java's hello ends with " + exitCode);
         }
-        return new Run(seconds, cpuSecondsOfChildren() - before);
+        return seconds;
     }
 
     /** CPU time of all child processes that have exited. */

@@ -5,6 +5,7 @@ import dev.weft.agent.reconcile.GuardedTransfer;
 import dev.weft.agent.reconcile.GuardedTransfer.Passage;
 import dev.weft.agent.rules.RulesJson;
 import dev.weft.bench.ProcessUse;
+import dev.weft.bench.Series;
 import dev.weft.lab.Lab;
 import dev.weft.lab.LabDown;
 import dev.weft.lab.LabUp;
@@ -40,7 +41,12 @@ final class RulesBench extends MeshBench {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     private static final double MAX_BUILT_MILLIS = 1_000;
-    private static final double MAX_LOST_PERCENT = 5;
+
+    /**
+     * One transfer differs from the next by several percent, so nobody notices less than a tenth. Any table costs a few
+     * percent for tracking connections; one that went through the rules one by one would cost far more.
+     */
+    private static final double MAX_LOST_PERCENT = 10;
 
     @Option(
             names = "--runs",
@@ -80,6 +86,7 @@ final class RulesBench extends MeshBench {
         System.err.println(RULES + " rules among " + MEMBERS + " members, " + turns + " times on and off");
         Total with = new Total();
         Total without = new Total();
+        Series lost = new Series();
         try (GuardedTransfer transfer = new GuardedTransfer(folder, MEMBERS, RULES)) {
             // The first builds only warm up the JVM.
             for (int build = -WARM_UP_BUILDS; build < BUILDS; build++) {
@@ -96,20 +103,25 @@ final class RulesBench extends MeshBench {
             transfer.send();
             for (int turn = 0; turn < turns; turn++) {
                 // Alternate the order, so that steady drift affects both cases equally.
+                double share = 1;
                 for (boolean on : turn % 2 == 0 ? new boolean[] {false, true} : new boolean[] {true, false}) {
                     transfer.guard(on);
-                    (on ? with : without).add(transfer.watch(WATCHED_MILLIS));
+                    Passage passage = transfer.watch(WATCHED_MILLIS);
+                    (on ? with : without).add(passage);
+                    double rate = passage.bytes() / passage.seconds();
+                    share = on ? share * rate : share / rate;
                 }
+                lost.add(100 * (1 - share));
             }
         }
         figures.add("megabitsWithout", "without rules, Mbit/s", 0, without.megabits());
         figures.add("megabitsWith", "with rules, Mbit/s", 0, with.megabits());
         figures.add(
                 "lostPercent",
-                "throughput lost to rules, %",
+                "throughput lost to rules in the median turn, %",
                 1,
                 MAX_LOST_PERCENT,
-                100 * (1 - with.megabits() / without.megabits()));
+                lost.median().orElseThrow());
         figures.add(
                 "cpuPercent",
                 "more processor time of the receiving tunnel for a byte, %",
