@@ -1,6 +1,8 @@
 # shellcheck shell=bash
 # ./run manual [FOLDER]: docs/ as HTML with search, which needs neither a network nor a server.
 
+built_manual=${jar%/*}/manual
+
 require_manual_tools() {
     local missing=() pair
     for pair in sphinx:python3-sphinx myst_parser:python3-myst-parser furo:furo; do
@@ -24,11 +26,16 @@ write_manual() { # the folder; an earlier manual in it is replaced
 }
 
 manual() { # the folder, absolute or from the repository's root; by default the one beside the built weft.jar
-    local folder=${1:-${jar%/*}/manual}
+    local folder=${1:-$built_manual}
     [[ $# -le 1 && $folder != -* ]] || fail "manual takes one argument, the folder to write"
     [[ ! -e $folder || -f $folder/searchindex.js || (-d $folder && -z $(ls -A "$folder")) ]] ||
         fail "$folder holds something other than a manual" "name a new or empty folder"
     require_manual_tools
     step "Writing the manual" manual "mend the page that is named above" write_manual "$folder"
     say "The manual begins at $(realpath "$folder")/index.html"
+}
+
+require_manual() { # the one beside the built weft.jar, written anew if anything has changed that it may show
+    local first=$built_manual/index.html
+    [[ -f $first && -z $(find . \( -name target -o -name .git \) -prune -o -newercm "$first" -print -quit) ]] || manual
 }

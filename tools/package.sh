@@ -2,6 +2,7 @@
 # ./run package: the Debian packages, made by debhelper over what the build made.
 
 source "$root/tools/native.sh"
+source "$root/tools/manual.sh"
 
 packages=target/packages
 
@@ -68,11 +69,24 @@ describe_licences() { # package, the stage
         cat packaging/debian/copyright - >"$2/debian/$1.copyright"
 }
 
+# The newest section of CHANGELOG.md that says anything, without its markup and in lines as short as Debian wants them.
+newest_changes() {
+    awk '/^## / { if (said) exit; inside = 1; next }
+        !inside || !NF { next }
+        { said = 1 }
+        sub(/^### /, "") { printf "\n[ %s ]", $0; next }
+        sub(/^- /, "") || !/^ / { printf "\n* %s", $0; next }
+        { sub(/^ +/, ""); printf " %s", $0 }' CHANGELOG.md |
+        sed -E '1d; s/ \(\[[^]]*\]\([^)]*\)\)//g; s/\[([^]]*)\]\([^)]*\)/\1/g; s/\*\*//g' | tr '`' "'" |
+        fold -s -w 76 | sed -E 's/ +$//; s/^[^*[]/  &/; s/^/  /; 2,$s/^  \[ /\n&/'
+}
+
 lay_out() { # version, seconds: everything that the packages hold, beside their description
     local stage=$packages/stage manual=lab/target/manual each
     rm -rf "$packages"
     mkdir -p "$stage/man/weft" "$stage/man/weft-chat"
     cp -r packaging/{debian,firewall} agent/src/main/dist/. "$jar" "$lab_jar" "$chat_jar" "$manual/completion" "$stage"
+    cp -r "$built_manual" "$stage/manual"
     for each in weft weft-chat; do # beside the jar is enough
         native "$root/$stage/$each.jar" "$root/$stage/$each.native"
         (cd "$stage" && zip -qd "$each.jar" '*.so')
@@ -87,7 +101,7 @@ lay_out() { # version, seconds: everything that the packages hold, beside their 
     cat >"$stage/debian/changelog" <<TEXT
 weft ($1) unstable; urgency=medium
 
-  * All changes are in CHANGELOG.md.
+$(newest_changes)
 
  -- Weft maintainers <maintainers@weft.example>  $(LC_ALL=C date -u -d "@$2" -R)
 TEXT
@@ -103,10 +117,12 @@ package() { # nothing, or --check: says what Debian's own check finds, and wheth
     [[ $# -eq 0 || $* == --check ]] || fail "package knows one option, --check"
     require_packaging_tools ${check:+lintian:lintian}
     quick_starts=false build
+    require_manual
     read -r version seconds < <(package_version)
     step "Packing weft $version" package "see the lines above" pack "$version" "$seconds"
     if [[ -n $check ]]; then
         first=$(sha256sum "$packages"/*.deb)
+        manual >/dev/null
         step "Packing it again" package-again "see the lines above" pack "$version" "$seconds"
         [[ $(sha256sum "$packages"/*.deb) == "$first" ]] || fail "two runs made different packages" "compare them with diffoscope"
         step "Looking for what Debian would not like" lintian "mend it, or say in packaging/debian/*.lintian-overrides why it is so" \

@@ -94,7 +94,7 @@ def as_file(inline, static):
 
 
 def finish(page):
-    """The agent serves the manual under the policy of its own page, which forbids inline scripts and styles."""
+    """The agent serves the manual under a policy that forbids inline scripts and styles."""
     static = os.path.relpath(HTML / "_static", page.parent)
     text = re.sub(r"<(script|style)>(.*?)</\1>", lambda inline: as_file(inline, static), page.read_text(), flags=re.S)
     text = text.replace(' style="display: none;"', ' class="undisplayed"')

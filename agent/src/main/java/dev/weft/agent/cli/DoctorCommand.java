@@ -18,6 +18,7 @@ import dev.weft.agent.doctor.KnownMember;
 import dev.weft.agent.doctor.OwnDuties;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.firewall.Duties;
+import dev.weft.agent.http.ManualFiles;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.client.AgentNotRunningException;
 import dev.weft.agent.http.connection.SocketException;
@@ -135,7 +136,14 @@ final class DoctorCommand extends WeftCommand {
         }
         if (findings.stream().anyMatch(finding -> finding.code() != null)) {
             facts.print("help", Style.PLAIN, CODES_HELP);
+            printManual(facts);
         }
+    }
+
+    /** As an address, which most terminals open with a click. */
+    static void printManual(FieldPrinter facts) {
+        ManualFiles.firstPage()
+                .ifPresent(page -> facts.print("manual", page.toUri().toString()));
     }
 
     /** The code may be pasted with its brackets. */

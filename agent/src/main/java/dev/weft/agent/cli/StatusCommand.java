@@ -64,6 +64,7 @@ final class StatusCommand extends PageCommand<StatusJson> {
         if (!status.findings().isEmpty()) {
             facts.print("help", Style.PLAIN, DoctorCommand.CODES_HELP);
         }
+        DoctorCommand.printManual(facts);
     }
 
     private static void print(FindingJson finding, FieldPrinter facts) {

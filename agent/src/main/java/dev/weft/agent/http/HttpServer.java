@@ -148,7 +148,8 @@ final class HttpServer {
         return javalin.unsafe.internalRouter.allHttpHandlers().stream()
                 .map(parsed -> parsed.endpoint)
                 .filter(endpoint -> !NO_ROUTES.contains(endpoint.method.name()))
-                .map(endpoint -> endpoint.method.name() + " " + endpoint.path)
+                .map(endpoint -> endpoint.method.name() + " "
+                        + endpoint.path.replace('<', '{').replace('>', '}'))
                 .toList();
     }
 

@@ -18,6 +18,7 @@ final class PageRoutes {
     void register(RoutesConfig routes) {
         Answers.read(routes, "/", AgentPage.FILES::index);
         Answers.read(routes, "/assets/{name}", AgentPage.FILES::asset);
+        ManualFiles.register(routes);
         Answers.read(routes, "/v1/page", context -> Answers.json(context, PageJson.at(address.get())));
     }
 }

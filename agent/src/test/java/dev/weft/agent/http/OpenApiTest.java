@@ -210,6 +210,8 @@ class OpenApiTest {
                         "GET|/|/|",
                         "GET|/assets/{name}|/assets/app.js|",
                         "GET|/assets/{name}|/assets/other.js|",
+                        "GET|/manual|/manual|",
+                        "GET|/manual/{file}|/manual/index.html|",
                         "GET|/v1/page|/v1/page|",
                         "POST|/v1/console/qr|/v1/console/qr|{\"text\":\"a\"}",
                         "DELETE|/v1/console|/v1/console|",
@@ -308,7 +310,7 @@ class OpenApiTest {
         boolean isText =
                 content.properties().stream().anyMatch(type -> type.getKey().startsWith("text/"));
         if (content.isMissingNode() || isText) {
-            assertThat(reply.status()).isIn(200, 204);
+            assertThat(reply.status()).isIn(200, 204, 302);
             return;
         }
         assertThat(content.properties()).hasSize(1);

@@ -21,6 +21,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -76,6 +77,40 @@ class PageRoutesTest {
             assertThat(get(page.resolve("/assets/..%2findex.html"), "none").statusCode())
                     .isNotEqualTo(200);
             assertThat(server).isNotNull();
+        }
+    }
+
+    @Test
+    void manualIsServedAndNothingBesideIt() throws Exception {
+        Path manual = Files.createDirectories(folder.resolve("share/part")).resolveSibling("");
+        Files.writeString(manual.resolve("index.html"), "first");
+        Files.writeString(manual.resolve("part/long.js"), "x".repeat(100_000));
+        Files.createSymbolicLink(manual.resolve("out.html"), Files.writeString(folder.resolve("secret"), "secret"));
+        try (AgentServer server = AgentServer.start(agent, new ListenAddresses(socket.socket(), free(), 0))) {
+            TestHttp.problem(socket.get("/manual/index.html"), 404, "./run manual");
+            assertThat(CommandRun.in(folder, "status").out()).doesNotContain("file:");
+            System.setProperty(
+                    ManualFiles.PROPERTY,
+                    Files.createSymbolicLink(folder.resolve("manual"), manual).toString());
+            URI page = URI.create(
+                    Json.read(socket.get("/v1/page").body(), PageJson.class).url());
+
+            assertThat(get(page.resolve("/manual/"), "none").headers().firstValue("Location"))
+                    .contains("/manual/index.html");
+            assertThat(get(page.resolve("/manual/index.html"), "none").body()).isEqualTo("first");
+            HttpResponse<String> script = get(page.resolve("/manual/part/long.js"), "none");
+            assertThat(script.body()).hasSize(100_000);
+            assertThat(script.headers().firstValue("Content-Type").orElseThrow())
+                    .startsWith("text/javascript");
+            assertThat(script.headers().firstValue("Content-Security-Policy")).contains(ManualFiles.POLICY);
+            for (String name :
+                    List.of("part", "none.html", "out.html", "../secret", "..%2fsecret", "%2e%2e/secret", "a%00")) {
+                assertThat(socket.get("/manual/" + name).status()).as(name).isIn(400, 404);
+            }
+            assertThat(CommandRun.in(folder, "status").out()).contains("file://" + manual.toRealPath() + "/index.html");
+            assertThat(server).isNotNull();
+        } finally {
+            System.clearProperty(ManualFiles.PROPERTY);
         }
     }
 

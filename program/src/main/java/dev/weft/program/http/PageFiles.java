@@ -71,16 +71,21 @@ public record PageFiles(
         }
     }
 
-    private static void answer(Context context, String name, byte[] bytes) {
-        String etag = etag(bytes);
-        context.header("Content-Security-Policy", CONTENT_SECURITY_POLICY)
+    /** Sets the headers that keep a page to its content security policy, and other sites away from it. */
+    public static void confine(Context context, String policy) {
+        context.header("Content-Security-Policy", policy)
                 .header("X-Content-Type-Options", "nosniff")
                 .header("Referrer-Policy", "no-referrer")
                 .header("Cross-Origin-Opener-Policy", "same-origin")
                 .header("Cross-Origin-Resource-Policy", "same-origin")
                 // Revalidate every time, so that the page's version matches the program's.
-                .header("Cache-Control", "no-cache")
-                .header("ETag", etag);
+                .header("Cache-Control", "no-cache");
+    }
+
+    private static void answer(Context context, String name, byte[] bytes) {
+        String etag = etag(bytes);
+        confine(context, CONTENT_SECURITY_POLICY);
+        context.header("ETag", etag);
         if (etag.equals(context.header("If-None-Match"))) {
             context.status(304);
             return;

@@ -23,12 +23,20 @@ const ON_PAGE = {
 export const needsAction = ({ severity }) => severity === 'error' || severity === 'warning';
 const kindOf = (finding) => (finding.severity === 'error' || finding.code === 'interface-broken' ? 'broken' : needsAction(finding) ? 'doubt' : 'minor');
 
+/** In a tab of its own, so that the page goes on. */
+function entryOf({ code }) {
+  const link = el('a', '', 'Read about it in the manual');
+  link.href = `/manual/4-troubleshoot/troubleshooting.html#${encodeURIComponent(code)}`;
+  link.target = '_blank';
+  return link;
+}
+
 function notice(finding, open) {
   const [view, label, remedy = finding.remedy] = ON_PAGE[finding.code] ?? [];
   return el('li', `notice ${kindOf(finding)}`,
     el('details', '',
       el('summary', '', ...withCommands(view ? finding.evidence.replace(COMMAND, '') : finding.evidence), ' ', el('span', 'soft', `[${finding.code}]`)),
-      el('p', '', ...withCommands(`${finding.cause} ${remedy}`))),
+      el('p', '', ...withCommands(`${finding.cause} ${remedy}`), ' ', entryOf(finding))),
     view && linkTo(view, label),
     finding.id && button('plain', () => open(finding.id), `Show ${finding.name}`));
 }
