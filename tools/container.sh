@@ -6,13 +6,17 @@ source "$root/tools/package.sh"
 
 container_seconds=1200 # on a busy machine; else some 3 minutes
 
-container() { # nothing, or --from and a weft_….deb to upgrade from
+container() { # nothing, or --from and a weft_….deb to upgrade from, or --joins
     local base from=
+    if [[ ${1:-} == --joins && $# -le 2 ]]; then
+        joins "${@:2}"
+        return
+    fi
     if [[ ${1:-} == --from && $# == 2 ]]; then
         from=$(cd "$caller" && realpath -e -- "$2") || fail "there is no package $2"
         shift 2
     fi
-    (($# == 0)) || fail "container knows one option, --from PACKAGE" "for example: ./run container --from weft_0.1.0_all.deb"
+    (($# == 0)) || fail "container knows --from PACKAGE and --joins [PACKAGE]" "for example: ./run container --from weft_0.1.0_all.deb"
     require_base
     command -v ssh >/dev/null || install_programs openssh-client
     package
@@ -29,6 +33,22 @@ container() { # nothing, or --from and a weft_….deb to upgrade from
     step "Typing the README's commands on two machines" readme "fix the README, or the command that failed" \
         as_root unshare --net --mount --pid --fork --kill-child --mount-proc timeout "$container_seconds" \
         packaging/test/readme "$base" "$packages" "$work"
+}
+
+joins() { # a weft_….deb, or nothing for that of these sources
+    local measured
+    (($# == 0)) || measured=$(cd "$caller" && realpath -e -- "$1") || fail "there is no package $1"
+    require_base
+    if (($# == 0)); then
+        package
+        measured=$(echo "$packages"/weft_*.deb)
+    fi
+    work=$(mktemp -d)
+    trap 'as_root rmdir "$work"; give_back' EXIT
+    step "Letting five machines join three (five minutes)" joins "see the lines above" \
+        as_root unshare --net --mount --pid --fork --kill-child --mount-proc timeout "$container_seconds" \
+        packaging/test/joins "$base" "$measured" "$work"
+    say "$(grep '^per member' "$logs/joins.log")"
 }
 
 upgrades() { # the package to begin with, or nothing: what the container installs one after the other
