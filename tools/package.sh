@@ -1,15 +1,17 @@
 # shellcheck shell=bash
 # ./run package: the Debian packages, made by debhelper over what the build made.
 
+source "$root/tools/publisher.sh"
 source "$root/tools/native.sh"
 
 packages=target/packages
 
 # One that grows with each commit: 0.3.0~git20261219181500.04f476e2. A clone asks git; an archive has the commit's time and
-# hash written into packaging/version. What is changed since then adds its own time.
+# hash written into packaging/version. What is changed since then adds its own time. Where the poms name a release, "+git"
+# sorts after it, and ./run release sets plain_version to get that name itself.
 package_version() { # prints: version, seconds since 1970
     local base seconds hash changed
-    base=$(sed -n 's,^  <version>\(.*\)-SNAPSHOT</version>,\1,p' pom.xml)
+    base=$(sed -n 's,^  <version>\(.*\)</version>,\1,p' pom.xml)
     read -r seconds hash <packaging/version
     if [[ -e .git ]]; then
         command -v git >/dev/null || install_programs git >&2
@@ -21,7 +23,12 @@ package_version() { # prints: version, seconds since 1970
         changed=$(find . -name target -prune -o -type f -printf '%Ts\n' | sort -n | tail -n 1)
         seconds=$changed hash=unknown
     fi
-    base+="~git$(date -u -d "@$seconds" +%Y%m%d%H%M%S).${hash:0:8}"
+    if [[ $base == *-SNAPSHOT ]]; then
+        base=${base%-SNAPSHOT}~git
+    elif [[ -n ${changed:-} || -z ${plain_version:-} ]]; then
+        base+=+git
+    fi
+    [[ $base != *git ]] || base+="$(date -u -d "@$seconds" +%Y%m%d%H%M%S).${hash:0:8}"
     if [[ -n ${changed:-} ]]; then
         base+="+$(date -u -d "@$changed" +%Y%m%d%H%M%S)"
         seconds=$changed
@@ -89,8 +96,9 @@ weft ($1) unstable; urgency=medium
 
   * All changes are in CHANGELOG.md.
 
- -- Weft maintainers <maintainers@weft.example>  $(LC_ALL=C date -u -d "@$2" -R)
+ -- $(package_maintainer)  $(LC_ALL=C date -u -d "@$2" -R)
 TEXT
+    awk -v line="Maintainer: $(package_maintainer)" '/^Maintainer:/ { $0 = line } 1' packaging/debian/control >"$stage/debian/control"
 }
 
 pack() { # version, seconds
