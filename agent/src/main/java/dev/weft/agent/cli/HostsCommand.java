@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "An agent that may write the hosts file keeps them there by itself. One that may not, as under systemd, leaves",
-            "them beside its socket; the unit weft-hosts@NAME takes them from there with --apply, which needs root and",
+            "them beside its socket; the unit weft-hosts@NAME takes them from there, as does --apply, which needs root and",
             "accepts nothing but names in .weft. It adds the short names that the setting shortNames lists, writes the",
             "members' SSH host keys, and registers the agent's resolver with systemd-resolved.",
             "",

@@ -32,7 +32,6 @@ public final class ResolvedKeeper {
     private final Clock clock;
     private @Nullable ResolvedLink wanted;
     private @Nullable InetAddress wantedExit;
-    private @Nullable ResolvedLink inFile;
     private long nextMillis;
     private int tries;
     private volatile String problem = "";
@@ -85,17 +84,14 @@ public final class ResolvedKeeper {
             tries = 0;
             problem = "";
             nextMillis = clock.monotonicMillis() + RECHECK_MILLIS;
-            // The unit applies the file whenever it runs, so an earlier wish must not stay there.
-            if (!link.equals(inFile) && Files.exists(file)) {
-                Files.delete(file);
-            }
+            // The unit applies the file whenever it runs, so a wish that is met must not stay there.
+            Files.deleteIfExists(file);
             return;
         }
         if (tries == MAX_QUICK_TRIES + 1) {
             warn("nobody gave " + file + " to systemd-resolved");
         }
         link.write(file);
-        inFile = link;
     }
 
     /** The exit's resolver gets all questions, unless they can go on to the machine's own servers by TLS. */

@@ -90,6 +90,16 @@ class ResolvedKeeperTest {
     }
 
     @Test
+    void requestThatIsMetIsNotAppliedAgainWithEachName() {
+        keeper.update(OWN, null);
+        assertThat(file).exists();
+        servers = "a(iayqs) 1 2 4 10 86 0 217 61053 \"\"";
+        clock.nowMillis += ResolvedKeeper.RETRY_MILLIS;
+        keeper.update(OWN, null);
+        assertThat(file).doesNotExist();
+    }
+
+    @Test
     void withdrawnRequestIsNotLeftForTheUnit() {
         servers = "a(iayqs) 1 2 4 10 86 0 217 61053 \"\"";
         keeper.update(OWN, EXIT);
