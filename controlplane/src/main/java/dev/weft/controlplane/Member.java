@@ -145,6 +145,11 @@ public record Member(
                         terms);
     }
 
+    /** Whether its own name is known. A newcomer goes by its short id until its first announcement. */
+    public boolean hasAnnounced() {
+        return incarnation > 1 || !name.equals(id.shortText());
+    }
+
     /** Returns a copy with the given WireGuard endpoints. */
     public Member withEndpoints(List<Endpoint> others) {
         return new Member(

@@ -147,7 +147,8 @@ public record HostNames(
     }
 
     private static HostNames of(View view, Predicate<Member> isReachedByIpv6) {
-        List<Member> members = named(view);
+        // A newcomer has no tunnel before it has a name, and its short id would change the hosts file a second time.
+        List<Member> members = named(view).stream().filter(Member::hasAnnounced).toList();
         ReservedNames reserved = ReservedNames.in(view);
         Map<NodeId, String> labels = labels(members, reserved);
         Map<NodeId, NamedHost> hosts = new LinkedHashMap<>();

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.weft.agent.testing.FakeClock;
+import dev.weft.agent.testing.MadeUpMesh;
+import dev.weft.agent.testing.SampleLedger;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
@@ -96,6 +98,22 @@ class HostsKeeperTest {
         Files.writeString(hosts, BEFORE);
         keeper.update(Samples.snapshot(members.toArray(Member[]::new)));
         assertThat(logged()).contains("lines=8 cause=drift");
+    }
+
+    @Test
+    void joinChangesTheFileOnce() throws IOException {
+        MadeUpMesh mesh = new MadeUpMesh("lab", "node1", SampleLedger.START);
+        HostsKeeper keeper = keeper();
+        keeper.update(new Snapshot(1, mesh.id(1), Snapshot.Standing.MEMBER, mesh.view()));
+        String before = Files.readString(hosts);
+        int newcomer = mesh.admit();
+        keeper.update(new Snapshot(1, mesh.id(1), Snapshot.Standing.MEMBER, mesh.view()));
+        assertThat(mesh.view().members()).hasSize(2);
+        assertThat(hosts).hasContent(before);
+
+        mesh.announce(newcomer, "node2");
+        keeper.update(new Snapshot(1, mesh.id(1), Snapshot.Standing.MEMBER, mesh.view()));
+        assertThat(hosts).content().contains(" node2.weft ");
     }
 
     @Test

@@ -135,12 +135,22 @@ public final class MadeUpMesh {
         return join(name, issue(inviter, key, true, JoinTerms.NONE), key);
     }
 
+    /** Admits a machine that has not announced itself yet. */
+    public int admit() {
+        return admit(invite, inviteKey);
+    }
+
     private int join(String name, Invite invite, PrivateKey32 inviteKey) {
+        int node = admit(invite, inviteKey);
+        announce(node, name);
+        return node;
+    }
+
+    private int admit(Invite invite, PrivateKey32 inviteKey) {
         Feed feed = new Feed();
         feeds.add(feed);
         byte[] proven = invite.admissionBytes(feed.publicKey, feed.wireguardKey, feed.wireguardKey);
         feed.write(new Event.Admission(invite, feed.wireguardKey, feed.wireguardKey, CRYPTO.sign(inviteKey, proven)));
-        announce(feeds.size(), name);
         return feeds.size();
     }
 

@@ -77,7 +77,8 @@ public final class MeshInterface {
             view.members().stream()
                     .filter(member -> !member.id().equals(self))
                     .filter(member -> member.status().isPresent() || isDead(member))
-                    .filter(MeshInterface::hasAnnounced)
+                    // Until then its name is unknown, and with it the rules that apply to it.
+                    .filter(Member::hasAnnounced)
                     .sorted(Comparator.comparing(
                                     (Member member) -> !member.status().isPresent())
                             .thenComparing(Member::id))
@@ -137,11 +138,6 @@ public final class MeshInterface {
      */
     private static boolean isDead(Member member) {
         return member.status() == MemberStatus.DEAD;
-    }
-
-    /** Until then its name is unknown, and with it the rules that apply to it. */
-    private static boolean hasAnnounced(Member member) {
-        return member.incarnation() > 1 || !member.name().equals(member.id().shortText());
     }
 
     private void add(Member member) {
