@@ -14,6 +14,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.routing.Gateway;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
+import dev.weft.controlplane.routing.Ranges;
 import dev.weft.controlplane.rules.RulesInForce;
 import dev.weft.program.command.ExitCode;
 import java.nio.file.Path;
@@ -165,6 +166,14 @@ class GuestCommandsTest {
         assertThat(only().exit()).isTrue();
         print("guest renew phone --no-exit --output -");
         assertThat(only().exit()).isFalse();
+    }
+
+    @Test
+    void listNamesTheGuestsRangesAlsoWithoutGuests() {
+        String range = Ranges.text(Ranges.guests(mesh.view()).get(0));
+        assertThat(print("guest list")).contains("Guests get their addresses from " + range + " and fd");
+        print("guest remove phone");
+        assertThat(print("guest")).contains("There are no guests", range);
     }
 
     @Test

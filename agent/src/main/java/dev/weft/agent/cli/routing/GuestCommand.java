@@ -51,7 +51,12 @@ public final class GuestCommand extends WeftCommand {
 
     @Override
     protected void run() {
-        show(ask(agent -> agent.get(PATH, GuestsJson.class)), output, this);
+        GuestsJson answer = ask(agent -> agent.get(PATH, GuestsJson.class));
+        show(answer, output, this);
+        List<String> ranges = answer.ranges();
+        if (!output.isJson() && ranges != null) {
+            out().println("Guests get their addresses from " + String.join(" and ", ranges) + ".");
+        }
     }
 
     private static void show(GuestsJson answer, OutputOptions output, WeftCommand command) {

@@ -4,8 +4,13 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** @param notes what keeps guests from working */
-public record GuestsJson(List<GuestJson> guests, List<String> notes) {
+/**
+ * The guests of the network.
+ *
+ * @param ranges from which guests get their addresses; null from an agent before version 0.4
+ * @param notes what keeps guests from working
+ */
+public record GuestsJson(List<GuestJson> guests, @Nullable List<String> ranges, List<String> notes) {
 
     /**
      * A guest to add or to renew. A renewal keeps what is left out.

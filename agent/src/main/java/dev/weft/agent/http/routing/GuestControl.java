@@ -71,6 +71,7 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine) {
         });
         return new GuestsJson(
                 guests,
+                Ranges.guests(view).stream().map(Ranges::text).toList(),
                 guests.isEmpty()
                         ? List.of()
                         : Stream.of(remedies, faults, Decisions.tooOld(view).stream())
@@ -185,6 +186,7 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine) {
         GuestsJson all = list();
         return new GuestsJson(
                 all.guests(),
+                all.ranges(),
                 Stream.concat(idleTags(find(name).value()).stream(), all.notes().stream())
                         .toList());
     }
