@@ -104,6 +104,13 @@ def finish(page):
     page.write_text(text)
 
 
+def bundle_theme():
+    """Debian's Furo takes a style sheet from the web server's /javascript, and imports a script, which a file may not."""
+    style, script = HTML / "_static/styles/furo.css", HTML / "_static/scripts/furo.js"
+    write(style, re.sub(r"@import url\((/javascript/.*?)\);", lambda at: Path("/usr/share" + at[1]).read_text(), style.read_text()))
+    write(script, re.sub(r'^import \w+ from "\./(.*)";', lambda at: script.with_name(at[1]).read_text(), script.read_text()))
+
+
 def main():
     for page in sorted(DOCS.rglob("*.md")) + PROJECT_PAGES:
         copy(page)
@@ -113,6 +120,7 @@ def main():
         sys.exit(1)
     for page in HTML.rglob("*.html"):
         finish(page)
+    bundle_theme()
     for unused in (".buildinfo", "objects.inv", "_static/jquery*", "_static/underscore*", "_static/_sphinx_*", "**/*.map"):
         for file in list(HTML.glob(unused)):
             file.unlink()

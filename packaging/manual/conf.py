@@ -11,6 +11,7 @@ smartquotes = False  # would make a dash of the two hyphens of an option
 
 html_theme = "furo"
 html_title = "The Weft manual"
+html_favicon = "../../agent/src/main/resources/dev/weft/agent/http/page/assets/icon.svg"
 html_static_path = ["static"]
 html_css_files = ["weft.css"]
 html_copy_source = False
