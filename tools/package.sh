@@ -1,15 +1,18 @@
 # shellcheck shell=bash
 # ./run package: the Debian packages, made by debhelper over what the build made.
 
+source "$root/tools/publisher.sh"
 source "$root/tools/native.sh"
+source "$root/tools/manual.sh"
 
 packages=target/packages
 
 # One that grows with each commit: 0.3.0~git20261219181500.04f476e2. A clone asks git; an archive has the commit's time and
-# hash written into packaging/version. What is changed since then adds its own time.
+# hash written into packaging/version. What is changed since then adds its own time. Where the poms name a release, "+git"
+# sorts after it, and ./run release sets plain_version to get that name itself.
 package_version() { # prints: version, seconds since 1970
     local base seconds hash changed
-    base=$(sed -n 's,^  <version>\(.*\)-SNAPSHOT</version>,\1,p' pom.xml)
+    base=$(sed -n 's,^  <version>\(.*\)</version>,\1,p' pom.xml)
     read -r seconds hash <packaging/version
     if [[ -e .git ]]; then
         command -v git >/dev/null || install_programs git >&2
@@ -21,7 +24,12 @@ package_version() { # prints: version, seconds since 1970
         changed=$(find . -name target -prune -o -type f -printf '%Ts\n' | sort -n | tail -n 1)
         seconds=$changed hash=unknown
     fi
-    base+="~git$(date -u -d "@$seconds" +%Y%m%d%H%M%S).${hash:0:8}"
+    if [[ $base == *-SNAPSHOT ]]; then
+        base=${base%-SNAPSHOT}~git
+    elif [[ -n ${changed:-} || -z ${plain_version:-} ]]; then
+        base+=+git
+    fi
+    [[ $base != *git ]] || base+="$(date -u -d "@$seconds" +%Y%m%d%H%M%S).${hash:0:8}"
     if [[ -n ${changed:-} ]]; then
         base+="+$(date -u -d "@$changed" +%Y%m%d%H%M%S)"
         seconds=$changed
@@ -68,11 +76,24 @@ describe_licences() { # package, the stage
         cat packaging/debian/copyright - >"$2/debian/$1.copyright"
 }
 
+# The newest section of CHANGELOG.md that says anything, without its markup and in lines as short as Debian wants them.
+newest_changes() {
+    awk '/^## / { if (said) exit; inside = 1; next }
+        !inside || !NF { next }
+        { said = 1 }
+        sub(/^### /, "") { printf "\n[ %s ]", $0; next }
+        sub(/^- /, "") || !/^ / { printf "\n* %s", $0; next }
+        { sub(/^ +/, ""); printf " %s", $0 }' CHANGELOG.md |
+        sed -E '1d; s/ \(\[[^]]*\]\([^)]*\)\)//g; s/\[([^]]*)\]\([^)]*\)/\1/g; s/\*\*//g' | tr '`' "'" |
+        fold -s -w 76 | sed -E 's/ +$//; s/^[^*[]/  &/; s/^/  /; 2,$s/^  \[ /\n&/'
+}
+
 lay_out() { # version, seconds: everything that the packages hold, beside their description
     local stage=$packages/stage manual=lab/target/manual each
     rm -rf "$packages"
     mkdir -p "$stage/man/weft" "$stage/man/weft-chat"
     cp -r packaging/{debian,firewall} agent/src/main/dist/. "$jar" "$lab_jar" "$chat_jar" "$manual/completion" "$stage"
+    cp -r "$built_manual" "$stage/manual"
     for each in weft weft-chat; do # beside the jar is enough
         native "$root/$stage/$each.jar" "$root/$stage/$each.native"
         (cd "$stage" && zip -qd "$each.jar" '*.so')
@@ -87,10 +108,11 @@ lay_out() { # version, seconds: everything that the packages hold, beside their 
     cat >"$stage/debian/changelog" <<TEXT
 weft ($1) unstable; urgency=medium
 
-  * All changes are in CHANGELOG.md.
+$(newest_changes)
 
- -- Weft maintainers <maintainers@weft.example>  $(LC_ALL=C date -u -d "@$2" -R)
+ -- $(package_maintainer)  $(LC_ALL=C date -u -d "@$2" -R)
 TEXT
+    awk -v line="Maintainer: $(package_maintainer)" '/^Maintainer:/ { $0 = line } 1' packaging/debian/control >"$stage/debian/control"
 }
 
 pack() { # version, seconds
@@ -103,10 +125,12 @@ package() { # nothing, or --check: says what Debian's own check finds, and wheth
     [[ $# -eq 0 || $* == --check ]] || fail "package knows one option, --check"
     require_packaging_tools ${check:+lintian:lintian}
     quick_starts=false build
+    require_manual
     read -r version seconds < <(package_version)
     step "Packing weft $version" package "see the lines above" pack "$version" "$seconds"
     if [[ -n $check ]]; then
         first=$(sha256sum "$packages"/*.deb)
+        manual >/dev/null
         step "Packing it again" package-again "see the lines above" pack "$version" "$seconds"
         [[ $(sha256sum "$packages"/*.deb) == "$first" ]] || fail "two runs made different packages" "compare them with diffoscope"
         step "Looking for what Debian would not like" lintian "mend it, or say in packaging/debian/*.lintian-overrides why it is so" \
