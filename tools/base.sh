@@ -4,11 +4,12 @@
 base_packages=systemd,systemd-sysv,dbus,udev,procps,iproute2,iputils-ping,nftables,kmod,wireguard-tools,wireguard-go,openjdk-17-jre-headless,netbase,man-db,bash-completion,zsh,fish,openssh-server,python3,python3-apt,sudo
 
 fresh_packages=systemd,systemd-sysv,dbus,udev,procps,iproute2,iputils-ping,kmod,netbase,openssh-server,python3,python3-apt,sudo
+mirror_packages="default-jre-headless nftables wireguard-tools curl gpgv"
 systems=target/container
 
 # Makes $systems/NAME: a folder to read only, made once; each container gets a fresh layer over it.
-require_system() { # name, Debian's suite, packages
-    local missing=() pair folder=$systems/$1
+require_system() { # name, Debian's suite, packages, an architecture other than this machine's
+    local missing=() pair folder=$systems/$1 architecture=${4:-$(dpkg --print-architecture)}
     for pair in debootstrap:debootstrap systemd-nspawn:systemd-container pgrep:procps; do
         command -v "${pair%%:*}" >/dev/null || missing+=("${pair#*:}")
     done
@@ -19,7 +20,7 @@ require_system() { # name, Debian's suite, packages
     as_root rm -rf "$folder" "$folder.mirror"
     mkdir -p "$systems"
     step "Making a small Debian ($2) for the containers (some minutes, once)" debootstrap "is this machine online?" \
-        as_root debootstrap --variant=minbase --include="$3" "$2" "$folder"
+        as_root tools/emulated "$architecture" debootstrap --arch="$architecture" --variant=minbase --include="$3" "$2" "$folder"
     printf '%s\n' "$3" >"$folder.done"
 }
 
@@ -39,15 +40,17 @@ require_fresh_systems() {
     command -v patchelf >/dev/null || install_programs patchelf
     for suite in bullseye trixie; do
         require_system "$suite" "$suite" "$fresh_packages"
-        [[ -f $systems/$suite.mirror/Packages ]] ||
+        [[ -f $systems/$suite.mirror/Packages && $(cat "$systems/$suite.mirror/wanted" 2>/dev/null) == "$mirror_packages" ]] ||
             step "Fetching what Weft needs on $suite" mirror "is this machine online?" make_mirror "$suite"
     done
 }
 
 make_mirror() { # suite
-    local system=$root/$systems/$1 mirror=$root/$systems/$1.mirror wanted=(default-jre-headless nftables wireguard-tools)
+    local system=$root/$systems/$1 mirror=$root/$systems/$1.mirror wanted
+    read -ra wanted <<<"$mirror_packages"
     rm -rf "$mirror"
     mkdir -p "$mirror"
+    echo "$mirror_packages" >"$mirror/wanted"
     if [[ $1 == bullseye ]]; then
         wanted+=(openjdk-17-jre-headless)
         backport_wireguard_go "$mirror" || return
@@ -61,7 +64,9 @@ make_mirror() { # suite
 # Downloads what an apt command would install on a system, and leaves that system as it is.
 download_for() { # system, folder for the packages, suites, apt's command…
     local system=$1 folder=$2 suites=$3 keys=$1/usr/share/keyrings/debian-archive-keyring.gpg mirror suite options code=0
+    local architecture
     shift 3
+    architecture=$(dpkg-query --admindir="$system/var/lib/dpkg" --show --showformat='${Architecture}' dpkg)
     read -r _ mirror _ <"$system/etc/apt/sources.list"
     mkdir -p "$folder"/apt/{lists,archives}/partial
     for suite in $suites; do
@@ -69,7 +74,8 @@ download_for() { # system, folder for the packages, suites, apt's command…
     done >"$folder/apt/sources.list"
     options=(-o "Dir::Etc::SourceList=$folder/apt/sources.list" -o Dir::Etc::SourceParts=- -o "Dir::State=$folder/apt"
         -o "Dir::State::status=$system/var/lib/dpkg/status" -o "Dir::Cache=$folder/apt" -o Debug::NoLocking=true
-        -o "APT::Sandbox::User=$(id -un)" -o Acquire::Languages=none)
+        -o "APT::Sandbox::User=$(id -un)" -o Acquire::Languages=none
+        -o "APT::Architecture=$architecture" -o "APT::Architectures=$architecture")
     timeout 120 apt-get "${options[@]}" --error-on=any update &&
         timeout 300 apt-get "${options[@]}" --yes --download-only --no-install-recommends "$@" &&
         find "$folder/apt/archives" -maxdepth 1 -name '*.deb' -exec mv -t "$folder" {} + || code=$?

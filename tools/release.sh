@@ -3,25 +3,27 @@
 
 source "$root/tools/base.sh"
 source "$root/tools/package.sh"
+source "$root/tools/runtime.sh"
 source "$root/tools/image.sh"
+source "$root/tools/release-check.sh"
 
 downloads=target/release
 release_work=target/release-work
-release_check_seconds=1200
+architectures=(amd64 arm64)
 
 # A step runs where a failing command does not end the shell. These steps are long, so they get a shell of their own in which it does.
 strictly() { # function, arguments…
-    bash -euo pipefail -c "$(declare -p root minimum_java version seconds architecture packages systems downloads release_work; declare -f)"'; "$@"' \
-        run "$@"
+    bash -euo pipefail -c "$(declare -p root runtime_java version seconds architectures packages systems downloads release_work
+        declare -f)"'; "$@"' run "$@"
 }
 
 archive() { # tar's arguments: the same files make the same bytes
     tar --create --sort=name --mtime="@$seconds" --owner=0 --group=0 --numeric-owner "$@"
 }
 
-# The packages' files for this architecture, with a Java runtime that holds the modules the jars use.
-make_tarball() {
-    local name=weft-$version-linux-$architecture each modules libc
+# The packages' files for one architecture, with a Java runtime that holds the modules the jars use.
+make_tarball() { # architecture
+    local architecture=$1 name=weft-$version-linux-$1 each libc
     local folder=$release_work/$name
     local home=$folder/root/usr/lib/weft
     mkdir -p "$folder/root"
@@ -31,16 +33,7 @@ make_tarball() {
         find "$each" -mindepth 1 -maxdepth 1 ! -name "$architecture" -exec rm -r {} +
         ln -s "$architecture" "$each/here"
     done
-    modules=$(for each in "$home"/*.jar; do
-        "$JAVA_HOME/bin/jdeps" --multi-release "$minimum_java" --ignore-missing-deps --print-module-deps "$each"
-    done | paste -sd ,)
-    # Elliptic curves are found as a service, which jdeps does not see.
-    "$JAVA_HOME/bin/jlink" --add-modules "$modules,jdk.crypto.ec" --strip-java-debug-attributes --no-header-files --no-man-pages \
-        --output "$home/runtime"
-    # Debian's build of Java keeps its licence outside the modules.
-    [[ -e $home/runtime/legal/java.base/LICENSE ]] ||
-        cat "$JAVA_HOME/docs/copyright" /usr/share/common-licenses/GPL-2 >"$home/runtime/legal/java.base/LICENSE"
-    "$JAVA_HOME/bin/java" -version 2>"$home/runtime/legal/BUILD"
+    link_runtime "$architecture" "$home"
     command install -D -m 644 -t "$folder/steps" packaging/debian/weft.{preinst,postinst,prerm,postrm}
     for each in "$folder"/steps/*; do mv "$each" "$folder/steps/${each##*.}"; done
     cp packaging/tarball/install LICENSE "$folder"
@@ -50,22 +43,24 @@ make_tarball() {
     echo "$architecture with glibc ${libc#*_} or newer" >"$folder/platform"
     echo "$version" >"$folder/version"
     archive --mode=u+w,go=rX -C "$release_work" "$name" | gzip -n >"$downloads/$name.tar.gz"
-    mv "$folder" "$release_work/tarball"
+    mv "$folder" "$release_work/tarball-$architecture"
 }
 
 # In CycloneDX. A property of each component says which downloads contain it.
 make_bill_of_materials() {
-    local home=$release_work/tarball/root/usr/lib/weft java each
-    java=$(sed -n 's/^JAVA_VERSION="\(.*\)"/\1/p' "$home/runtime/release")
+    local home=$release_work/tarball-amd64/root/usr/lib/weft each
     {
         for each in "$home"/weft{,-chat}.jar; do libraries_of "$each"; done | LC_ALL=C sort -u |
             jq -R 'split("\t") | {type: "library", group: .[0], name: .[1], version: .[2], author: .[5],
                 purl: "pkg:maven/\(.[0])/\(.[1])@\(.[2])", licenses: [{license: {id: .[3]}}], hashes: [{alg: "SHA-256", content: .[4]}],
                 in: "packages, tarball, image"}'
-        jq -n --arg version "$java" '{type: "platform", name: "openjdk", $version, purl: "pkg:generic/openjdk@\($version)",
-            licenses: [{expression: "GPL-2.0-only WITH Classpath-exception-2.0"}], in: "tarball, image"}'
-        jq -R 'split("\t") | {type: "library", name: .[0], version: .[1],
-            purl: "pkg:deb/debian/\(.[0] | @uri)@\(.[1] | @uri)?arch=\(.[2])&distro=debian-12", in: "image"}' "$release_work/image-packages"
+        for each in "${architectures[@]}"; do
+            jq -n --arg version "$(<"$release_work/jdk-$each.version")" --arg arch "$each" --arg java "$runtime_java" '{type: "platform",
+                name: "openjdk", $version, purl: "pkg:deb/debian/openjdk-\($java)-jdk-headless@\($version | @uri)?arch=\($arch)&distro=debian-12",
+                licenses: [{expression: "GPL-2.0-only WITH Classpath-exception-2.0"}], in: "tarball, image"}'
+        done
+        LC_ALL=C sort -u "$release_work"/image-*.packages | jq -R 'split("\t") | {type: "library", name: .[0], version: .[1],
+            purl: "pkg:deb/debian/\(.[0] | @uri)@\(.[1] | @uri)?arch=\(.[2])&distro=debian-12", in: "image"}'
     } | jq -s --arg version "$version" '{bomFormat: "CycloneDX", specVersion: "1.5", version: 1,
         metadata: {component: {type: "application", name: "weft", $version, licenses: [{license: {id: "Apache-2.0"}}]}},
         components: map(.properties = [{name: "weft:contained-in", value: .in}] | del(.in))}' >"$downloads/weft-$version.cdx.json"
@@ -79,6 +74,27 @@ make_apt_folder() {
         >"$release_work/Release"
 }
 
+# One line for each thing that keeps the downloads from being published.
+obstacles() {
+    local name
+    for name in repository maintainer security; do
+        [[ -n $(publisher "$name") ]] || echo "The line \"$name\" in packaging/publisher is empty."
+    done
+    [[ -n ${WEFT_SIGNING_KEY:-} ]] || echo "They are signed with a trial key that no longer exists, because WEFT_SIGNING_KEY is not set."
+    [[ $version != *git* ]] || echo "They are made from a snapshot, or from sources with changes that are not committed."
+}
+
+make_page() { # the fingerprint of the key that signs
+    local each
+    cp -RL "$release_work/tarball-amd64/root/usr/lib/weft/manual" "$downloads/manual"
+    for each in "${architectures[@]}"; do
+        jq -n --arg architecture "$each" --arg platform "$(<"$release_work/tarball-$each/platform")" \
+            --arg java "$(patch_of "$(jdk_of "$each")")" '$ARGS.named'
+    done | jq -s --arg version "$version" --arg fingerprint "$1" --arg obstacles "$(obstacles)" --arg repository "$(publisher repository)" \
+        --arg maintainer "$(publisher maintainer)" --arg security "$(publisher security)" '$ARGS.named + {tarballs: .}' |
+        jq -r --rawfile page packaging/page/index.html -f packaging/page/fill.jq >"$downloads/index.html"
+}
+
 sign_downloads() {
     local key=${WEFT_SIGNING_KEY:-}
     if [[ -z $key ]]; then
@@ -90,50 +106,63 @@ sign_downloads() {
     fi
     gpg --local-user "$key" --digest-algo SHA512 --clearsign --output "$downloads/apt/InRelease" "$release_work/Release"
     gpg --armor --export-options export-minimal --export "$key" >"$downloads/apt/weft.asc"
+    gpg --dearmor <"$downloads/apt/weft.asc" >"$downloads/weft.gpg" # gpgv reads only this form
+    make_page "$(gpg --show-keys --with-colons "$downloads/weft.gpg" | awk -F : '$1 == "fpr" && !seen++ { print $10 }')"
     (cd "$downloads" && find . -type f -printf '%P\n' | LC_ALL=C sort | xargs -d '\n' sha256sum) >"$release_work/SHA256SUMS"
     mv "$release_work/SHA256SUMS" "$downloads"
     gpg --local-user "$key" --armor --detach-sign "$downloads/SHA256SUMS"
 }
 
-check_release() {
-    local work tail_lines=60 missing=() pair
-    require_fresh_systems
-    for pair in podman:podman runc:runc ansible-playbook:ansible-core; do
-        command -v "${pair%%:*}" >/dev/null || missing+=("${pair#*:}")
+make_downloads() {
+    local architecture
+    command -v qemu-aarch64-static >/dev/null || install_programs qemu-user-static
+    for architecture in "${architectures[@]}"; do require_system "image-$architecture" bookworm "$image_packages" "$architecture"; done
+    package
+    as_root rm -rf "$downloads" "$release_work" "$logs/released"
+    mkdir -p "$downloads" "$release_work"
+    for architecture in "${architectures[@]}"; do
+        step "Fetching Java for $architecture" jdk "is this machine online?" strictly fetch_jdk "$architecture"
     done
-    ((${#missing[@]} == 0)) || install_programs "${missing[@]}"
-    work=$(mktemp -d)
-    # shellcheck disable=SC2064 # the folder's name as it is now
-    trap "as_root rm -rf '$work'; give_back" EXIT
-    step "Trying the downloads on fresh machines" release-check "the failed checks stand above, all in $logs/release-check.log" \
-        as_root unshare --net --mount --pid --fork --kill-child --mount-proc timeout "$release_check_seconds" \
-        packaging/test/release "$root/$base" "$root/$downloads" "$work"
-    tail -n 1 "$logs/release-check.log"
+    for architecture in "${architectures[@]}"; do
+        step "Making the tarball for $architecture" tarball "see the lines above" strictly make_tarball "$architecture"
+        step "Making the image for $architecture" image "see the lines above; the security updates need a network" \
+            strictly make_image "$architecture"
+    done
+    step "Making the image's index" image-index "see the lines above" strictly make_image_index
+    step "Making the bill of materials" bill "see the lines above" strictly make_bill_of_materials
+    step "Making the apt folder" apt-folder "see the lines above" strictly make_apt_folder
+    step "Making the page, and signing" signing "see the lines above" strictly sign_downloads
+    find "$downloads" -path "$downloads/manual/*" ! -name index.html -prune -o -type f -print | sort
+    for architecture in "${architectures[@]}"; do
+        say "The runtime for $architecture is $(<"$release_work/tarball-$architecture/root/usr/lib/weft/runtime/legal/BUILD")."
+        warn_of_newer_java "$architecture"
+    done
+    as_root rm -rf "$release_work"
+    echo "$version $seconds" >"$logs/released"
+    give_back
 }
 
-release() { # nothing, or --check: then tries the downloads on booted machines
-    local version seconds architecture base
-    [[ $# -eq 0 || $* == --check ]] || fail "release knows one option, --check"
+release() { # nothing, or --check and perhaps its parts: then tries the downloads on booted machines
+    local version seconds base part plain_version=true
+    if [[ $* == --help || $* == -h ]]; then release_usage; return; fi
+    [[ $# -eq 0 || $1 == --check ]] || fail "release knows one option, --check" "./run release --help lists its parts"
+    for part in "${@:2}"; do
+        [[ -n $part && -n ${about_release_part[$part]:-} ]] || fail "the check has no part \"$part\"" "./run release --help lists them"
+    done
+    [[ " ${architectures[*]} " == *" $(dpkg --print-architecture) "* ]] || fail "a release can only be made on amd64 or arm64"
+    require_sound_publisher
     require_root
     require_packaging_tools apt-ftparchive:apt-utils gpg:gpg gpg-agent:gpg-agent jq:jq
     if [[ -n ${WEFT_SIGNING_KEY:-} ]] && ! gpg --list-secret-keys -- "$WEFT_SIGNING_KEY" >/dev/null 2>&1; then
         fail "gpg has no secret key \"$WEFT_SIGNING_KEY\"" "set WEFT_SIGNING_KEY to one that 'gpg --list-secret-keys' shows"
     fi
-    require_system image bookworm "$image_packages"
-    package
+    mkdir -p "$logs"
     read -r version seconds < <(package_version)
-    architecture=$(dpkg --print-architecture)
-    as_root rm -rf "$downloads" "$release_work"
-    mkdir -p "$downloads" "$release_work"
-    step "Making the tarball" tarball "see the lines above" strictly make_tarball
-    step "Making the image" image "see the lines above; the security updates need a network" strictly make_image
-    step "Making the bill of materials" bill "see the lines above" strictly make_bill_of_materials
-    step "Making the apt folder" apt-folder "see the lines above" strictly make_apt_folder
-    step "Signing" signing "see the lines above" strictly sign_downloads
-    as_root rm -rf "$release_work"
-    give_back
-    find "$downloads" -type f | sort
-    [[ -n ${WEFT_SIGNING_KEY:-} ]] ||
-        say "These are signed with a trial key that no longer exists. To publish them, set WEFT_SIGNING_KEY to a key of your gpg."
-    (($# == 0)) || check_release
+    if (($# > 1)) && [[ -f $downloads/SHA256SUMS.asc && $(cat "$logs/released" 2>/dev/null) == "$version $seconds" ]]; then
+        say "The downloads in $downloads were made from these sources, and are checked as they are."
+    else
+        make_downloads
+        [[ -z $(obstacles) ]] || say "These downloads are NOT FOR PUBLICATION, and their page says so:"$'\n'"$(obstacles | sed 's/^/  /')"
+    fi
+    (($# == 0)) || check_release "${@:2}"
 }
