@@ -22,7 +22,7 @@ require_arm_machine() {
     ip link set arm master cable up
     settings+=" systemd.getty_auto=no$(printf ' systemd.mask=%s' systemd-networkd.{service,socket} systemd-logind.service)"
     truncate --size 1G "$work/arm-image.raw" # for the image's files
-    nice qemu-system-aarch64 -M virt -accel tcg,tb-size=512 -cpu cortex-a72 -smp 1 -m 1024 -nodefaults -no-user-config -display none \
+    nice -n 5 qemu-system-aarch64 -M virt -accel tcg,tb-size=512 -cpu cortex-a72 -smp 1 -m 1024 -nodefaults -no-user-config -display none \
         -no-reboot -serial "file:$work/arm.console" -kernel "$arm64_machine/kernel" -initrd "$arm64_machine/initrd" -append "$settings" \
         -drive "if=none,id=disk,format=raw,file=$disk.raw,cache=unsafe" -device virtio-blk-pci,drive=disk \
         -drive "if=none,id=image,format=raw,file=$work/arm-image.raw,readonly=on,file.locking=off" -device virtio-blk-pci,drive=image \
