@@ -66,7 +66,8 @@ make_image_index() {
         add_blob "$layout" index.v1+json | jq --arg name localhost/weft:latest \
         '{schemaVersion: 2, manifests: [.annotations = {"org.opencontainers.image.ref.name": $name, "io.containerd.image.name": $name}]}' \
         >"$layout/index.json"
-    jq -s . "$release_work"/image-*.docker.json >"$layout/manifest.json"
+    jq -s 'map(.RepoTags |= if . == ["localhost/weft:amd64"] then . + ["localhost/weft:latest"] else . end)' \
+        "$release_work"/image-*.docker.json >"$layout/manifest.json"
     echo '{"imageLayoutVersion": "1.0.0"}' >"$layout/oci-layout"
     archive -C "$layout" blobs index.json manifest.json oci-layout >"$downloads/weft-$version.oci.tar"
     cp packaging/image/compose.yaml "$downloads"
