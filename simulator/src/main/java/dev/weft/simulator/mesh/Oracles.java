@@ -138,7 +138,8 @@ final class Oracles {
         Map<PublicKey32, Integer> uses = new HashMap<>();
         for (Member member : view.members()) {
             Invite invite = ledger.record(member.id()).map(NodeRecord::invite).orElse(null);
-            if (invite != null) {
+            // An appointment holds whatever becomes of the admission.
+            if (invite != null && !ledger.rights().wasOwner(member.id())) {
                 int used = uses.merge(invite.inviteKey(), 1, Integer::sum);
                 require(used <= invite.uses(), node, member, "is one more than its invite is for");
             }
