@@ -234,7 +234,7 @@ public final class FailureDetector {
     /** Handles the target's response through a helper. */
     public void acknowledgedByHelper(NodeId target, long probeId, long now) {
         if (probes.acknowledgedByHelper(target, probeId, now)) {
-            rollCall.heardFrom(target);
+            rollCall.heardFrom(target, now);
             checkAgain(target, now);
         }
     }
@@ -254,7 +254,7 @@ public final class FailureDetector {
         startQuiet.heardFrom(node, now);
         probes.heardFrom(node);
         suspicions.heardFrom(node);
-        rollCall.heardFrom(node);
+        rollCall.heardFrom(node, now);
         if (running) {
             reunion.heardFrom(node, now);
         }
@@ -407,7 +407,9 @@ public final class FailureDetector {
             }
             boolean isExcused = !probe.refused && isolation.explains(probe, now);
             conclude(target, probe.refused ? Evidence.REFUSED : Evidence.SILENT, !probe.isCheck && !isExcused, now);
-            if (isExcused) {
+            if (isExcused && probe.isCall) {
+                probes.call(target, false, now);
+            } else if (isExcused) {
                 probes.begin(target, now);
             } else if (probe.isCheck
                     && queries.isSuspect(target)

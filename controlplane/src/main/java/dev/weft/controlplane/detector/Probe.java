@@ -30,6 +30,9 @@ final class Probe {
     /** Whether the probe is only a check, which leads to no accusation; see {@link Probes#check}. */
     boolean isCheck;
 
+    /** Whether the probe is part of a {@link RollCall}, which sets its own pace. */
+    boolean isCall;
+
     int askedHelpers;
     int unheardHelpers;
     private int repeatsLeft;

@@ -70,10 +70,27 @@ final class Probes {
     }
 
     private void open(NodeId target, long now, boolean check) {
-        if (open.size() >= DetectorConfig.MAX_PROBES) {
-            return;
+        if (open.size() < DetectorConfig.MAX_PROBES) {
+            send(target, newProbe(target, now, check), now);
         }
-        Probe probe = new Probe(random.nextLong() >>> Integer.SIZE, now, lifeOf(target), check);
+    }
+
+    /**
+     * Starts a probe for a roll call, in place of any other. The roll call limits their number itself.
+     *
+     * @param check whether it goes without helpers
+     */
+    void call(NodeId target, boolean check, long now) {
+        Probe probe = newProbe(target, now, check);
+        probe.isCall = true;
+        send(target, probe, now);
+    }
+
+    private Probe newProbe(NodeId target, long now, boolean check) {
+        return new Probe(random.nextLong() >>> Integer.SIZE, now, lifeOf(target), check);
+    }
+
+    private void send(NodeId target, Probe probe, long now) {
         probe.deadline = now + directMillis(target, probe, now);
         open.put(target, probe);
         actions.ping(target, probe.id, false);
@@ -84,7 +101,7 @@ final class Probes {
      */
     void hurry(NodeId target, long now) {
         Probe probe = open.get(target);
-        if (probe == null || probe.isCheck) {
+        if (probe == null || probe.isCheck || probe.isCall) {
             return;
         }
         probe.isCheck = true;
@@ -108,11 +125,12 @@ final class Probes {
     }
 
     private long stretched(long millis, Probe probe, long now) {
-        return probe.isCheck ? millis : Math.max(health.scale(millis), millis * strain.patience(now));
+        return probe.isCheck || probe.isCall ? millis : Math.max(health.scale(millis), millis * strain.patience(now));
     }
 
-    int count() {
-        return open.size();
+    boolean isCalling(NodeId target) {
+        Probe probe = open.get(target);
+        return probe != null && probe.isCall;
     }
 
     boolean isOpen(NodeId target) {

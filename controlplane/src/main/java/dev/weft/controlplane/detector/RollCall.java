@@ -22,8 +22,13 @@ import java.util.random.RandomGenerator;
 final class RollCall {
     private static final long NEVER = Long.MAX_VALUE;
 
-    /** Leaves room for the other probes. */
-    private static final int MAX_OPEN_PROBES = DetectorConfig.MAX_PROBES * 3 / 4;
+    private static final int MAX_OPEN_PROBES = 128;
+
+    /** A call sees for itself how slow the members are, so it uses little of the detector's patience in advance. */
+    private static final int MAX_PATIENCE = 2;
+
+    /** A call lasts this many times as long as its slowest answer has taken, as far as the patience allows. */
+    private static final int SLOWEST_ANSWERS = 3;
 
     private static final int MAX_TURNS_OF_ACCUSERS = 4;
 
@@ -49,7 +54,8 @@ final class RollCall {
     private final Set<NodeId> called = new HashSet<>();
     private Phase phase = Phase.CALM;
     private long nextAt = NEVER;
-    private long secondPassAt;
+    private long beganAt;
+    private long lastAnswerAt;
 
     private enum Phase {
         CALM,
@@ -102,8 +108,10 @@ final class RollCall {
                 && suspicions.silent().size() >= needed;
     }
 
-    void heardFrom(NodeId node) {
-        silent.remove(node);
+    void heardFrom(NodeId node, long now) {
+        if (silent.remove(node) != null) {
+            lastAnswerAt = now;
+        }
     }
 
     void clear() {
@@ -127,7 +135,7 @@ final class RollCall {
             return List.of();
         }
         if (phase == Phase.FIRST_PASS && !silent.isEmpty()) {
-            enter(Phase.PAUSE, Math.max(now, secondPassAt));
+            enter(Phase.PAUSE, Math.max(now, secondPassAt(now)));
             return List.of();
         }
         List<NodeId> listed = silent.keySet().stream()
@@ -135,7 +143,18 @@ final class RollCall {
                 .toList();
         silent.clear();
         enter(Phase.RESTING, now + TURNS_OF_REST * turnMillis(now));
-        return listed;
+        // A few may merely be slow, and get the full time of a suspicion.
+        return listed.size() < config.massFailureSuspects(members.present().size() + 1) ? List.of() : listed;
+    }
+
+    /**
+     * A member that merely stands still gets as long as it would to refute a suspicion. In a starved mesh, answers keep
+     * trickling in and put the second pass off; after a split, they come promptly or never.
+     */
+    private long secondPassAt(long now) {
+        long atLeast = suspicionMillis() * Math.min(MAX_PATIENCE, strain.patience(now));
+        long atMost = suspicionMillis() * strain.patience(now);
+        return beganAt + Math.max(atLeast, Math.min(atMost, SLOWEST_ANSWERS * (lastAnswerAt - beganAt)));
     }
 
     private void timeIsUp(long now) {
@@ -143,11 +162,17 @@ final class RollCall {
             case ALARMED -> enter(Phase.WAITING, now + waitMillis(now));
             case WAITING -> {
                 members.present().forEach(node -> members.incarnation(node).ifPresent(life -> silent.put(node, life)));
-                // A member that merely stands still gets as long as it would to refute a suspicion.
-                secondPassAt = now + suspicionMillis(now);
+                beganAt = now;
+                lastAnswerAt = now;
                 beginPass(Phase.FIRST_PASS);
             }
-            case PAUSE -> beginPass(Phase.SECOND_PASS);
+            case PAUSE -> {
+                if (now >= secondPassAt(now)) {
+                    beginPass(Phase.SECOND_PASS);
+                } else {
+                    enter(Phase.PAUSE, secondPassAt(now));
+                }
+            }
             case RESTING -> {
                 enter(Phase.CALM, NEVER);
                 review(now);
@@ -168,11 +193,11 @@ final class RollCall {
 
     /** Longer than a call takes. */
     private long turnMillis(long now) {
-        return 2 * suspicionMillis(now);
+        return 2 * suspicionMillis() * Math.min(2 * MAX_PATIENCE, strain.patience(now));
     }
 
-    private long suspicionMillis(long now) {
-        return config.suspicionMinMillis(members.present().size() + 1) * strain.patience(now);
+    private long suspicionMillis() {
+        return config.suspicionMinMillis(members.present().size() + 1);
     }
 
     private void beginPass(Phase pass) {
@@ -184,12 +209,12 @@ final class RollCall {
     private boolean finishesPass(long now) {
         // Another member's outage may have come first, and a new incarnation is a sign of life.
         silent.entrySet().removeIf(each -> !isPresent(each.getKey(), each.getValue()));
-        called.removeIf(node -> !silent.containsKey(node) || !probes.isOpen(node));
+        called.removeIf(node -> !silent.containsKey(node) || !probes.isCalling(node));
         uncalled.removeIf(node -> !silent.containsKey(node));
-        while (!uncalled.isEmpty() && probes.count() < MAX_OPEN_PROBES) {
+        while (!uncalled.isEmpty() && called.size() < MAX_OPEN_PROBES) {
             NodeId next = uncalled.remove();
             called.add(next);
-            probes.begin(next, now);
+            probes.call(next, phase == Phase.FIRST_PASS, now);
         }
         return uncalled.isEmpty() && called.isEmpty();
     }

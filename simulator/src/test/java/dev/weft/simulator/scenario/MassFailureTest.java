@@ -91,6 +91,32 @@ public class MassFailureTest {
     }
 
     @Test
+    void aSplitSoonAfterAnotherIsNoticedAsSoon() {
+        start(SIZE);
+        for (int round = 1; round <= 3; round++) {
+            split(0, HALF, SIZE);
+            await("split number " + round, () -> allShow(HALF, HALF), 15_000);
+            mesh.heal();
+            await("its end", () -> allShow(SIZE, 0), 15_000);
+        }
+    }
+
+    @Test
+    void aStarvedMeshWritesNoOutage() {
+        start(SIZE);
+        SharedProcessors processors = new SharedProcessors(0.03);
+        mesh.runOn(processors);
+        for (SimulatedNode node : mesh.nodes.subList(0, 6)) {
+            run(20_000);
+            node.changeFacts();
+            mesh.announce(node, node.facts());
+        }
+        processors.leave(2);
+        heal("starved", 15_000);
+        assertThat(mesh.counted("outages.written")).as("seed %d", seed).isZero();
+    }
+
+    @Test
     void aSplitUnderLoss() {
         start(SIZE);
         mesh.lose(0.15);
