@@ -100,7 +100,7 @@ class ConsoleLabTest {
         network.weft(ROUTER, "route", "add", "192.168.1.0/24");
         browser.awaitText("#notices", "Review the offer");
         assertThat(browser.text("#notices")).doesNotContain("weft route approve");
-        browser.click("#notices a");
+        browser.click("#notices a:not([target])");
         browser.awaitText("#waiting", "192.168.1.0/24");
         browser.picture("console-offer");
         press("Approve 192.168.1.0/24 of node2");
