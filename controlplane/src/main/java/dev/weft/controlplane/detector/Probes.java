@@ -218,6 +218,9 @@ final class Probes {
     /** The same after a stall, but with one such ping for each probe: an overloaded node stalls again and again. */
     void resumeAfterStall(long now) {
         open.forEach((target, probe) -> {
+            if (probe.isCall && probe.wasResumed) {
+                return; // the call itself keeps this node busy, and would never end
+            }
             probe.resume(now, directMillis(target, probe, now));
             if (!probe.wasResumed) {
                 probe.wasResumed = true;
@@ -264,7 +267,9 @@ final class Probes {
     private void goIndirect(NodeId target, Probe probe, long now) {
         // Many checks at once mean a partition, where repeats are futile, and a mistaken check harms no other member.
         boolean isOneOfMany = probe.isCheck && open.size() >= DetectorConfig.MANY_FAILURES;
-        probe.goIndirect(now, indirectMillis(target, probe, now), isOneOfMany ? 0 : config.pingRepeats());
+        // A roll call probes twice, so half of the repeats are enough.
+        int repeats = probe.isCall ? (config.pingRepeats() + 1) / 2 : config.pingRepeats();
+        probe.goIndirect(now, indirectMillis(target, probe, now), isOneOfMany ? 0 : repeats);
         boolean last = config.pingRepeats() == 0;
         actions.ping(target, probe.id, last);
         if (last) {
