@@ -3,6 +3,7 @@ package dev.weft.agent.reconcile.tunnel;
 import dev.weft.agent.routing.Topology;
 import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.Member;
+import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.MeshSize;
 import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Service;
@@ -45,6 +46,9 @@ public final class StandingTunnels {
     /** A handshake that fails this soon after the member was in doubt, or has joined, says nothing about firewalls. */
     static final long DOUBT_MILLIS = 30_000;
 
+    /** With this many suspects the mesh may have split, and the rest of the other side is not suspected one by one. */
+    static final int SUSPECTS_OF_A_SPLIT = 3;
+
     private final Set<NodeId> unreachable = new TreeSet<>();
     private final Map<NodeId, Long> doubtedAt = new HashMap<>();
     private boolean isStarted;
@@ -77,10 +81,12 @@ public final class StandingTunnels {
         }
         Map<NodeId, StandingWish> wishes = StandingWish.in(snapshot.view());
         resume(wishes.getOrDefault(self, StandingWish.NONE), nowMillis);
+        Set<NodeId> failed =
+                snapshot.view().count(MemberStatus.SUSPECT) < SUSPECTS_OF_A_SPLIT ? site.unreached : Set.of();
         noteFailures(
                 members,
                 member -> wishes.getOrDefault(member, StandingWish.NONE).covers(self),
-                site,
+                failed,
                 nowMillis);
         long complaints =
                 wishes.values().stream().filter(other -> other.names(self)).count();
@@ -95,7 +101,7 @@ public final class StandingTunnels {
         Set<NodeId> serving = new HashSet<>(reach.relays().values());
         topology.routes().forEach(route -> serving.add(route.router()));
         topology.guests().keySet().forEach(guest -> serving.add(guest.gateway()));
-        if (members.stream().anyMatch(member -> hasNoRecentDoubt(member) && site.unreached.contains(member.id()))) {
+        if (members.stream().anyMatch(member -> hasNoRecentDoubt(member) && failed.contains(member.id()))) {
             members.stream()
                     .filter(member -> member.status().isPresent() && offers(member, Service.RELAY))
                     .map(Member::id)
@@ -124,12 +130,12 @@ public final class StandingTunnels {
         }
     }
 
-    private void noteFailures(List<Member> members, Predicate<NodeId> triesToo, Site site, long nowMillis) {
+    private void noteFailures(List<Member> members, Predicate<NodeId> triesToo, Set<NodeId> failed, long nowMillis) {
         doubtedAt.values().removeIf(at -> nowMillis - at >= DOUBT_MILLIS);
         for (Member member : members) {
             if (!member.status().isUndoubted() || IdleTunnels.isJoining(member)) {
                 doubtedAt.put(member.id(), nowMillis);
-            } else if (site.unreached.contains(member.id())
+            } else if (failed.contains(member.id())
                     && hasNoRecentDoubt(member)
                     && !isTooOld(member)
                     && !triesToo.test(member.id())

@@ -97,6 +97,19 @@ class StandingTunnelsTest {
     }
 
     @Test
+    void aSplitThatIsNotDeclaredYetIsNotMistakenForAFirewall() {
+        Member[] suspects = IntStream.range(10, 10 + StandingTunnels.SUSPECTS_OF_A_SPLIT)
+                .mapToObj(number -> LargeViews.current(member(number, MemberStatus.SUSPECT)))
+                .toArray(Member[]::new);
+
+        assertThat(standing(LargeViews.of(1, Map.of(), suspects), 0, 2)).isEmpty();
+        assertThat(tunnels.wish()).isEqualTo(StandingWish.NONE);
+        assertThat(standing(PLAIN, 1_000, 2))
+                .as("once the suspects have refuted")
+                .containsExactly(2);
+    }
+
+    @Test
     void restartKeepsTheAnnouncedWish() {
         standing(LargeViews.of(1, Map.of(1, naming(2))), 0);
 
