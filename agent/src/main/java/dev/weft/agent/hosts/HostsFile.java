@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The hosts or known-hosts file on disk. It is replaced atomically, so a reader sees either the old or the new file. If
@@ -31,6 +32,9 @@ import java.util.concurrent.TimeUnit;
 final class HostsFile {
     static final int MAX_BYTES = 16 * 1024 * 1024;
     private static final long ABANDONED_SECONDS = 10;
+
+    /** The file's content, and the block that it should hold. */
+    private record Comparison(ByteBuffer content, NetworkId network, List<String> lines) {}
 
     /** The result of an update. */
     enum Outcome {
@@ -51,11 +55,21 @@ final class HostsFile {
     private final ShortNames shortNames;
     private final Clock clock;
 
+    /**
+     * The last comparison that found nothing to do. It is repeated every few seconds, and parses a line for each
+     * address.
+     */
+    private @Nullable Comparison matched;
+
     HostsFile(Path path, BlockKind kind, ShortNames shortNames, Clock clock) {
         this.shortNames = shortNames;
         this.kind = kind;
         this.path = path;
         this.clock = clock;
+    }
+
+    Path path() {
+        return path;
     }
 
     /** Sets the lines of the network's block; an empty list removes the block. */
@@ -89,7 +103,10 @@ final class HostsFile {
 
     private boolean isUpToDate(Path file, NetworkId network, List<String> lines) throws IOException {
         byte[] content = read(file);
-        return Arrays.equals(content, changed(content, network, lines));
+        Comparison comparison = new Comparison(ByteBuffer.wrap(content), network, List.copyOf(lines));
+        boolean matches = comparison.equals(matched) || Arrays.equals(content, changed(content, network, lines));
+        matched = matches ? comparison : null;
+        return matches;
     }
 
     private byte[] changed(byte[] content, NetworkId network, List<String> lines) {

@@ -27,8 +27,7 @@ public final class HostsKeeper {
 
     private static final Logger LOG = LoggerFactory.getLogger(HostsKeeper.class);
 
-    private final @Nullable Path hosts;
-    private final ShortNames shortNames;
+    private final @Nullable HostsFile hosts;
     private final Path wanted;
     private final Clock clock;
     private @Nullable NetworkId network;
@@ -64,15 +63,14 @@ public final class HostsKeeper {
      */
     public HostsKeeper(@Nullable Path hosts, ShortNames shortNames, Path wanted, Clock clock, long takenWithinMillis) {
         this.handOver = new HandOver(Math.max(HAND_OVER_TIMEOUT_MILLIS, takenWithinMillis));
-        this.hosts = hosts;
-        this.shortNames = shortNames;
+        this.hosts = hosts == null ? null : new HostsFile(hosts, BlockKind.HOSTS, shortNames, clock);
         this.wanted = wanted;
         this.clock = clock;
     }
 
     /** Why the names are not in the file, and the remedy; empty if they are there or are disabled. */
     public String problem() {
-        return lastProblem.isEmpty() ? "" : hosts + ": " + lastProblem;
+        return hosts == null || lastProblem.isEmpty() ? "" : hosts.path() + ": " + lastProblem;
     }
 
     /** Updates the file in a network without guests. */
@@ -110,11 +108,11 @@ public final class HostsKeeper {
         }
     }
 
-    private void set(Path file, View view, List<String> lines) {
+    private void set(HostsFile hostsFile, View view, List<String> lines) {
+        Path file = hostsFile.path();
         NetworkId whose = java.util.Objects.requireNonNull(network);
         try {
-            HostsFile.Outcome outcome = new HostsFile(file, BlockKind.HOSTS, shortNames, clock).setBlock(whose, lines);
-            switch (outcome) {
+            switch (hostsFile.setBlock(whose, lines)) {
                 // A sandbox may make the file read-only for this process only.
                 case DENIED, READ_ONLY -> leave(file, whose, lines);
                 case IMMUTABLE -> problem(file, "it is immutable", "chattr -i " + file + "; " + WantedNames.NO_NAMES);

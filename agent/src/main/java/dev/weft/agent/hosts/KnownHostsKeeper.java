@@ -19,6 +19,7 @@ public final class KnownHostsKeeper {
     private static final Logger LOG = LoggerFactory.getLogger(KnownHostsKeeper.class);
 
     private final Path file;
+    private final HostsFile knownHosts;
     private final Path wanted;
     private final Clock clock;
     private final HandOver handOver = new HandOver(HAND_OVER_TIMEOUT_MILLIS);
@@ -27,6 +28,7 @@ public final class KnownHostsKeeper {
     /** @param wanted where to leave the lines when the file cannot be written */
     KnownHostsKeeper(Path hosts, Path wanted, Clock clock) {
         this.file = beside(hosts);
+        this.knownHosts = new HostsFile(file, BlockKind.KNOWN_HOSTS, ShortNames.NONE, clock);
         this.wanted = wanted;
         this.clock = clock;
     }
@@ -77,7 +79,7 @@ public final class KnownHostsKeeper {
             return;
         }
         try {
-            switch (new HostsFile(file, BlockKind.KNOWN_HOSTS, ShortNames.NONE, clock).setBlock(network, lines)) {
+            switch (knownHosts.setBlock(network, lines)) {
                 case WRITTEN, UNCHANGED -> {
                     handOver.done();
                     problem = "";

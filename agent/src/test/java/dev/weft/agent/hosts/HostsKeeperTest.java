@@ -120,6 +120,7 @@ class HostsKeeperTest {
     void namesRemovedByAnotherProgramAreRestored() throws IOException {
         HostsKeeper keeper = keeper();
         keeper.update(snapshot);
+        keeper.update(snapshot); // finds the file in order, and remembers that
         Files.writeString(hosts, "10.0.0.1 new\n");
 
         keeper.update(snapshot);
