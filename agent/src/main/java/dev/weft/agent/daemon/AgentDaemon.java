@@ -67,7 +67,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
 
     static final int ADDRESSES_SETTLE_MILLIS = 300;
     static final int NAMES_SETTLE_MILLIS = 200;
-    static final int NAMES_REST_MILLIS = 5_000;
+    static final int LARGE_MESH_REST_MILLIS = 5_000;
     static final int INTERFACE_POLL_MILLIS = 200;
 
     private static final Logger LOG = LoggerFactory.getLogger(AgentDaemon.class);
@@ -128,12 +128,13 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     /** One network change causes several notifications; a single check after the last one covers them all. */
     private final DelayedTask addressesSoon = new DelayedTask(worker, ADDRESSES_SETTLE_MILLIS, this::announceIfChanged);
 
-    private final DelayedTask routesSoon = new DelayedTask(worker, ADDRESSES_SETTLE_MILLIS, this::checkRoutes);
+    private final DelayedTask routesSoon =
+            new DelayedTask(worker, ADDRESSES_SETTLE_MILLIS, this::restMillis, this::checkRoutes);
     private final DelayedTask announceNow = new DelayedTask(worker, 0, this::announceIfChanged);
     private final DelayedTask stateNow;
     private final DelayedTask rotateNow;
     private final DelayedTask namesSoon =
-            new DelayedTask(worker, NAMES_SETTLE_MILLIS, this::namesRestMillis, this::updateNames);
+            new DelayedTask(worker, NAMES_SETTLE_MILLIS, this::restMillis, this::updateNames);
     private boolean closed;
 
     private AgentDaemon(Parts parts, String version, AnswerText text, String interfaceName) {
@@ -259,7 +260,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     }
 
     private void checkRoutes() {
-        parts.routes().check(controlPlane().snapshot());
+        parts.routes().check(controlPlane().snapshot(), parts.reconciler().silentMembers());
     }
 
     private void runPeriodicChecks() {
@@ -413,11 +414,11 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         return Optional.of(parts.recoveryPhraseFile()).filter(Files::exists);
     }
 
-    /** Each update costs work for every member, so in a large mesh joins that come close together share one. */
-    private long namesRestMillis() {
+    /** Names and routes cost work for every member, so in a large mesh changes that come close together share it. */
+    private long restMillis() {
         Snapshot snapshot = controlPlane().snapshot();
         return MeshSize.isLarge(snapshot.view()) && snapshot.standing() == Snapshot.Standing.MEMBER
-                ? NAMES_REST_MILLIS
+                ? LARGE_MESH_REST_MILLIS
                 : 0;
     }
 

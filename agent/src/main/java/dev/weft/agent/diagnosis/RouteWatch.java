@@ -62,13 +62,18 @@ public final class RouteWatch {
         return last;
     }
 
-    /** Checks the routes and logs any changes. */
-    public void check(Snapshot snapshot) {
+    /**
+     * Checks the routes and logs any changes.
+     *
+     * @param silent the members that the agent's own routes reject; one that has just come back is among them until the
+     *     next pass
+     */
+    public void check(Snapshot snapshot, Set<NodeId> silent) {
         Result now;
         try {
             now = snapshot.view()
                     .member(snapshot.self())
-                    .map(self -> find(snapshot.view(), self))
+                    .map(self -> find(snapshot.view(), self, silent))
                     .orElse(Result.FINE);
         } catch (MachineException e) {
             LOG.debug("cannot read the routes", e);
@@ -84,7 +89,7 @@ public final class RouteWatch {
         last = now;
     }
 
-    private Result find(View view, Member self) {
+    private Result find(View view, Member self, Set<NodeId> silent) {
         List<Route> own = network.link(interfaceName).map(LinkState::routes).orElse(List.of());
         if (own.isEmpty()) {
             return Result.FINE;
@@ -103,6 +108,7 @@ public final class RouteWatch {
                 if (address != null
                         && member.status().isPresent()
                         && !member.equals(self)
+                        && !silent.contains(member.id())
                         && !network.sourceTo(address).equals(Optional.of(source))) {
                     diverted.put(member, address);
                 }

@@ -27,6 +27,7 @@ import dev.weft.agent.reconcile.tunnel.TunnelState;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
@@ -447,6 +448,13 @@ public final class ReconcilePass {
                     before == null ? Set.of() : before.desired().mesh().peers().keySet();
             return keys.stream().collect(Collectors.toMap(key -> key, key -> TunnelState.unknown()));
         }
+    }
+
+    Set<NodeId> silentMembers() {
+        PassResult before = last;
+        return before == null
+                ? Set.of()
+                : before.desired().routing().inputs().tunnels().silent();
     }
 
     /** The guests' peers as they were last read, by key. */

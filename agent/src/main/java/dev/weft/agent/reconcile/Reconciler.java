@@ -13,10 +13,12 @@ import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.MeshSize;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.time.Backoff;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -68,6 +70,9 @@ public final class Reconciler implements AutoCloseable {
 
     /** In a large mesh, the time before which only a revocation, a rule or drift causes a pass. */
     private long restedMillis = Long.MIN_VALUE / 2;
+
+    /** In a large mesh, the time before which pending handshakes are not checked again: each check reads all peers. */
+    private long handshakesRestedMillis = Long.MIN_VALUE / 2;
 
     /** Whether a handshake check has failed since the last pass; further checks wait for the next pass. */
     private boolean handshakeCheckFailed;
@@ -212,6 +217,11 @@ public final class Reconciler implements AutoCloseable {
         return snapshot == null ? Map.of() : reconcilePass.tunnelStates(snapshot.view());
     }
 
+    /** The members whose traffic the last pass has left rejected, because their tunnels were silent. */
+    public Set<NodeId> silentMembers() {
+        return reconcilePass.silentMembers();
+    }
+
     /** The peers of the guests that this machine receives, by key. */
     public Map<PublicKey32, PeerState> guestPeers() {
         return reconcilePass.guestPeers();
@@ -296,8 +306,9 @@ public final class Reconciler implements AutoCloseable {
             } else if (now >= nextPassMillis || isDue(wake, snapshot, now)) {
                 attempt(snapshot);
                 nextPassMillis = clock.monotonicMillis() + untilNextPass();
-            } else {
+            } else if (now >= handshakesRestedMillis) {
                 watchHandshakes();
+                handshakesRestedMillis = endOfRest(snapshot, now);
                 nextPassMillis = reconcilePass.nextPassMillis(nextPassMillis);
             }
         }
@@ -320,7 +331,8 @@ public final class Reconciler implements AutoCloseable {
     private Wake await(long nextPassMillis) {
         long nextPollMillis = handshakeCheckFailed
                 ? Long.MAX_VALUE
-                : reconcilePass.nextPollMillis().orElse(Long.MAX_VALUE);
+                : Math.max(
+                        handshakesRestedMillis, reconcilePass.nextPollMillis().orElse(Long.MAX_VALUE));
         lock.lock();
         try {
             long now = clock.monotonicMillis();
@@ -372,12 +384,17 @@ public final class Reconciler implements AutoCloseable {
             retryMillis = backoff.next();
             reconcilePass.log().failed(e, retryMillis);
         }
-        long end = clock.monotonicMillis();
-        restedMillis = MeshSize.isLarge(snapshot.view()) && !Derivation.isUnknown(snapshot)
-                ? end + Math.min(MAX_REST_MILLIS, REST_FACTOR * (end - start))
-                : end;
+        restedMillis = endOfRest(snapshot, start);
         reportStatus();
         return failure;
+    }
+
+    /** When the rest is over that follows work from {@code startMillis} until now. */
+    private long endOfRest(Snapshot snapshot, long startMillis) {
+        long end = clock.monotonicMillis();
+        return MeshSize.isLarge(snapshot.view()) && !Derivation.isUnknown(snapshot)
+                ? end + Math.min(MAX_REST_MILLIS, REST_FACTOR * (end - startMillis))
+                : end;
     }
 
     private void reportStatus() {
