@@ -60,6 +60,12 @@ final class DeathChecks {
         open.put(node, at);
     }
 
+    /** Schedules a probe, and counts the node's silence only from then on. */
+    void checkAfresh(NodeId node, long at) {
+        doubts.computeIfPresent(node, (same, doubt) -> new Doubt(doubt.life, at));
+        check(node, at);
+    }
+
     boolean isOpen(NodeId node) {
         return open.containsKey(node);
     }

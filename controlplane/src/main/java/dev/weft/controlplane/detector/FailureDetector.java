@@ -48,6 +48,7 @@ import java.util.random.RandomGenerator;
  *   of a mass failure
  *   several are suspected of silence at once        no further accusation or verdict: see {@link RollCall}
  *   an outage of another member lists the target    a verdict of others, checked once a stall would be over
+ *   any verdict of others while a split heals       checked later: see {@link Reunion#settledAt}
  *   a member that this node has listed answers      see {@link Reunion}
  * </pre>
  */
@@ -167,8 +168,9 @@ public final class FailureDetector {
             // On a machine that is short of CPU, probes and their answers are much of the load.
             if (queries.isPresent(node) && ++roundsSkipped >= Math.min(MAX_ROUNDS_PER_PROBE, strain.slowness())) {
                 roundsSkipped = 0;
-                if (rollCall.holdsBack() && !probes.isOpen(node)) {
-                    probes.check(node, now);
+                if (rollCall.holdsBack()) {
+                    // Silence would lead to nothing, but the member expects the ping, and its digest may start a sync.
+                    probes.checkBriefly(node, now);
                 } else {
                     probes.begin(node, now);
                 }
@@ -241,7 +243,18 @@ public final class FailureDetector {
 
     private void checkAgain(NodeId target, long now) {
         if (deaths.isOpen(target)) {
-            deaths.check(target, now + config.probePeriodMillis());
+            scheduleCheck(target, now + config.probePeriodMillis(), now);
+        }
+    }
+
+    private void scheduleCheck(NodeId target, long usualTime, long now) {
+        if (now < reunion.settledAt() && members.refusals(target) == 0) {
+            deaths.checkAfresh(target, reunion.settledAt());
+        } else if (!members.outages().dead().contains(target)) {
+            deaths.check(target, usualTime);
+        } else {
+            // One late check for each listed member, instead of an early one that proves nothing and a second.
+            deaths.check(target, now + standstillMillis());
         }
     }
 
@@ -291,9 +304,9 @@ public final class FailureDetector {
     /** Called when the ledger's information about the member has changed. */
     public void review(NodeId node, long now) {
         if (running) {
+            reunion.review(now);
             reviewMember(node, now);
             rollCall.review(now);
-            reunion.review(now);
         }
     }
 
@@ -342,8 +355,7 @@ public final class FailureDetector {
                 if (isAgreed && couldRefute(node, now) && !deaths.isOpen(node)) {
                     deaths.confirm(node, life);
                 } else if (!deaths.isOpen(node)) {
-                    // One late check for each listed member, instead of an early one that proves nothing and a second.
-                    deaths.check(node, members.outages().dead().contains(node) ? now + standstillMillis() : now);
+                    scheduleCheck(node, now, now);
                 }
             }
             case ALIVE, UNKNOWN -> {}

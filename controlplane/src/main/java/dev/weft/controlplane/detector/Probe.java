@@ -33,6 +33,9 @@ final class Probe {
     /** Whether the probe is part of a {@link RollCall}, which sets its own pace. */
     boolean isCall;
 
+    /** Whether it goes without repeats. */
+    boolean isBrief;
+
     int askedHelpers;
     int unheardHelpers;
     private int repeatsLeft;

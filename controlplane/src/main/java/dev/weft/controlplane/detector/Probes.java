@@ -69,6 +69,15 @@ final class Probes {
         }
     }
 
+    /** Starts a check without repeats, unless the target is already being probed. */
+    void checkBriefly(NodeId target, long now) {
+        if (!open.containsKey(target) && open.size() < DetectorConfig.MAX_PROBES) {
+            Probe probe = newProbe(target, now, true);
+            probe.isBrief = true;
+            send(target, probe, now);
+        }
+    }
+
     private void open(NodeId target, long now, boolean check) {
         if (open.size() < DetectorConfig.MAX_PROBES) {
             send(target, newProbe(target, now, check), now);
@@ -131,10 +140,6 @@ final class Probes {
     boolean isCalling(NodeId target) {
         Probe probe = open.get(target);
         return probe != null && probe.isCall;
-    }
-
-    boolean isOpen(NodeId target) {
-        return open.containsKey(target);
     }
 
     boolean isOpen(NodeId target, long probeId) {
@@ -269,7 +274,7 @@ final class Probes {
         boolean isOneOfMany = probe.isCheck && open.size() >= DetectorConfig.MANY_FAILURES;
         // A roll call probes twice, so half of the repeats are enough.
         int repeats = probe.isCall ? (config.pingRepeats() + 1) / 2 : config.pingRepeats();
-        probe.goIndirect(now, indirectMillis(target, probe, now), isOneOfMany ? 0 : repeats);
+        probe.goIndirect(now, indirectMillis(target, probe, now), isOneOfMany || probe.isBrief ? 0 : repeats);
         boolean last = config.pingRepeats() == 0;
         actions.ping(target, probe.id, last);
         if (last) {

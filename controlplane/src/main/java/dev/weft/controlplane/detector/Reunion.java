@@ -20,6 +20,9 @@ final class Reunion {
     /** A lost ping would cost another entry, and another period. */
     private static final int PINGS_PER_PERIOD = 3;
 
+    /** How long the authors get to bring their lists up to date once a listed member is back, times the slowness. */
+    private static final int SETTLING_PERIODS = 4;
+
     private final DetectorConfig config;
     private final Membership members;
     private final DetectorActions actions;
@@ -34,6 +37,8 @@ final class Reunion {
     private long gatheringEndsAt;
     private long repeatAt = NEVER;
     private long remindAt = NEVER;
+    private long settledAt = Long.MIN_VALUE;
+    private int listedCount;
 
     Reunion(DetectorConfig config, Membership members, DetectorActions actions, Strain strain, RandomGenerator random) {
         this.config = config;
@@ -45,6 +50,11 @@ final class Reunion {
 
     /** Called when the outages may have changed. */
     void review(long now) {
+        int listedBefore = listedCount;
+        listedCount = members.outages().dead().size();
+        if (listedCount < listedBefore) {
+            noteHealing(now);
+        }
         if (remindAt == NEVER && !members.outages().listingSelf().isEmpty()) {
             remindAt = now + random.nextLong(periodMillis(now));
         }
@@ -52,6 +62,9 @@ final class Reunion {
 
     /** Only an answer counts: over a one-way link, the member would be listed again and again. */
     void heardFrom(NodeId node, long now) {
+        if (members.outages().dead().contains(node)) {
+            noteHealing(now);
+        }
         if (members.outages().listedBySelf().contains(node)) {
             ask(node);
             periodEndsAt = Math.min(periodEndsAt, now + periodMillis(now));
@@ -60,6 +73,19 @@ final class Reunion {
             // The author has noticed this node, and has enough to do.
             remindAt = now + MAX_GATHERING_PERIODS * periodMillis(now);
         }
+    }
+
+    /**
+     * Until then a split is healing, and the outages are probably out of date. If all checked the members that they
+     * still list, which are the slowest, those would fall further behind, and be shown as dead by their own side.
+     */
+    long settledAt() {
+        return settledAt;
+    }
+
+    private void noteHealing(long now) {
+        settledAt =
+                now + SETTLING_PERIODS * config.probePeriodMillis() * Math.min(Strain.MAX_PATIENCE, strain.slowness());
     }
 
     void acknowledged(NodeId node, long now) {

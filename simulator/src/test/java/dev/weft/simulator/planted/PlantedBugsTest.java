@@ -264,6 +264,12 @@ class PlantedBugsTest extends PlantedBugs {
                         "answered.add(node);\n            periodEndsAt",
                         MassFailureTest.class),
                 bug(
+                        "a list is believed at once while a split heals",
+                        "detector/FailureDetector.java",
+                        "if (now < reunion.settledAt()",
+                        "if (now < Long.MIN_VALUE",
+                        MassFailureTest.class),
+                bug(
                         "an old agent gets no verdict after an outage",
                         "detector/FailureDetector.java",
                         "if (!outages.areUnderstood()) {",

@@ -47,6 +47,7 @@ public class MassFailureTest {
                 with(seed).theListedRefuteIfTheAuthorIsGone();
                 with(seed).anOldAgentThatComesBackDuringASplitSeesTheSame();
                 with(seed).aOneWaySplitComesToRest();
+                with(seed).aMemberThatStallsWhileASplitHealsIsNotShownAsDeadByItsOwnSide();
             }
             return null;
         } catch (AssertionError e) {
@@ -145,6 +146,27 @@ public class MassFailureTest {
     }
 
     @Test
+    void aMemberThatStallsWhileASplitHealsIsNotShownAsDeadByItsOwnSide() {
+        start(SIZE);
+        split(0, HALF, SIZE);
+        run(30_000);
+        List<SimulatedNode> authors = authors();
+        SimulatedNode slow = mesh.nodes.stream()
+                .filter(node -> !authors.contains(node))
+                .findFirst()
+                .orElseThrow();
+
+        // The other side's author keeps it on its list, which the members that are taken off then believe.
+        mesh.heal();
+        authors.stream().filter(author -> author.index >= HALF).forEach(author -> mesh.breakLink(author, slow));
+        for (int stall = 0; stall < 8; stall++) {
+            mesh.suspend(slow, 1_100);
+            run(1_200);
+        }
+        heal("a stall", 15_000);
+    }
+
+    @Test
     void aSplitThatFlaps() {
         start(SIZE);
         for (long millis = 1_000; millis <= 9_000; millis += 1_000) {
@@ -177,9 +199,7 @@ public class MassFailureTest {
         start(SIZE);
         split(0, HALF, SIZE);
         await("author gone, split", () -> allShow(HALF, HALF), 8_000);
-        List<SimulatedNode> authors = mesh.nodes.stream()
-                .filter(node -> node.core().counters().containsKey("outages.written"))
-                .toList();
+        List<SimulatedNode> authors = authors();
         assertThat(authors).isNotEmpty();
         authors.forEach(mesh::losePower);
         run(20_000);
@@ -361,6 +381,12 @@ public class MassFailureTest {
                 }
             }
         }
+    }
+
+    private List<SimulatedNode> authors() {
+        return mesh.nodes.stream()
+                .filter(node -> node.core().counters().containsKey("outages.written"))
+                .toList();
     }
 
     private List<SimulatedNode> running() {

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Spreads new entries. An author sends its entry directly to all members, unless there are too many: one hop, one
@@ -111,7 +112,7 @@ public final class GossipRounds {
     }
 
     private void broadcast(Entry own, long now) {
-        List<NodeId> peers = somePeers(MAX_BROADCAST_PEERS);
+        List<NodeId> peers = audience(own);
         if (!news.isFrugal() || pendingShares.size() >= MAX_PENDING_SHARES) {
             sendOwn(own, peers, now);
             return;
@@ -121,6 +122,19 @@ public final class GossipRounds {
         for (int from = 0; from < peers.size(); from += peersPerStep) {
             pendingShares.add(new Share(own, peers.subList(from, Math.min(peers.size(), from + peersPerStep)), now));
         }
+    }
+
+    /**
+     * A refutation at the end of a split can come before this side's outage is retracted. The other side would then get
+     * it only by sync, seconds later.
+     */
+    private List<NodeId> audience(Entry own) {
+        Stream<NodeId> listed = own.kind() == EventCodec.ANNOUNCED
+                ? members.outages().dead().stream().filter(transmitter::wasHeard)
+                : Stream.empty();
+        return Stream.concat(somePeers(MAX_BROADCAST_PEERS).stream(), listed)
+                .limit(MAX_BROADCAST_PEERS)
+                .toList();
     }
 
     private void sendNextShare(long now) {
