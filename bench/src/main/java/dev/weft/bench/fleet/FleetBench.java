@@ -259,9 +259,13 @@ final class FleetBench extends BenchCommand {
             splitCost.report("split", "for the split");
             rest(SPLIT_HELD);
             long written = entriesHeldBy(one) + entriesHeldBy(other) - 2 * entries;
+            fleet.readLogs();
+            long verdicts = fleet.beliefs.verdictsShown();
             Cost healCost = new Cost();
             long healed = Fleet.nowMillis();
             fleet.lab.changeFaults(faults -> Faults.NONE);
+            addSeconds(
+                    "healShown", "heal -> all show all alive", healed, fleet.await(nodes, nodes, Beliefs.State.ALIVE));
             addSeconds("heal", "heal -> one view", healed, fleet.awaitOneView(nodes));
             pings.stream()
                     .mapToLong(ping -> ping.awaitReply(healed))
@@ -269,6 +273,8 @@ final class FleetBench extends BenchCommand {
                     .ifPresent(last -> addSeconds("healPing", "heal -> the last pair's ping", healed, last));
             healCost.report("heal", "for the heal");
             pings.forEach(Pings::stop);
+            add("healFalseVerdicts", "false verdicts shown during the heal", 0, (double)
+                    (fleet.beliefs.verdictsShown() - verdicts));
             if (fleet instanceof WeftFleet) {
                 add("splitEntries", "entries written for the split", 0, (double) written);
                 add("healEntries", "entries written for the heal", 0, (double)

@@ -34,7 +34,11 @@ import picocli.CommandLine.Option;
 final class RulesBench extends MeshBench {
     private static final int MAX_RUNS = 1_000;
     private static final int MEMBERS = 500;
-    private static final int RULES = 1_000;
+    private static final int MAX_RULES = 1_000;
+
+    /** The second rule lets the transfer in. */
+    private static final int MIN_RULES = 2;
+
     private static final int WARM_UP_BUILDS = 3;
     private static final int BUILDS = 5;
     private static final long WATCHED_MILLIS = 500;
@@ -60,6 +64,12 @@ final class RulesBench extends MeshBench {
             description = "How often the transfer goes with rules, and as often without (default: ${DEFAULT-VALUE}).")
     private int turns;
 
+    @Option(
+            names = "--rules",
+            defaultValue = "1000",
+            description = "How many rules guard the transfer (default: ${DEFAULT-VALUE}).")
+    private int ruleCount;
+
     public static void main(String[] arguments) {
         Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
         System.exit(new CommandLine(new RulesBench()).execute(arguments));
@@ -69,6 +79,9 @@ final class RulesBench extends MeshBench {
     protected void measure() throws IOException {
         require(runs >= 0 && runs <= MAX_RUNS, "--runs takes 0 to " + MAX_RUNS);
         require(turns >= 0 && turns <= MAX_RUNS, "--turns takes 0 to " + MAX_RUNS);
+        require(
+                ruleCount >= MIN_RULES && ruleCount <= MAX_RULES,
+                "--rules takes %d to %d".formatted(MIN_RULES, MAX_RULES));
         if (turns > 0) {
             transfer();
         }
@@ -79,15 +92,15 @@ final class RulesBench extends MeshBench {
 
     @Override
     protected Map<String, Object> settings() {
-        return Map.of("runs", runs, "turns", turns, "members", MEMBERS, "rules", RULES);
+        return Map.of("runs", runs, "turns", turns, "members", MEMBERS, "rules", ruleCount);
     }
 
     private void transfer() throws IOException {
-        System.err.println(RULES + " rules among " + MEMBERS + " members, " + turns + " times on and off");
+        System.err.println(ruleCount + " rules among " + MEMBERS + " members, " + turns + " times on and off");
         Total with = new Total();
         Total without = new Total();
         Series lost = new Series();
-        try (GuardedTransfer transfer = new GuardedTransfer(folder, MEMBERS, RULES)) {
+        try (GuardedTransfer transfer = new GuardedTransfer(folder, MEMBERS, ruleCount)) {
             // The first builds only warm up the JVM.
             for (int build = -WARM_UP_BUILDS; build < BUILDS; build++) {
                 double cpu = ProcessUse.cpuSecondsWithChildren(
