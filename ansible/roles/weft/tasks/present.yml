@@ -70,7 +70,7 @@
   vars:
     weft_no_member:
       revoked: >-
-        {{ inventory_hostname }} was thrown out of its network. With weft_replace=true it joins again, as a new member.
+        {{ inventory_hostname }} was revoked. To let it join again with new keys, run with weft_replace=true.
       joining: >-
         No member answers {{ inventory_hostname }}. Its UDP ports 51820 and 51821 have to be open to the others, and theirs to
         it. What it has tried: journalctl -u {{ weft_unit }}
