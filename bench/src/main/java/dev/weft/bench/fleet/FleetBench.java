@@ -97,11 +97,6 @@ final class FleetBench extends BenchCommand {
         require(!only.equals("serf") || SerfFleet.isInstalled(), "serf is not installed: apt-get install serf");
         require(!earlier || EarlierVersion.V0_3.isBuilt(), "--earlier needs version 0.3, which a shallow clone lacks");
         for (int size : sizes) {
-            if (earlier) {
-                try (EarlierFleet fleet = new EarlierFleet(size + RUNS)) {
-                    new Run(fleet, size).all();
-                }
-            }
             if (!only.equals("serf")) {
                 try (WeftFleet fleet = new WeftFleet(size + 2 * RUNS)) {
                     new Run(fleet, size).all();
@@ -109,6 +104,11 @@ final class FleetBench extends BenchCommand {
             }
             if (!only.equals("weft") && SerfFleet.isInstalled()) {
                 try (SerfFleet fleet = new SerfFleet(size + RUNS)) {
+                    new Run(fleet, size).all();
+                }
+            }
+            if (earlier) {
+                try (EarlierFleet fleet = new EarlierFleet(size + RUNS)) {
                     new Run(fleet, size).all();
                 }
             }
