@@ -223,8 +223,8 @@ final class Probes {
     /** The same after a stall, but with one such ping for each probe: an overloaded node stalls again and again. */
     void resumeAfterStall(long now) {
         open.forEach((target, probe) -> {
-            if (probe.isCall && probe.wasResumed) {
-                return; // the call itself keeps this node busy, and would never end
+            if (probe.wasResumed && (probe.isCall || isOneOfManyChecks(probe))) {
+                return; // so many probes themselves keep this node busy, and would never end
             }
             probe.resume(now, directMillis(target, probe, now));
             if (!probe.wasResumed) {
@@ -269,12 +269,17 @@ final class Probes {
         return !grace.isNewcomer(target, now) && (isCalm || unanswered.containsKey(target));
     }
 
+    /** Many checks at once mean a partition, where repeats are futile, and a mistaken check harms no other member. */
+    private boolean isOneOfManyChecks(Probe probe) {
+        return probe.isCheck && open.size() >= DetectorConfig.MANY_FAILURES;
+    }
+
     private void goIndirect(NodeId target, Probe probe, long now) {
-        // Many checks at once mean a partition, where repeats are futile, and a mistaken check harms no other member.
-        boolean isOneOfMany = probe.isCheck && open.size() >= DetectorConfig.MANY_FAILURES;
+
         // A roll call probes twice, so half of the repeats are enough.
         int repeats = probe.isCall ? (config.pingRepeats() + 1) / 2 : config.pingRepeats();
-        probe.goIndirect(now, indirectMillis(target, probe, now), isOneOfMany || probe.isBrief ? 0 : repeats);
+        probe.goIndirect(
+                now, indirectMillis(target, probe, now), isOneOfManyChecks(probe) || probe.isBrief ? 0 : repeats);
         boolean last = config.pingRepeats() == 0;
         actions.ping(target, probe.id, last);
         if (last) {
