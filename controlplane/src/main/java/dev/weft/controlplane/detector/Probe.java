@@ -33,7 +33,7 @@ final class Probe {
     /** Whether the probe is part of a {@link RollCall}, which sets its own pace. */
     boolean isCall;
 
-    /** Whether it goes without repeats. */
+    /** Whether it is a check of only two pings. */
     boolean isBrief;
 
     int askedHelpers;

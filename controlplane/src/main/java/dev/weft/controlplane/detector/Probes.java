@@ -102,6 +102,11 @@ final class Probes {
     private void send(NodeId target, Probe probe, long now) {
         probe.deadline = now + directMillis(target, probe, now);
         open.put(target, probe);
+        if (open.size() >= DetectorConfig.MANY_FAILURES) {
+            // Many checks at once mean a partition, where repeats are futile, and a mistaken check harms no other
+            // member.
+            open.values().forEach(each -> each.isBrief |= each.isCheck);
+        }
         actions.ping(target, probe.id, false);
     }
 
@@ -114,6 +119,7 @@ final class Probes {
             return;
         }
         probe.isCheck = true;
+        probe.isBrief = open.size() >= DetectorConfig.MANY_FAILURES;
         if (!probe.indirect) {
             probe.deadline = Math.min(probe.deadline, now + directMillis(target, probe, now));
         } else if (probe.deadline > now + indirectMillis(target, probe, now)) {
@@ -130,7 +136,10 @@ final class Probes {
     }
 
     private long indirectMillis(NodeId target, Probe probe, long now) {
-        return stretched(roundTrips.indirectTimeoutMillis(target), probe, now);
+        // Without helpers or repeats, only the answer to the second ping is awaited.
+        return probe.isBrief
+                ? Math.max(config.indirectTimeoutMillis(), roundTrips.timeoutMillis(target))
+                : stretched(roundTrips.indirectTimeoutMillis(target), probe, now);
     }
 
     private long stretched(long millis, Probe probe, long now) {
@@ -223,7 +232,7 @@ final class Probes {
     /** The same after a stall, but with one such ping for each probe: an overloaded node stalls again and again. */
     void resumeAfterStall(long now) {
         open.forEach((target, probe) -> {
-            if (probe.wasResumed && (probe.isCall || isOneOfManyChecks(probe))) {
+            if (probe.wasResumed && (probe.isCall || probe.isBrief)) {
                 return; // so many probes themselves keep this node busy, and would never end
             }
             probe.resume(now, directMillis(target, probe, now));
@@ -269,17 +278,11 @@ final class Probes {
         return !grace.isNewcomer(target, now) && (isCalm || unanswered.containsKey(target));
     }
 
-    /** Many checks at once mean a partition, where repeats are futile, and a mistaken check harms no other member. */
-    private boolean isOneOfManyChecks(Probe probe) {
-        return probe.isCheck && open.size() >= DetectorConfig.MANY_FAILURES;
-    }
-
     private void goIndirect(NodeId target, Probe probe, long now) {
 
         // A roll call probes twice, so half of the repeats are enough.
         int repeats = probe.isCall ? (config.pingRepeats() + 1) / 2 : config.pingRepeats();
-        probe.goIndirect(
-                now, indirectMillis(target, probe, now), isOneOfManyChecks(probe) || probe.isBrief ? 0 : repeats);
+        probe.goIndirect(now, indirectMillis(target, probe, now), probe.isBrief ? 0 : repeats);
         boolean last = config.pingRepeats() == 0;
         actions.ping(target, probe.id, last);
         if (last) {
