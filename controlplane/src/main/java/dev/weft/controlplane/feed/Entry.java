@@ -11,6 +11,7 @@ import dev.weft.controlplane.identity.PublicKey32;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A statement signed by one author.
@@ -53,11 +54,13 @@ public final class Entry {
     /** Set before a store hands the entry out, and never after. */
     private boolean isVouchedFor;
 
-    private Entry(Payload parts, int payloadLength, byte[] wire) {
-        this.authorKey = parts.authorKey;
-        this.author = NodeId.of(parts.authorKey);
+    private Entry(Payload parts, int payloadLength, byte[] wire, @Nullable Entry neighbour) {
+        Entry sameFeed = neighbour != null && neighbour.authorKey.equals(parts.authorKey) ? neighbour : null;
+        this.authorKey = sameFeed == null ? parts.authorKey : sameFeed.authorKey;
+        this.author = sameFeed == null ? NodeId.of(parts.authorKey) : sameFeed.author;
         this.sequence = parts.sequence;
-        this.previous = parts.previous;
+        this.previous =
+                sameFeed != null && Arrays.equals(sameFeed.hash, parts.previous) ? sameFeed.hash : parts.previous;
         this.time = parts.time;
         this.kind = parts.kind;
         this.wire = wire;
@@ -83,7 +86,7 @@ public final class Entry {
         Payload parts = new Payload(authorKey, sequence, previousHash, time, kind, body);
         byte[] payload = encodePayload(parts);
         Wire outer = new Wire(payload, crypto.sign(key, signedBytes(payload)));
-        return new Entry(parts, payload.length, encodeWire(outer));
+        return new Entry(parts, payload.length, encodeWire(outer), null);
     }
 
     /**
@@ -92,12 +95,17 @@ public final class Entry {
      * @throws MalformedException if the bytes are longer than {@code maxBytes} or not an entry in canonical form
      */
     public static Entry decode(byte[] wire, int maxBytes) throws MalformedException {
+        return decode(wire, maxBytes, null);
+    }
+
+    /** The same for a whole feed in order: an entry shares the memory of what it has in common with its neighbour. */
+    static Entry decode(byte[] wire, int maxBytes, @Nullable Entry neighbour) throws MalformedException {
         if (wire.length > maxBytes) {
             throw new MalformedException("entry of " + wire.length + " bytes, at most " + maxBytes + " are allowed");
         }
         Wire outer = CborReader.read(wire, Entry::decodeWire, Entry::encodeWire);
         Payload parts = CborReader.read(outer.payload, Entry::decodePayload, Entry::encodePayload);
-        return new Entry(parts, outer.payload.length, wire.clone());
+        return new Entry(parts, outer.payload.length, wire.clone(), neighbour);
     }
 
     /** Whether the author has signed this entry. For an entry that a store has loaded, this is already known. */

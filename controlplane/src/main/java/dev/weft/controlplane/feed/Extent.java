@@ -176,7 +176,7 @@ final class Extent {
                 || entry.equals(base)
                 || isKept(entry.sequence())
                 || cut.isOlder(entry)
-                || weightOf(entry, held, rules) == FeedRules.Weight.FINAL
+                || rules.isFinal(entry, held.getOrDefault(1L, List.of()))
                 || (Feed.ORDER.compare(entry, base) > 0 && rules.keeps(entry).isPresent());
     }
 
@@ -191,7 +191,12 @@ final class Extent {
 
     /** Whether the newest checkpoint keeps that older number, directly or through linked checkpoints. */
     boolean isKept(long sequence) {
-        return kept.stream().anyMatch(some -> some.contains(sequence));
+        for (Set<Long> some : kept) {
+            if (some.contains(sequence)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     Set<Long> kept() {
@@ -222,8 +227,12 @@ final class Extent {
     }
 
     private boolean hasSibling(Entry entry) {
-        return held.getOrDefault(entry.sequence(), List.of()).stream()
-                .anyMatch(other -> !other.equals(entry) && other.hasSamePrevious(entry));
+        for (Entry other : held.getOrDefault(entry.sequence(), List.of())) {
+            if (!other.equals(entry) && other.hasSamePrevious(entry)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     List<Entry> counting() {

@@ -47,6 +47,11 @@ public interface FeedRules {
      */
     Weight weightOf(Entry entry, List<Entry> first);
 
+    /** Whether the weight is {@link Weight#FINAL}. This is asked of every released entry, so it should be quick. */
+    default boolean isFinal(Entry entry, List<Entry> first) {
+        return weightOf(entry, first) == Weight.FINAL;
+    }
+
     /**
      * How many numbers past its newest checkpoint, or its first entry if it has none, an author's entries still count.
      */

@@ -184,7 +184,7 @@ public final class SqliteFeedStore implements FeedStore {
                         statement.executeQuery("SELECT author, sequence, hash, wire FROM entry ORDER BY 1, 2, 3")) {
             ChainCheck check = new ChainCheck(entry -> entry.hasValidSignature(crypto), loadBases());
             while (rows.next()) {
-                Entry entry = decode(rows.getBytes(4));
+                Entry entry = decode(rows.getBytes(4), entries.isEmpty() ? null : entries.get(entries.size() - 1));
                 if (!java.util.Arrays.equals(entry.author().toBytes(), rows.getBytes(1))
                         || entry.sequence() != rows.getLong(2)
                         || entry.shortHash() != rows.getLong(3)) {
@@ -218,9 +218,9 @@ public final class SqliteFeedStore implements FeedStore {
         }
     }
 
-    private Entry decode(byte[] wire) {
+    private Entry decode(byte[] wire, @Nullable Entry neighbour) {
         try {
-            return Entry.decode(wire, maxEntryBytes);
+            return Entry.decode(wire, maxEntryBytes, neighbour);
         } catch (MalformedException e) {
             throw StoreFile.damaged(file, remedy, String.valueOf(e.getMessage()), e);
         }

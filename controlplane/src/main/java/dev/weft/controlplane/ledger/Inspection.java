@@ -69,9 +69,11 @@ final class Inspection {
 
     /** Whether the entry is a checkpoint that allows its author's history to be pruned. */
     private boolean makesRoom(Entry entry) {
-        return entry.kind() == EventCodec.CHECKPOINT
-                && EventCodec.decode(entry) instanceof Checkpoint
-                && !trust.fate(entry.author()).isCut();
+        return isCheckpoint(entry) && !trust.fate(entry.author()).isCut();
+    }
+
+    private static boolean isCheckpoint(Entry entry) {
+        return entry.kind() == EventCodec.CHECKPOINT && EventCodec.decode(entry) instanceof Checkpoint;
     }
 
     private Verdict inspectContent(Entry entry, Verdict good) {
@@ -87,7 +89,7 @@ final class Inspection {
     }
 
     private Verdict inspectTime(Entry entry, Verdict good) {
-        if (good == Verdict.FORK || feeds.mayStandAlone(entry) || EventCodec.decode(entry) instanceof Checkpoint) {
+        if (good == Verdict.FORK || feeds.mayStandAlone(entry) || isCheckpoint(entry)) {
             // Its predecessor may be missing here, so it must not affect the result.
             return Verdict.ACCEPTED;
         }

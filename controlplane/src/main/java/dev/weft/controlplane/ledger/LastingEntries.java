@@ -55,6 +55,11 @@ final class LastingEntries implements FeedRules {
         };
     }
 
+    @Override
+    public boolean isFinal(Entry entry, List<Entry> first) {
+        return entry.kind() != EventCodec.ANNOUNCED && FeedRules.super.isFinal(entry, first);
+    }
+
     private static Weight finalIf(boolean counts, Entry entry) {
         return counts && !(EventCodec.decode(entry) instanceof Event.Unknown) ? Weight.FINAL : Weight.TRANSIENT;
     }

@@ -158,7 +158,7 @@ public final class Ledger {
         facts.taken(entry);
         Event event = EventCodec.decode(entry);
         // Entries that counted only while those named by the cut were missing no longer count.
-        boolean takesBack = feeds.isSettled(author) != wasSettled || additions.isTooLate(entry, event);
+        boolean takesBack = feeds.isSettled(author) != wasSettled || additions.isTooLate(entry);
         if (entry.sequence() == 1 && !(event instanceof Event.RecoveryBegun)) {
             trust.admitted(entry, event instanceof Admission admission ? admission.invite() : null);
         }

@@ -45,13 +45,14 @@ final class RebuildPolicy {
      * Whether this is an announcement by an author that has left. It does not count, but may still release the previous
      * announcement.
      */
-    boolean isTooLate(Entry entry, Event event) {
-        return event instanceof Event.Announced
+    boolean isTooLate(Entry entry) {
+        return entry.kind() == EventCodec.ANNOUNCED
                 && feeds.base(entry.author()) > 1
                 && records.of(entry.author())
                         .filter(NodeRecord::hasLeft)
                         .flatMap(NodeRecord::announced)
-                        .isPresent();
+                        .isPresent()
+                && EventCodec.decode(entry) instanceof Event.Announced;
     }
 
     /**
@@ -69,7 +70,7 @@ final class RebuildPolicy {
         boolean isAboutSelf = changed.stream().anyMatch(entry -> EventCodec.decode(entry) instanceof AboutSelf)
                 || Stream.concat(changed.stream(), letGo.stream())
                         .anyMatch(entry -> entry.kind() == EventCodec.CLOCK_WAS_AHEAD)
-                || letGo.stream().anyMatch(entry -> isTooLate(entry, EventCodec.decode(entry)));
+                || letGo.stream().anyMatch(this::isTooLate);
         if (isAboutSelf) {
             return Optional.empty();
         }
@@ -78,7 +79,9 @@ final class RebuildPolicy {
         for (Entry entry : changed) {
             if (entry.kind() == EventCodec.INVITE_ISSUED) {
                 about.add(entry.author());
-            } else if (EventCodec.decode(entry) instanceof Accusation accusation && isOpen(accusation)) {
+            } else if (entry.kind() != EventCodec.ANNOUNCED
+                    && EventCodec.decode(entry) instanceof Accusation accusation
+                    && isOpen(accusation)) {
                 about.add(accusation.target().node());
             }
         }

@@ -46,8 +46,8 @@ public final class Replay {
         entries.forEach(entry -> open.put(entry, Verdict.GAP));
         ledger.droppedFeeds().expect(entries.stream().map(Entry::author).collect(Collectors.toSet()));
         // Admissions first, so that those that a revocation voids are still held if a recovery voids the revocation.
-        Map<Entry, Verdict> admissions = new LinkedHashMap<>(open);
-        admissions.keySet().removeIf(entry -> entry.sequence() > 1);
+        Map<Entry, Verdict> admissions = new LinkedHashMap<>();
+        entries.stream().filter(entry -> entry.sequence() == 1).forEach(entry -> admissions.put(entry, Verdict.GAP));
         offerAll(ledger, admissions);
         long before = -1;
         while (ledger.feeds().entryCount() != before) {
