@@ -8,6 +8,9 @@ public final class MeshSize {
     /** The most members of a small mesh. */
     public static final int SMALL = 20;
 
+    /** With this many suspects at once, the mesh may have split, and the other side is not suspected one by one. */
+    public static final int SUSPECTS_OF_A_SPLIT = 3;
+
     private MeshSize() {}
 
     /** Counts the dead too, so that a partition changes nothing. */

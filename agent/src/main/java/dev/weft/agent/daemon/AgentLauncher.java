@@ -169,7 +169,7 @@ public final class AgentLauncher {
     }
 
     private static NameService names(AgentPaths paths, AgentConfig config, ControlPlane plane, Health health) {
-        // The names may be written by another JVM, which takes as long to start as this one did.
+        // Another unit may write the names, and a machine on which this start was slow is slow to run that too.
         long startMillis = ProcessAge.millis();
         Path hosts = config.hostsFile();
         Netlink network = new Netlink();

@@ -1,5 +1,7 @@
 package dev.weft.controlplane.detector;
 
+import dev.weft.controlplane.MeshSize;
+
 /**
  * The settings of failure detection. {@link #DEFAULT} suits machines both in one building and across the internet.
  *
@@ -105,9 +107,6 @@ public record DetectorConfig(
 
     /** This many failures at once have a common cause, such as a partition. */
     static final int MANY_FAILURES = 12;
-
-    /** This many silent suspects at once, or a quarter of the members, start a {@link RollCall}. */
-    static final int MASS_FAILURE_SUSPECTS = 3;
 
     /** The round trips allowed for a response through a helper: two, plus the delay before the helper is asked. */
     static final double HELPED_ROUND_TRIPS = 2.5;
@@ -217,7 +216,9 @@ public record DetectorConfig(
 
     /** How many silent suspects make a mass failure among this many present members. */
     int massFailureSuspects(int members) {
-        return members < outageMembers ? Integer.MAX_VALUE : Math.max(2, Math.min(MASS_FAILURE_SUSPECTS, members / 4));
+        return members < outageMembers
+                ? Integer.MAX_VALUE
+                : Math.max(2, Math.min(MeshSize.SUSPECTS_OF_A_SPLIT, members / 4));
     }
 
     /** How long a silent member may be merely stalled: three quarters of the minimum suspicion time. */

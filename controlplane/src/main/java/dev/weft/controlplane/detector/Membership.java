@@ -1,6 +1,7 @@
 package dev.weft.controlplane.detector;
 
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.MeshSize;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event.Incarnation;
 import java.util.List;
@@ -13,6 +14,13 @@ public interface Membership {
 
     /** All members that are dead. */
     List<NodeId> dead();
+
+    /**
+     * See {@link MeshSize}. The dead count too: the halves of a large mesh are at their busiest when they meet again.
+     */
+    default boolean isLarge() {
+        return present().size() + dead().size() >= MeshSize.SMALL;
+    }
 
     /** The node's status; empty if it is not a member. */
     Optional<MemberStatus> status(NodeId node);

@@ -279,7 +279,6 @@ final class Probes {
     }
 
     private void goIndirect(NodeId target, Probe probe, long now) {
-
         // A roll call probes twice, so half of the repeats are enough.
         int repeats = probe.isCall ? (config.pingRepeats() + 1) / 2 : config.pingRepeats();
         probe.goIndirect(now, indirectMillis(target, probe, now), probe.isBrief ? 0 : repeats);

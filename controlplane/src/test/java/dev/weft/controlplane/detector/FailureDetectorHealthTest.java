@@ -7,6 +7,7 @@ import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event.Evidence;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** A node that is slow itself, or cut off, waits longer and accuses later. */
@@ -47,6 +48,24 @@ class FailureDetectorHealthTest {
                 .isEmpty();
         stage.run(1);
         assertThat(stage.deeds(Deed.Ask.class, next.target())).isNotEmpty();
+    }
+
+    @Test
+    void halfOfALargeMeshStillNoticesThatItIsShortOfCpu() {
+        DetectorStage half = new DetectorStage(26, 0);
+        IntStream.range(13, 26).forEach(number -> half.members.become(id(number), MemberStatus.DEAD));
+
+        assertThat(slownessAfterLateTimers(half)).isGreaterThan(1);
+        assertThat(slownessAfterLateTimers(new DetectorStage(13, 0))).isEqualTo(1);
+    }
+
+    private static int slownessAfterLateTimers(DetectorStage stage) {
+        stage.start();
+        for (int wake = 0; wake < 20; wake++) {
+            stage.runUntil(stage.detector.nextWakeMillis() - 1);
+            stage.standStill(50);
+        }
+        return stage.detector.slowness();
     }
 
     private static Deed.Ping nextProbe(DetectorStage stage) {

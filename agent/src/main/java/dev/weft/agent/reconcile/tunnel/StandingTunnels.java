@@ -46,9 +46,6 @@ public final class StandingTunnels {
     /** A handshake that fails this soon after the member was in doubt, or has joined, says nothing about firewalls. */
     static final long DOUBT_MILLIS = 30_000;
 
-    /** With this many suspects the mesh may have split, and the rest of the other side is not suspected one by one. */
-    static final int SUSPECTS_OF_A_SPLIT = 3;
-
     private final Set<NodeId> unreachable = new TreeSet<>();
     private final Map<NodeId, Long> doubtedAt = new HashMap<>();
     private boolean isStarted;
@@ -82,7 +79,7 @@ public final class StandingTunnels {
         Map<NodeId, StandingWish> wishes = StandingWish.in(snapshot.view());
         resume(wishes.getOrDefault(self, StandingWish.NONE), nowMillis);
         Set<NodeId> failed =
-                snapshot.view().count(MemberStatus.SUSPECT) < SUSPECTS_OF_A_SPLIT ? site.unreached : Set.of();
+                snapshot.view().count(MemberStatus.SUSPECT) < MeshSize.SUSPECTS_OF_A_SPLIT ? site.unreached : Set.of();
         noteFailures(
                 members,
                 member -> wishes.getOrDefault(member, StandingWish.NONE).covers(self),

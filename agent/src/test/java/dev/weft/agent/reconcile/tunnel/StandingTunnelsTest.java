@@ -10,6 +10,7 @@ import dev.weft.agent.routing.Topology;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.MeshSize;
 import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
@@ -98,7 +99,7 @@ class StandingTunnelsTest {
 
     @Test
     void aSplitThatIsNotDeclaredYetIsNotMistakenForAFirewall() {
-        Member[] suspects = IntStream.range(10, 10 + StandingTunnels.SUSPECTS_OF_A_SPLIT)
+        Member[] suspects = IntStream.range(10, 10 + MeshSize.SUSPECTS_OF_A_SPLIT)
                 .mapToObj(number -> LargeViews.current(member(number, MemberStatus.SUSPECT)))
                 .toArray(Member[]::new);
 

@@ -1,6 +1,5 @@
 package dev.weft.controlplane.nodeplane.replication;
 
-import dev.weft.controlplane.MeshSize;
 import dev.weft.controlplane.detector.Shuffle;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
@@ -147,7 +146,7 @@ public final class GossipRounds {
     /** Called when the number of members may have changed. */
     public void membersChanged() {
         int present = members.present().size();
-        news.setFrugal(present + members.dead().size() >= MeshSize.SMALL && present <= MAX_BROADCAST_PEERS);
+        news.setFrugal(members.isLarge() && present <= MAX_BROADCAST_PEERS);
     }
 
     public void stop() {
