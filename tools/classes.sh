@@ -12,8 +12,9 @@ classes() {
         as_root unshare --net --mount --pid --fork --kill-child --mount-proc \
         bash -euc "$(declare -f record within_seconds record_all); record_all \"\$@\"" bash \
         "$root/$launcher" "$root/$chat_launcher" "$folder"
-    # What Java makes up while it runs has other names the next time.
-    with_users "$folder"/* | grep -vE '^. #|\$Proxy[0-9]|/LambdaForm\$|^. @lambda-proxy [^ ]*\$\$' | LC_ALL=C sort -u |
+    # What Java makes up while it runs has other names the next time. A lambda that names picocli's types would keep those out of the
+    # archive, because Java archives classes of so old a format only while nothing has linked them.
+    with_users "$folder"/* | grep -vE '^. #|\$Proxy[0-9]|/LambdaForm\$|^. @lambda-proxy [^ ]*\$\$|^. @lambda-proxy .*picocli/' | LC_ALL=C sort -u |
         awk '{ user = $1; sub(/^. /, ""); users[$0] = users[$0] user } END { for (name in users) print users[name], name }' |
         LC_ALL=C sort -k 2 >"$list"
     as_root rm -rf "$folder"
