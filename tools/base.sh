@@ -40,24 +40,28 @@ require_fresh_systems() {
     command -v patchelf >/dev/null || install_programs patchelf
     for suite in bullseye trixie; do
         require_system "$suite" "$suite" "$fresh_packages"
-        [[ -f $systems/$suite.mirror/Packages && $(cat "$systems/$suite.mirror/wanted" 2>/dev/null) == "$mirror_packages" ]] ||
-            step "Fetching what Weft needs on $suite" mirror "is this machine online?" make_mirror "$suite"
+        require_mirror "$suite" "$suite"
     done
 }
 
-make_mirror() { # suite
+require_mirror() { # the system's name, its suite
+    [[ -f $systems/$1.mirror/Packages && $(cat "$systems/$1.mirror/wanted" 2>/dev/null) == "$mirror_packages" ]] ||
+        step "Fetching what Weft needs on $1" mirror "is this machine online?" make_mirror "$@"
+}
+
+make_mirror() { # the system's name, its suite
     local system=$root/$systems/$1 mirror=$root/$systems/$1.mirror wanted
     read -ra wanted <<<"$mirror_packages"
     rm -rf "$mirror"
     mkdir -p "$mirror"
     echo "$mirror_packages" >"$mirror/wanted"
-    if [[ $1 == bullseye ]]; then
+    if [[ $2 == bullseye ]]; then
         wanted+=(openjdk-17-jre-headless)
         backport_wireguard_go "$mirror" || return
     else
         wanted+=(wireguard-go)
     fi
-    download_for "$system" "$mirror" "$1" install "${wanted[@]}" &&
+    download_for "$system" "$mirror" "$2" install "${wanted[@]}" &&
         (cd "$mirror" && dpkg-scanpackages . >Packages.new && mv Packages.new Packages)
 }
 

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # ./run release --check: gets the machines ready on which packaging/test/release tries the downloads.
 
-release_parts=(files install upgrade image arm64 arm64-image)
+release_parts=(files install upgrade image arm64 arm64-image arm64-upgrade)
 declare -A about_release_part=(
     [files]="signature, checksums, bill of materials, and the links of the page"
     [install]="the page's commands until a ping by name: apt on Debian 11, the tarball on Debian 13; rules, chat, Ansible"
@@ -9,6 +9,7 @@ declare -A about_release_part=(
     [image]="the image under Podman"
     [arm64]="the page's commands until a ping by name, and removal, on an emulated arm64 machine"
     [arm64-image]="the index's image for arm64 on that machine"
+    [arm64-upgrade]="from the package of version 0.3 under ping, and removal, on that machine"
 )
 release_check_seconds=5400
 former_commit=dafcdcd40cea65dde1479381d901d3b8165dbd37
@@ -19,7 +20,7 @@ release_usage() {
     local part
     printf '%s\n' 'Usage: ./run release [--check [PART…]]' '' \
         'Named parts use the downloads that are there, if no source has changed since they were made.' '' 'Parts, all by default:'
-    for part in "${release_parts[@]}"; do printf '  %-12s %s\n' "$part" "${about_release_part[$part]}"; done
+    for part in "${release_parts[@]}"; do printf '  %-14s %s\n' "$part" "${about_release_part[$part]}"; done
 }
 
 # By that version's own ./run release, without the checks of sources that have passed them.
@@ -43,6 +44,7 @@ require_former_release() {
 
 require_arm64_machine() {
     local recipe added=(systemd-sysv dbus kmod procps iputils-ping openssh-server sudo curl gpgv)
+    require_mirror image-arm64 bookworm
     recipe=$(cat tools/vm/image tools/sysctl.sh "$systems/image-arm64.done" - <<<"${added[*]}" | sha256sum)
     [[ ! -f $arm64_machine/done || $(<"$arm64_machine/done") != "$recipe" ]] || return 0
     mkdir -p "$arm64_machine"

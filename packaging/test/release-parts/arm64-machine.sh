@@ -15,7 +15,7 @@ require_arm_machine() {
     add_user "$disk"
     command install -D -m 644 "$arm64_machine/key.pub" "$disk/home/ann/.ssh/authorized_keys"
     echo '127.0.1.1 arm' >>"$disk/etc/hosts"
-    : >"$disk/etc/apt/sources.list" # it is offline, and has the distribution's packages that Weft needs
+    echo 'deb [trusted=yes] http://198.18.0.1:8001/image-arm64.mirror ./' >"$disk/etc/apt/sources.list"
     : >"$disk/etc/resolv.conf"
     umount "$disk"
     ip tuntap add arm mode tap
