@@ -68,8 +68,9 @@ public final class Applier {
             if (action.phase() != Action.Phase.OPEN) {
                 unprepared.add(action.feature());
             }
-            if (action.phase() == Action.Phase.CHANGE && action.step() instanceof Step.SetTable) {
-                // A stale routing table would admit a new peer just as stale access rules would.
+            if ((action.phase() == Action.Phase.CHANGE && action.step() instanceof Step.SetTable)
+                    || (action.phase() == Action.Phase.CLOSE && action.step() instanceof Step.RemoveRule)) {
+                // A stale routing table or routing rule would admit a new peer just as stale access rules would.
                 unprepared.add(Feature.ACCESS);
             }
             isClosed &= action.phase() != Action.Phase.CLOSE;

@@ -70,7 +70,9 @@ public final class Planner {
     private void switchTo(boolean on, Sysctl setting, Action.Phase phase) {
         boolean goesAnyway = own.interfaces().containsKey(setting.device())
                 && (!desired.interfaces().containsKey(setting.device()) || (!on && isRecreated(setting.device())));
-        if (!goesAnyway) {
+        // An interface that could not be removed may outlive the table that records its settings.
+        if (!goesAnyway
+                || (!on && desired.switchedOff().contains(own.interfaces().get(setting.device())))) {
             add(new Step.SetSysctl(setting, on), phase, own.of(setting));
         }
     }

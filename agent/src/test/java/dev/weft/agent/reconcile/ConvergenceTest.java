@@ -53,6 +53,35 @@ class ConvergenceTest {
         }
     }
 
+    @Test
+    void newPeersWaitWhileAFormerRouterCanRemoveNeitherItsTableNorItsRule() {
+        FakeKernel kernel = FakeKernel.withTwoNetworks();
+        kernel.forwardEverywhere();
+        TestAgent agent = new TestAgent(kernel.machine(), folder, EnumSet.of(Role.ROUTER));
+        agent.run(1);
+        kernel.type("ip link delete dev wg0");
+        kernel.fails = change -> change.contains(".routing") || change.contains("rule del");
+
+        agent.assume(EnumSet.of(Role.EXIT)).run(MAX_FAILING_PASSES);
+
+        assertThat(Exposure.of(kernel)).noneMatch(open -> open.endsWith("reaches the LAN"));
+    }
+
+    @Test
+    void anInterfaceThatCouldNotBeRemovedKeepsNoSettingOfItsFormerRole() {
+        FakeKernel kernel = FakeKernel.withTwoNetworks();
+        new TestAgent(kernel.machine(), folder, EnumSet.of(Role.ROUTER)).run(1);
+        kernel.fails = change -> change.contains("link delete");
+
+        new TestAgent(kernel.machine(), folder, EnumSet.of(Role.RENAMED)).run(MAX_FAILING_PASSES);
+
+        assertThat(kernel.ipv4Settings())
+                .hasEntrySatisfying(
+                        "wg0",
+                        settings -> assertThat(settings.forwards() || settings.usesSourceMark())
+                                .isFalse());
+    }
+
     private final class Walk {
         private final int seed;
         private final Random random;
