@@ -91,7 +91,7 @@ class TcpLabTest {
         drop("ip daddr { 198.18.0.1, 198.18.0.4 }");
         startNginx(folder);
         start(SECOND_OPEN, folder.resolve("proxy.log"), "perl", "-e", PROXY);
-        nat.found("relay = true\ntcpUrl = \"https://mesh.test/weft\"\ntcpListen = \"127.0.0.1:51823\"\n");
+        nat.found("relay = true\ntcpUrl = \"https://mesh.test/weft\"\ntcpListen = \"127.0.0.1:51827\"\n");
         nat.join(BEHIND_B, "");
 
         useProxy(folder, "http://ann:wrong@198.18.0.6:3128");
