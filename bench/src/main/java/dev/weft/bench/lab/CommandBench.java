@@ -30,9 +30,12 @@ final class CommandBench extends BenchCommand {
     private static final int MAX_RUNS = 1_000;
     private static final String HELLO = "hello";
 
-    /** Each command's time limit, in multiples of a {@link JavaHello} run measured alongside. */
+    /** The limits of the commands that have a fast path, in multiples of a {@link JavaHello} run measured alongside. */
     private static final Map<String, Double> LIMITS =
-            Map.of("weft status", 0.6, "weft members", 0.6, "weft --version", 1.6, "weft plan", 5.0);
+            Map.of("weft status", 0.6, "weft members", 0.6, "weft --version", 1.6);
+
+    /** For every other command: beyond about this, somebody at a terminal begins to wait (the Doherty threshold). */
+    private static final double MAX_COMMAND_MILLIS = 400;
 
     @Option(names = "--runs", defaultValue = "20", description = "How often each is run (default: ${DEFAULT-VALUE}).")
     private int runs;
@@ -106,6 +109,12 @@ final class CommandBench extends BenchCommand {
                         2,
                         Objects.requireNonNull(LIMITS.get(words)),
                         Objects.requireNonNull(all.get(words)).median() / hello));
+        figures.add(
+                "planMillis",
+                "weft plan, median ms",
+                0,
+                MAX_COMMAND_MILLIS,
+                Objects.requireNonNull(all.get("weft plan")).median());
     }
 
     /** Runs a command on the first node, as a logged-in user would. */
