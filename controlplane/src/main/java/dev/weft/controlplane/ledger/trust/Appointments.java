@@ -63,6 +63,12 @@ final class Appointments {
         while (!open.isEmpty()) {
             held.changesBy(open.poll()).forEach(change -> appoint(change, open));
         }
+    }
+
+    /**
+     * Adds the roles that have no bearing on who may decide, which the many trials of {@link Ownership} can do without.
+     */
+    void addOtherRoles() {
         for (RoleChange change : changes()) {
             if (change.set().role() != Role.MEMBER) {
                 promoted.add(change.set().target());

@@ -45,20 +45,27 @@ final class Ownership {
     /** How many pending removals, those of the most senior owners, are compared with each other at a time. */
     private static final int MAX_COMPARED = 16;
 
-    private final FeedSet feeds;
+    private final FeedPremises feeds;
     private final Revocations revocations;
     private final Predicate<NodeId> isAdmittedTwice;
     private final RecoveryKeys recovery = new RecoveryKeys();
     private final Map<NodeId, SortedSet<RoleChange>> changes = new HashMap<>();
 
+    /** The last settlement; null once an entry may have outdated it. */
+    private @Nullable Appointments settled;
+
     Ownership(FeedSet feeds, Revocations revocations, Predicate<NodeId> isAdmittedTwice) {
-        this.feeds = feeds;
+        this.feeds = new FeedPremises(feeds);
         this.revocations = revocations;
         this.isAdmittedTwice = isAdmittedTwice;
     }
 
     void taken(Entry entry, Event event) {
         recovery.taken(entry, event);
+        boolean isNewcomer = event instanceof Event.Admission && !isAdmittedTwice.test(entry.author());
+        if ((entry.sequence() == 1 && !isNewcomer) || event instanceof RoleSet || event instanceof Event.Revoked) {
+            settled = null;
+        }
         if (event instanceof RoleSet set && !set.target().equals(entry.author())) {
             changes.computeIfAbsent(
                             entry.author(),
@@ -71,9 +78,10 @@ final class Ownership {
 
     void forget(NodeId author) {
         changes.remove(author);
+        settled = null;
     }
 
-    FeedSet feeds() {
+    FeedPremises feeds() {
         return feeds;
     }
 
@@ -90,8 +98,22 @@ final class Ownership {
         return isAdmittedTwice.test(node) || feeds.isFullOfForks(node, upTo);
     }
 
-    /** @param supposed revocations that nobody has signed yet */
+    /**
+     * Every admission and every entry of a revoked member asks for this, and almost none changes the answer.
+     *
+     * @param supposed revocations that nobody has signed yet
+     */
     Appointments settle(Map<NodeId, Cut> supposed) {
+        if (supposed.isEmpty() && settled != null && feeds.stillHold()) {
+            return settled;
+        }
+        feeds.clear();
+        Appointments result = applyRemovals(supposed);
+        settled = supposed.isEmpty() ? result : null;
+        return result;
+    }
+
+    private Appointments applyRemovals(Map<NodeId, Cut> supposed) {
         Set<Removal> applied = new LinkedHashSet<>();
         supposed.forEach((node, cut) -> applied.add(new Removal(node, Fate.cutAt(cut, null), null)));
         NodeId key = recovery.signer();
@@ -125,6 +147,7 @@ final class Ownership {
                 now = Objects.requireNonNull(pending.get(next));
             }
         }
+        now.addOtherRoles();
         return now;
     }
 
