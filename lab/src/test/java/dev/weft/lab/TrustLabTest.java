@@ -259,10 +259,8 @@ class TrustLabTest {
         awaitTrue(
                 "it is a member again, as somebody else",
                 LIMIT,
-                () -> status(4).node().standing().equals("member")
-                        && mesh.sameView(FIRST)
-                        && mesh.hasPeers(4, STAYING));
-        awaitTrue("its tunnel works", LIMIT, () -> mesh.pings(4, 1));
+                () -> status(4).node().standing().equals("member") && mesh.sameView(FIRST));
+        awaitTrue("its tunnels are back", LIMIT, () -> mesh.pings(4, 1) && mesh.hasPeers(4, STAYING));
     }
 
     private static void staysOut() {
