@@ -407,6 +407,25 @@ class OwnersTest {
     }
 
     @Test
+    void aBackdatedAppointmentEndsWhenARoutineEntryCompletesTheCut() {
+        found(true);
+        Author anna = owner("anna");
+        Author accomplice = invite(founder, "accomplice", false);
+        Entry genuine = anna.announce("anna");
+        all.add(genuine);
+        revoke(founder, anna);
+        all.remove(genuine);
+        rewind(anna, anna.feed.size() - 1);
+        setRole(anna, accomplice, Role.OWNER);
+        Ledger member = ledger();
+        assertThat(owners(member.view())).contains("accomplice");
+
+        member.offer(genuine);
+
+        assertThat(owners(member.view())).containsExactly("founder");
+    }
+
+    @Test
     void anOwnerCannotCutAwayItsOwnAppointment() {
         found(true);
         Author anna = owner("anna");
