@@ -195,7 +195,8 @@ class PlantedBugsTest extends PlantedBugs {
                         "any member can appoint owners",
                         "ledger/trust/Appointments.java",
                         "NodeId founder = held.recovery().founder();",
-                        "held.feeds().authors().forEach(any -> held.changesBy(any).stream().filter(change -> change.set().role() == Role.OWNER).forEach(change -> appointed.put(change.set().target(), 1))); NodeId founder = held.recovery().founder();",
+                        "Map<NodeId, ?> byAuthor; try { var field = Ownership.class.getDeclaredField(\"changes\"); field.setAccessible(true); byAuthor = (Map<NodeId, ?>) field.get(held); } catch (ReflectiveOperationException e) { throw new IllegalStateException(e); }"
+                                + " new java.util.TreeSet<>(byAuthor.keySet()).forEach(any -> held.changesBy(any).stream().filter(change -> change.set().role() == Role.OWNER).forEach(change -> appointed.put(change.set().target(), 1))); NodeId founder = held.recovery().founder();",
                         GovernedSeedRunner.class),
                 bug(
                         "a revoked owner goes on deciding",
