@@ -332,6 +332,16 @@ final class Feed {
     }
 
     /**
+     * See {@link Extent#mayCount}. Settling who the owners are asks this thousands of times about cuts that it only
+     * tries, so it avoids computing their extents, which decodes the feed.
+     */
+    boolean mayCount(Entry entry, Cut withCut) {
+        return withCut.equals(end)
+                ? extent.mayCount(entry)
+                : withCut.named(held).map(named -> named.contains(entry)).orElse(entry.sequence() <= withCut.last());
+    }
+
+    /**
      * Returns the entries after a number to send to peers: those that count, with the newest checkpoint before the
      * older entries it keeps. For a closed feed, returns the proofs regardless of the number.
      *

@@ -295,7 +295,7 @@ public final class FeedSet {
     /** Whether the entry could count under the given cut, judging by the held entries. */
     public boolean mayCount(Entry entry, Cut cut) {
         Feed feed = cut.isExact() ? held(entry.author()) : null;
-        return feed == null ? entry.sequence() <= cut.last() : feed.extent(cut).mayCount(entry);
+        return feed == null ? entry.sequence() <= cut.last() : feed.mayCount(entry, cut);
     }
 
     /** Whether the author's cut is exact and all entries that it names are held. */

@@ -37,6 +37,25 @@ class FeedSetTest {
     }
 
     @Test
+    void triedCutJudgesEntriesLikeOneInForce() {
+        Chain chain = new Chain(random).write(4);
+        Entry third = chain.entries.get(2);
+        Entry otherThird = chain.sign(3, chain.entries.get(1).hash(), new byte[] {3});
+        Cut cut = new Cut(3, third.shortHash(), 1, List.of());
+        for (Cut inForce : List.of(Cut.NONE, cut)) {
+            FeedSet feeds = new FeedSet();
+            chain.entries.subList(0, 2).forEach(feeds::add);
+            feeds.limit(third.author(), inForce, false);
+            assertThat(feeds.mayCount(otherThird, cut)).isTrue();
+            assertThat(feeds.mayCount(chain.entries.get(3), cut)).isFalse();
+
+            feeds.add(third);
+            assertThat(feeds.mayCount(third, cut)).isTrue();
+            assertThat(feeds.mayCount(otherThird, cut)).isFalse();
+        }
+    }
+
+    @Test
     void entryThatContradictsAHeldOneIsAFork() {
         Chain chain = new Chain(random).write(3);
         FeedSet feeds = new FeedSet();
