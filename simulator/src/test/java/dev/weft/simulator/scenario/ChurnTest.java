@@ -15,6 +15,7 @@ import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.ForgettingCodec;
 import dev.weft.controlplane.nodeplane.Enrolment;
+import dev.weft.controlplane.nodeplane.step.LruMap;
 import dev.weft.simulator.engine.CollectionSizes;
 import dev.weft.simulator.mesh.SimulatedNode;
 import java.time.Duration;
@@ -52,7 +53,7 @@ class ChurnTest {
      * The state of a plain member.
      *
      * @param entries those that are held, without the full lists of forgotten members
-     * @param elements in all collections of its core, likewise
+     * @param elements in the collections of its core, without those lists and the bounded caches
      */
     private record Sample(
             int runners, long members, long entries, long bytes, long listBytes, long elements, long joinMillis) {}
@@ -136,7 +137,8 @@ class ChurnTest {
                 held.stream().filter(entry -> !ForgettingCodec.isFull(entry)).toList();
         assertThat(member.disk.load()).hasSameSizeAs(held);
         AtomicLong elements = new AtomicLong();
-        CollectionSizes.visit(member.core(), Void.class, (name, size) -> elements.addAndGet(size));
+        // An LruMap enforces its own maximum, which the caches of keys and pings reach only after 40,000 runners.
+        CollectionSizes.visit(member.core(), LruMap.class, (name, size) -> elements.addAndGet(size));
         elements.addAndGet(-ELEMENTS_PER_LIST * (held.size() - others.size()));
         return new Sample(
                 runners,
