@@ -3,9 +3,13 @@ package dev.weft.controlplane.ledger;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Role;
+import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.AccessRules;
+import dev.weft.controlplane.ledger.event.Event.RoleSet;
 import dev.weft.controlplane.ledger.event.Event.Stated;
+import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.RulesText;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.rules.MemberNames;
@@ -55,13 +59,38 @@ final class Restatements {
                     .filter(other -> other != role && isKept.test(role, other))
                     .isPresent();
             if (changes && MemberNames.isCurrent(member) && !member.id().equals(now.self())) {
-                events.put(
-                        "role:" + names.of(member.id()),
-                        List.of(RolePlan.roleSet(
-                                now, member.id(), role, then.rights().nextVersion(member.id()))));
+                events.put("role:" + names.of(member.id()), List.of(roleSet(member.id(), role)));
             }
         }
         return events;
+    }
+
+    private RoleSet roleSet(NodeId member, Role role) {
+        RoleSet present = RolePlan.roleSet(now, member, role, then.rights().nextVersion(member));
+        if (role == Role.OWNER) {
+            return present;
+        }
+        List<Long> upheld = Stream.concat(present.upheld().stream(), supersededFacts(member))
+                .distinct()
+                .limit(RoleSet.MAX_UPHELD)
+                .sorted()
+                .toList();
+        return new RoleSet(member, role, present.version(), upheld);
+    }
+
+    /**
+     * The hashes of the member's statements that lose to a later one now, and would return. Its demotion has to uphold
+     * them, or they could not be restored.
+     */
+    private Stream<Long> supersededFacts(NodeId member) {
+        Set<Long> inForce = then.facts().mattering(member, Long.MAX_VALUE);
+        return then.feeds().counting(member).stream()
+                .filter(entry ->
+                        inForce.contains(entry.sequence()) && then.rights().isByOwner(entry))
+                .filter(entry -> EventCodec.decode(entry) instanceof Stated stated
+                        && stated.byOwners()
+                        && stated.version() + 1 < new Slot(stated.topic(), stated.key()).nextVersion(now))
+                .map(Entry::shortHash);
     }
 
     /**

@@ -21,6 +21,11 @@ public class ProductWalkTest {
                 .isNull();
     }
 
+    @Test
+    void removedGuestCanBeRestoredAlthoughTheThiefAlsoDemotedItsAuthor() {
+        assertThat(anyFinding(71, 1)).isNull();
+    }
+
     /** The first failure, with the steps that led to it; null if there is none. */
     public static @Nullable String anyFinding(long firstSeed, int seeds) {
         for (long seed = firstSeed; seed < firstSeed + seeds; seed++) {
