@@ -100,6 +100,9 @@ final class Inbox {
 
     /** Receives peers' responses to this node's introductions and digests. */
     interface Answers {
+        /** Whether this node's token names the sender, and its first sync is not complete. */
+        boolean areAwaitedFrom(NodeId sender);
+
         /** A peer holds exactly the same entries. */
         void isEqual();
 
@@ -183,6 +186,30 @@ final class Inbox {
         }
     }
 
+    /**
+     * A part of the ledger can show a member as expelled, for example a demotion of its inviter without the later
+     * promotion. That member may be a newcomer's only source of the rest. In case it really is expelled, its requests
+     * for entries are ignored, and its digest does not end the first sync.
+     */
+    private void continueFirstSync(NodeId contact, InetSocketAddress from, byte[] plaintext) {
+        Packet packet;
+        try {
+            packet = PacketCodec.decode(plaintext);
+        } catch (MalformedException | IllegalArgumentException e) {
+            return; // The caller counts the datagram.
+        }
+        intake.take(packet.entries(), contact, from);
+        Message message = packet.message();
+        switch (message.kind()) {
+            case INTRODUCED -> compare(contact, from, ((Introduced) message).digest());
+            case BUCKETS -> dialogue.answer(contact, from, (Buckets) message);
+            case HEADS -> dialogue.answer(contact, from, new Have(((Heads) message).heads()));
+            case HAVE -> dialogue.answer(contact, from, (Have) message);
+            case SYNC_ENTRIES -> dialogue.received(contact, from, (SyncEntries) message);
+            default -> {}
+        }
+    }
+
     private void receiveSealed(byte[] datagram, InetSocketAddress from) {
         SealedDatagrams.Opened opened = sealed.open(datagram, directory::controlKeyOfSender);
         if (opened.dropReason() != null) {
@@ -194,7 +221,11 @@ final class Inbox {
             return;
         }
         if (ledger.overruledBy(opened.sender()).isPresent()) {
-            hearReversal(opened.plaintext());
+            if (answers.areAwaitedFrom(opened.sender())) {
+                continueFirstSync(opened.sender(), from, opened.plaintext());
+            } else {
+                hearReversal(opened.plaintext());
+            }
         }
         if (isOverruled(opened, from, () -> hearStale(opened.plaintext(), false, opened.sender()))) {
             return;

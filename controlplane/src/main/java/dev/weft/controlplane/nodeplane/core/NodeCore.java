@@ -743,6 +743,11 @@ public final class NodeCore {
     /** Handles members' responses to this node's introductions. */
     private final class IntroductionAnswers implements Inbox.Answers {
         @Override
+        public boolean areAwaitedFrom(NodeId sender) {
+            return contacts.containsKey(sender) && !members.isSynced();
+        }
+
+        @Override
         public void isEqual() {
             gossip.peerIsEqual();
         }
