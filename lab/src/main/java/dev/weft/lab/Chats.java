@@ -17,6 +17,7 @@ import dev.weft.program.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -95,13 +96,14 @@ final class Chats {
         Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(mode));
     }
 
-    /** A checkout may be accessible only to its owner, so it is bind-mounted into the node. */
+    /** A checkout may lie in a private home folder, so it is bind-mounted into the node. */
     private String readableProgram(ProcessMark host, NodeFolder own) {
         Path program = launcher.chat();
         if (!program.endsWith(IN_SOURCE_TREE)) {
             return program.toString();
         }
         Path checkout = program.resolve("../../../../..").normalize();
+        requireOpen(checkout);
         Path place = own.run().resolve(PROGRAM_FOLDER);
         if (PrivateFiles.makeFolder(place)) {
             LabTool.run(
@@ -109,6 +111,17 @@ final class Chats {
                     "");
         }
         return "/run/" + PROGRAM_FOLDER + "/" + IN_SOURCE_TREE;
+    }
+
+    private static void requireOpen(Path checkout) {
+        try {
+            if (!Files.getPosixFilePermissions(checkout).contains(PosixFilePermission.OTHERS_EXECUTE)) {
+                throw new LabException("the chat runs as an unprivileged user, who may not enter " + checkout
+                        + ". Allow it with 'chmod -R o+rX .' in that folder; the folders above it can stay private");
+            }
+        } catch (IOException e) {
+            throw new LabException("cannot read the permissions of " + checkout + ": " + e, e);
+        }
     }
 
     /** Waits until the chat answers. */
