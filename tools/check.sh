@@ -1,8 +1,9 @@
 # shellcheck shell=bash
 # ./run check: everything that has to pass before a release, with the long forms of the tests.
 
+# The seeds of the walks are drawn here, so that the second try of a failed walk repeats it.
 long_forms=(-Dplanted.all=true -Dsimulator.seeds=300 -Dlab.absenceSeconds=300 -Dlab.chatRepeats=5 -Dlab.walkSteps=120 -Dwalk.seeds=1000
-    -Dproduct.seeds=300 -Dlab.long=true -Dlab.productRounds=6
+    -Dproduct.seeds=300 -Dlab.long=true -Dlab.productRounds=6 "-Dlab.productSeed=$RANDOM" "-Dlab.walkSeed=$RANDOM"
     -Dlab.nginx=../target/nginx/usr/sbin/nginx -Dlab.removal=true -Dlab.large=true -Dsimulator.runners=25000 -Dlab.routers=true)
 check_parts=(test matrix soak fuzz demo planes observe package container ansible release vm vagrant bench)
 declare -A arguments_of=(

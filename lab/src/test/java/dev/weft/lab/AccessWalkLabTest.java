@@ -71,8 +71,7 @@ class AccessWalkLabTest {
     }
 
     private final int steps = Integer.getInteger("lab.walkSteps", Kind.values().length);
-    private final long seed =
-            Long.getLong("lab.walkSeed", steps > Kind.values().length ? System.nanoTime() % 100_000 : 1);
+    private final long seed = Long.getLong("lab.walkSeed", 1);
     private final Random random = new Random(seed);
     private final List<String> story = new ArrayList<>();
     private final LivingNetwork network;

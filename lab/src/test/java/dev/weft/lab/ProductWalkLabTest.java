@@ -20,7 +20,7 @@ class ProductWalkLabTest {
     @Test
     void packetsListsAndPreviewsAgreeWithTheModelOfTheManual(@TempDir Path scratch) throws IOException {
         int rounds = Integer.getInteger("lab.productRounds", 1);
-        long seed = Long.getLong("lab.productSeed", rounds > 1 ? System.nanoTime() % 100_000 : 1);
+        long seed = Long.getLong("lab.productSeed", 1);
         Figures.report("-Dlab.productSeed=" + seed + " -Dlab.productRounds=" + rounds + " repeats this walk");
         try (LabProduct product = new LabProduct(scratch)) {
             Figures.report(new Walk(product, seed, Figures::report).run(rounds));
