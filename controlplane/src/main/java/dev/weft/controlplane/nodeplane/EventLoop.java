@@ -115,7 +115,9 @@ final class EventLoop {
         boolean accepted = !stopping
                 && commands.offer(() -> {
                     try {
-                        T value = command.run(SystemTime.now());
+                        Moment now = SystemTime.now();
+                        core.setTime(now);
+                        T value = command.run(now);
                         // Store and send what the command wrote before reporting completion.
                         Step step = core.takeStep();
                         carryOut(step);

@@ -55,12 +55,13 @@ final class VirtualMesh {
     private static final long START_WALL_MILLIS = 1_790_000_000_000L;
 
     final List<SimulatedNode> nodes = new ArrayList<>();
-    private final Crypto crypto = new StandInCrypto();
+    private final Crypto crypto;
     private final RandomGenerator random;
     private final double millisPerDatagram;
     private final PriorityQueue<Planned> queue = new PriorityQueue<>();
     private final Map<Integer, Double> busyUntil = new HashMap<>();
     private final Map<Integer, Double> suspendedUntil = new HashMap<>();
+    private final Map<Integer, Long> monotonicBehind = new HashMap<>();
     private final Map<Integer, Long> farAway = new HashMap<>();
     private final Set<List<Integer>> broken = new HashSet<>();
     private final SimulatedNats nats = new SimulatedNats();
@@ -87,6 +88,11 @@ final class VirtualMesh {
     }
 
     VirtualMesh(long seed, int size, double millisPerDatagram, Ipv4Range range) {
+        this(seed, size, millisPerDatagram, range, new StandInCrypto());
+    }
+
+    VirtualMesh(long seed, int size, double millisPerDatagram, Ipv4Range range, Crypto crypto) {
+        this.crypto = crypto;
         this.random = new SplittableRandom(seed);
         this.millisPerDatagram = millisPerDatagram;
         IdentityKeys keys = IdentityKeys.random(random);
@@ -133,6 +139,23 @@ final class VirtualMesh {
         suspendedUntil.put(node.index, now + millis);
         busyUntil.put(node.index, now + millis);
         planWake(node);
+    }
+
+    /**
+     * Replaces a machine with its earlier self: memory, disk and random source. A core cannot be copied, so it is taken
+     * from a second mesh with the same seed and history, which was run only up to the snapshot.
+     *
+     * @param wallJumps whether its wall clock shows the present at once, instead of going on from the snapshot
+     * @param monotonicJumps the same for its monotonic clock
+     */
+    SimulatedNode restore(int index, VirtualMesh snapshot, boolean wallJumps, boolean monotonicJumps) {
+        long ageMillis = (long) (now - snapshot.now);
+        SimulatedNode restored = snapshot.nodes.get(index);
+        nodes.set(index, restored).halt();
+        restored.clockOffsetMillis = wallJumps ? 0 : -ageMillis;
+        monotonicBehind.put(index, monotonicJumps ? 0 : ageMillis);
+        planWake(restored);
+        return restored;
     }
 
     /** From now on, somebody on the path delivers each datagram again after these delays. */
@@ -351,7 +374,11 @@ final class VirtualMesh {
     }
 
     private Moment clock(SimulatedNode node) {
-        return new Moment((long) now, clock().wallMillis() + node.clockOffsetMillis);
+        return new Moment((long) now - behindMillis(node), clock().wallMillis() + node.clockOffsetMillis);
+    }
+
+    private long behindMillis(SimulatedNode node) {
+        return monotonicBehind.getOrDefault(node.index, 0L);
     }
 
     private void at(double time, Runnable action) {
@@ -369,7 +396,7 @@ final class VirtualMesh {
         for (int read = 0; read < DATAGRAMS_PER_TURN && !socket.isEmpty(); read++) {
             socket.remove().run();
         }
-        if (now >= node.core().nextWakeMillis()) {
+        if (now - behindMillis(node) >= node.core().nextWakeMillis()) {
             node.core().wake(clock(node));
         }
         carryOut(node);
@@ -462,7 +489,7 @@ final class VirtualMesh {
         long token = ++node.wakeToken;
         long wakeAt = socket(node).isEmpty() ? node.core().nextWakeMillis() : 0;
         if (wakeAt != Long.MAX_VALUE) {
-            at(Math.max(Math.max((double) wakeAt, now), busyUntil(node)), () -> {
+            at(Math.max(Math.max((double) wakeAt + behindMillis(node), now), busyUntil(node)), () -> {
                 if (node.isRunning() && node.wakeToken == token && processors != null) {
                     double begin = now + processors.waitMillis(now);
                     busyUntil.put(node.index, begin);

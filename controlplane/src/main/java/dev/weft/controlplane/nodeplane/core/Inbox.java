@@ -76,6 +76,7 @@ final class Inbox {
     private final CoreClock clock;
     private final Ledger ledger;
     private final SealedDatagrams sealed;
+    private final SessionRenewal renewal;
     private final PeerDirectory directory;
     private final Transmitter transmitter;
     private final Reachability reachability;
@@ -118,6 +119,7 @@ final class Inbox {
             CoreClock clock,
             Ledger ledger,
             SealedDatagrams sealed,
+            SessionRenewal renewal,
             PeerDirectory directory,
             Transmitter transmitter,
             Reachability reachability,
@@ -131,6 +133,7 @@ final class Inbox {
         this.clock = clock;
         this.ledger = ledger;
         this.sealed = sealed;
+        this.renewal = renewal;
         this.directory = directory;
         this.transmitter = transmitter;
         this.reachability = reachability;
@@ -409,6 +412,7 @@ final class Inbox {
 
     private void acknowledged(NodeId sender, InetSocketAddress from, Ack ack, long millis) {
         sealed.shortForm().answered(sender);
+        renewal.acknowledged(sender);
         detector.acknowledged(sender, ack.probeId(), millis);
         reachability.acknowledged(sender, ack.probeId());
         relays.answered(sender, ack.probeId())

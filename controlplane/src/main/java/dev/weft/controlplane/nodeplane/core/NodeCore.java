@@ -108,6 +108,7 @@ public final class NodeCore {
     private final LedgerMembership members;
     private final ActiveRole activeRole;
     private final SealedDatagrams sealed;
+    private final SessionRenewal renewal;
     private final Transmitter transmitter;
     private final SyncDialogue dialogue;
     private final EntryIntake intake;
@@ -160,7 +161,9 @@ public final class NodeCore {
         PeerDirectory directory = new PeerDirectory(ledger, this.contacts);
         this.members = new LedgerMembership(ledger, self);
         this.activeRole = new ActiveRole(clock, members);
-        this.sealed = new SealedDatagrams(crypto, ledger.network(), self, keys.control(), random);
+        // A snapshot restores the random source too, unless the kernel reseeds it. The time then still differs.
+        RandomGenerator salts = () -> random.nextLong() ^ clock.wallMillis();
+        this.sealed = new SealedDatagrams(crypto, ledger.network(), self, keys.control(), salts);
         this.sealed.readsShort();
         TunnelPaths tunnels = new TunnelPaths(ledger);
         AddressBook addresses = new AddressBook(directory::endpointsOf, tunnels);
@@ -168,6 +171,7 @@ public final class NodeCore {
         this.ownFeed = new OwnFeed(crypto, keys, ledger);
         this.transmitter =
                 new Transmitter(self, config, ledger, members, sealed, addresses, directory, news, outbox, random);
+        this.renewal = new SessionRenewal(clock, ledger, sealed, transmitter, outbox, random);
         this.dialogue = new SyncDialogue(
                 self,
                 config,
@@ -219,6 +223,7 @@ public final class NodeCore {
                 clock,
                 ledger,
                 sealed,
+                renewal,
                 directory,
                 transmitter,
                 reachability,
@@ -274,9 +279,16 @@ public final class NodeCore {
         return outbox.take();
     }
 
+    /**
+     * Tells the time before a command that goes directly to a part, so that it sends nothing in an outdated session.
+     */
+    public void setTime(Moment at) {
+        renewal.setTime(at, this::nextWakeMillis);
+    }
+
     /** Starts the protocol. */
     public void start(LocalFacts localFacts, Moment at) {
-        clock.set(at);
+        setTime(at);
         setFacts(localFacts);
         ledger.feeds().entries().forEach(entry -> ownFeed.witness(entry, at.wallMillis()));
         resume();
@@ -306,7 +318,7 @@ public final class NodeCore {
      * makes no accusations at first, as after a start.
      */
     public void setPassive(boolean passive, Moment at) {
-        clock.set(at);
+        setTime(at);
         if (passive == activeRole.isPassive()) {
             return;
         }
@@ -328,7 +340,7 @@ public final class NodeCore {
 
     /** See {@link EntryIntake#takeFound}. */
     public Map<Entry, Verdict> takeFound(List<Entry> entries, Moment at) {
-        clock.set(at);
+        setTime(at);
         return phase == Phase.IDLE || phase == Phase.GONE ? Map.of() : intake.takeFound(entries);
     }
 
@@ -349,7 +361,7 @@ public final class NodeCore {
 
     /** Announces changed facts. */
     public void announce(LocalFacts localFacts, Moment at) {
-        clock.set(at);
+        setTime(at);
         setFacts(localFacts);
         if (phase == Phase.RUNNING) {
             announcer.announceIfChanged();
@@ -368,7 +380,7 @@ public final class NodeCore {
 
     /** Replaces the contacts, and introduces this node at once wherever one of them is new. */
     public void setContacts(List<Contact> now, Moment at) {
-        clock.set(at);
+        setTime(at);
         Map<NodeId, Contact> before = new TreeMap<>(contacts);
         contacts.clear();
         now.stream()
@@ -391,7 +403,7 @@ public final class NodeCore {
 
     /** See {@link Reachability#see}. */
     public void see(DataPath path, Moment at) {
-        clock.set(at);
+        setTime(at);
         reachability.see(path);
     }
 
@@ -401,7 +413,7 @@ public final class NodeCore {
 
     /** Issues an invite and returns its token's text. */
     public String invite(InviteRequest request, Moment at) {
-        clock.set(at);
+        setTime(at);
         standing.require(phase == Phase.RUNNING, "it cannot invite");
         return inviter.issue(request).toText();
     }
@@ -413,7 +425,7 @@ public final class NodeCore {
 
     /** See {@code Authority#revoke}. */
     public void revoke(TrustChange.Revoke revocation, Moment at) {
-        clock.set(at);
+        setTime(at);
         standing.require(phase == Phase.RUNNING, "it cannot revoke anybody");
         authority.revoke(revocation);
     }
@@ -436,49 +448,49 @@ public final class NodeCore {
 
     /** See {@code TermsKeeper#invite}. */
     public String invite(Duration validity, Role role, TrustChange.@Nullable Replace replacement, Moment at) {
-        clock.set(at);
+        setTime(at);
         standing.require(phase == Phase.RUNNING, "it cannot invite");
         return termsKeeper.invite(validity, role, replacement);
     }
 
     /** See {@code Authority#withdraw}. */
     public int withdrawInvite(String name, Moment at) {
-        clock.set(at);
+        setTime(at);
         standing.require(phase == Phase.RUNNING, "it cannot withdraw an invite");
         return authority.withdraw(name);
     }
 
     /** See {@code RulesWriter#sign}. */
     public void signRules(String text, long trialMillis, Moment at) {
-        clock.set(at);
+        setTime(at);
         standing.require(phase == Phase.RUNNING, "it cannot sign access rules");
         rulesWriter.sign(text, trialMillis, false);
     }
 
     /** Like {@link #signRules}, but never the network's rules. */
     public void signOwnRules(String text, long trialMillis, Moment at) {
-        clock.set(at);
+        setTime(at);
         standing.require(phase == Phase.RUNNING, "it cannot sign access rules");
         rulesWriter.sign(text, trialMillis, true);
     }
 
     /** For one decision, which checks this node's role itself. */
     public OwnerDecisions asOwner(Moment at) {
-        clock.set(at);
+        setTime(at);
         standing.require(phase == Phase.RUNNING, "it cannot decide anything");
         return ownerDecisions;
     }
 
     /** For one statement. */
     public FactWriter facts(Moment at) {
-        clock.set(at);
+        setTime(at);
         standing.require(phase == Phase.RUNNING, "it cannot state anything");
         return new FactWriter(self, ledger, intake, intake::requirePlace);
     }
 
     /** See {@link Governance#recover}. */
     public View recover(RecoveryPhrase phrase, List<Governance.Loss> losses, boolean dryRun, Moment at) {
-        clock.set(at);
+        setTime(at);
         if (!isExpelled) {
             standing.require(phase == Phase.RUNNING, "it cannot recover the network");
         }
@@ -495,7 +507,7 @@ public final class NodeCore {
 
     /** Leaves permanently; {@link Phase#GONE} is reached a moment later. */
     public void leave(Moment at) {
-        clock.set(at);
+        setTime(at);
         standing.requireRunning(phase == Phase.RUNNING);
         phase = Phase.LEAVING;
         intake.publish(new Left());
@@ -537,6 +549,7 @@ public final class NodeCore {
     /** When {@link #work} has something to do. */
     private long nextWorkMillis() {
         return earliest(
+                renewal.nextWakeMillis(),
                 announcer.nextWakeMillis(),
                 cloneEcho.nextWakeMillis(),
                 sweeper.nextWakeMillis(),
@@ -554,7 +567,7 @@ public final class NodeCore {
 
     /** Does what is due. */
     public void wake(Moment at) {
-        clock.set(at);
+        setTime(at);
         long millis = at.millis();
         EveryPart.run(
                 phase == Phase.RECOVERING ? this::recoverOwnFeed : () -> {},
@@ -574,10 +587,11 @@ public final class NodeCore {
         }
     }
 
-    /** What only a running node does, because it writes entries. */
+    /** What only a running node does, because it writes entries or begins sessions. */
     private void work(long now) {
         if (phase == Phase.RUNNING) {
             EveryPart.run(
+                    () -> renewal.wake(now),
                     () -> announcer.wake(now),
                     () -> cloneEcho.wake(now),
                     () -> retention.wake(now),
@@ -588,14 +602,14 @@ public final class NodeCore {
 
     /** The host of a probe's target replied that nothing is listening on the port. */
     public void refused(NodeId target, long probeId, Moment at) {
-        clock.set(at);
+        setTime(at);
         outbox.count("probes.refused");
         detector.refused(target, probeId, at.millis());
     }
 
     /** A datagram came in. */
     public void receive(byte[] datagram, InetSocketAddress from, Moment at) {
-        clock.set(at);
+        setTime(at);
         outbox.count("datagrams.received");
         outbox.count("bytes.received", datagram.length);
         if (phase != Phase.IDLE && phase != Phase.GONE) {
@@ -764,6 +778,7 @@ public final class NodeCore {
                 recoverOwnFeed();
             }
             leaveAnnouncement.reported(sender, introduced.headSequence());
+            renewal.introduced(sender);
             transmitter.welcomed(clock.millis());
             if (phase == Phase.RUNNING && introduced.digest() != ledger.digest() && joining.asksAtOnce()) {
                 dialogue.startJoined(sender, from, introduced.digest());

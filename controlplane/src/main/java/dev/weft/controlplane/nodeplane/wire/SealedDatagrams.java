@@ -33,8 +33,9 @@ import org.jspecify.annotations.Nullable;
  * the counter (one for all peers of a run, so that no nonce comes twice even when a peer was forgotten in between), the
  * header is authenticated. A session is one run of the sender: {@code session} is the sequence number of the
  * announcement it began with, which only grows, and {@code salt} is random, so that no key is ever used for two runs,
- * not even on a machine whose disk was rolled back. Of each peer only the newest session is accepted, and in it each
- * counter once.
+ * not even on a machine whose disk was rolled back. A run that moves to a later session draws a new salt, because a
+ * machine whose memory was rolled back may have used that session with the old one. Of each peer only the newest
+ * session is accepted, and in it each counter once.
  *
  * <p>What is sent most has a {@link ShortDatagrams shorter form}.
  *
@@ -73,6 +74,7 @@ public final class SealedDatagrams {
     private final NetworkId network;
     private final NodeId self;
     private final PrivateKey32 key;
+    private final RandomGenerator saltSource;
     private final byte[] salt = new byte[SALT_BYTES];
     private final LruMap<NodeId, Outgoing> outgoing = new LruMap<>(MAX_OUTGOING);
     private final NavigableMap<NodeId, Incoming> incoming = new TreeMap<>();
@@ -106,6 +108,7 @@ public final class SealedDatagrams {
         this.self = self;
         this.key = key;
         this.shortForm = new ShortDatagrams(crypto, this);
+        this.saltSource = random;
         random.nextBytes(salt);
     }
 
@@ -124,6 +127,9 @@ public final class SealedDatagrams {
      * it, since peers may have told this node to exceed the one they know.
      */
     public void startSession(long announcementSequence) {
+        if (hasSession() && announcementSequence > session) {
+            saltSource.nextBytes(salt);
+        }
         session = Math.max(session, announcementSequence);
         outgoing.clear();
     }
@@ -141,6 +147,11 @@ public final class SealedDatagrams {
         if (hasSession() && known >= session && known <= ownHead + MAX_LEAP) {
             startSession(Math.max(ownHead, known) + 1);
         }
+    }
+
+    /** Moves to a later session, because the counters of this one may have been used before. */
+    public void renewSession(long ownHead) {
+        supersedeSession(session, ownHead);
     }
 
     /** The number of the newest session of a peer that was seen here; 0 when none was. */

@@ -53,6 +53,9 @@ public final class ShortDatagrams {
     /** The last ping sent to each peer, which an ack without a digest refers to. */
     private final LruMap<NodeId, Ping> asked = new LruMap<>(SealedDatagrams.MAX_OUTGOING);
 
+    /** The session of the last ping to each peer that has answered none since. */
+    private final LruMap<NodeId, Long> unanswered = new LruMap<>(SealedDatagrams.MAX_OUTGOING);
+
     /** Records that a peer's run has answered a datagram from the given session of this node. */
     private record Reader(ReplayWindow peerRun, long ownSession) {}
 
@@ -68,6 +71,7 @@ public final class ShortDatagrams {
 
     /** A peer has answered a ping of this run. */
     public void answered(NodeId peer) {
+        unanswered.remove(peer);
         Incoming run = sealed.incomingOf(peer);
         if (run != null && run.readsShort()) {
             readers.put(peer, new Reader(run.window(), sealed.session()));
@@ -77,6 +81,13 @@ public final class ShortDatagrams {
     /** Records a ping. The answer to a long one may be short too. */
     public void sent(NodeId peer, Ping ping) {
         asked.put(peer, ping);
+        unanswered.put(peer, sealed.session());
+    }
+
+    /** Whether the peer was pinged in this session, and has not answered since. */
+    public boolean awaitsAnswer(NodeId peer) {
+        Long session = unanswered.get(peer);
+        return session != null && session == sealed.session();
     }
 
     /** Empty when the peer may not be able to read it. */
