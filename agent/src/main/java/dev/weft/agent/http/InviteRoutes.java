@@ -8,10 +8,9 @@ import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.WithdrawalJson;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.os.Clock;
-import dev.weft.controlplane.Governance;
+import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.LedgerCopy;
-import dev.weft.controlplane.Role;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.encoding.MalformedException;
@@ -19,6 +18,8 @@ import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.invite.InviteToken;
 import dev.weft.controlplane.ledger.inquiry.Invites;
+import dev.weft.controlplane.ledger.plan.InvitePlan;
+import dev.weft.controlplane.ledger.plan.RequestException;
 import dev.weft.controlplane.rules.Tags;
 import dev.weft.program.http.Problem;
 import dev.weft.program.http.RequestBody;
@@ -64,8 +65,9 @@ final class InviteRoutes {
 
     private void issue(Context context) throws IOException {
         InviteRequestJson body = RequestBody.read(context, InviteRequestJson.class, AgentServer.MAX_BODY_BYTES);
-        InviteRequest request = check(body, agent.controlPlane().snapshot().view());
-        InviteToken token = read(Routes.await(invite(request, body)));
+        InvitePlan plan = plan(body, agent.controlPlane().snapshot().view());
+        InviteRequest request = plan.request();
+        InviteToken token = read(Routes.await(invite(plan, body)));
         Answers.json(
                 context,
                 new InviteJson(
@@ -76,24 +78,16 @@ final class InviteRoutes {
                         token.invite().admin()));
     }
 
-    private CompletableFuture<String> invite(InviteRequest request, InviteRequestJson body) {
-        boolean owner = orElse(body.owner(), false);
-        String replace = body.replace();
-        if (!request.terms().isNone()) {
-            TrustRequests.requireUpgraded(agent.controlPlane().snapshot().view(), member -> true, body.force());
+    private CompletableFuture<String> invite(InvitePlan plan, InviteRequestJson body) {
+        ControlPlane plane = agent.controlPlane();
+        plan.requireUpgraded(plane.snapshot().view(), body.force());
+        Duration validity = plan.request().validity();
+        if (plan.replaces()) {
+            TrustChange.Revoke revocation =
+                    new TrustRequests(plane).replacement(body).change();
+            return plane.governance().replace(new TrustChange.Replace(revocation), validity, plan.role());
         }
-        if (!owner && replace == null) {
-            return agent.controlPlane().invite(request);
-        }
-        Role role = owner ? Role.OWNER : request.admin() ? Role.ADMIN : Role.MEMBER;
-        Governance governance = agent.controlPlane().governance();
-        if (replace == null) {
-            TrustRequests.requireUpgraded(agent.controlPlane().snapshot().view(), member -> true, body.force());
-            return governance.invite(request.validity(), role, null);
-        }
-        TrustChange.Revoke revocation =
-                new TrustRequests(agent.controlPlane()).replacement(body).change();
-        return governance.replace(new TrustChange.Replace(revocation), request.validity(), role);
+        return plan.owner() ? plane.governance().invite(validity, plan.role(), null) : plane.invite(plan.request());
     }
 
     private static InviteToken read(String token) {
@@ -105,20 +99,12 @@ final class InviteRoutes {
     }
 
     /** Refuses terms that do not go together; a replacement's preview does so too. */
-    static InviteRequest check(InviteRequestJson body, View view) {
-        InviteRequest request = request(body, view);
-        boolean isForOne = orElse(body.owner(), false) || body.replace() != null;
-        if (isForOne && !request.terms().isNone()) {
-            throw new Problem(
-                    400,
-                    "an owner or a replacement cannot be invited with tags or as ephemeral;"
-                            + " a replacement gets the tags of its predecessor");
-        } else if (isForOne && request.uses() != 1) {
-            throw Problem.ofField("uses", "an invite for an owner or a replacement is for one machine");
-        } else if (body.replace() == null && (body.cut() != null || body.since() != null || body.restore() != null)) {
+    static InvitePlan plan(InviteRequestJson body, View view) {
+        InvitePlan plan = new InvitePlan(request(body, view), orElse(body.owner(), false), body.replace() != null);
+        if (body.replace() == null && (body.cut() != null || body.since() != null || body.restore() != null)) {
             throw Problem.ofField("replace", "cut, since and restore are for the member that is replaced");
         }
-        return request;
+        return plan;
     }
 
     private static InviteRequest request(InviteRequestJson body, View view) {
@@ -127,16 +113,16 @@ final class InviteRoutes {
         int uses = orElse(body.uses(), 1);
         boolean admin = orElse(body.admin(), false);
         // Validate the fields one at a time, so that the error names the invalid one.
-        Routes.checked("validitySeconds", () -> new InviteRequest(validity, 1, admin));
-        Routes.checked("uses", () -> new InviteRequest(validity, uses, admin));
+        RequestException.checked("validitySeconds", () -> new InviteRequest(validity, 1, admin));
+        RequestException.checked("uses", () -> new InviteRequest(validity, uses, admin));
         List<String> typed = orElse(body.tags(), List.of());
         if (typed.stream().anyMatch(Objects::isNull)) {
             throw Problem.ofField("tags", "a tag cannot be null");
         }
-        JoinTerms tagged = Routes.checked("tags", () -> new JoinTerms(Tags.parse(typed, view), 0));
+        JoinTerms tagged = RequestException.checked("tags", () -> new JoinTerms(Tags.parse(typed, view), 0));
         Long seconds = body.ephemeralSeconds();
         // In the terms, 0 means permanent, which no caller who sets this field intends.
-        return Routes.checked(
+        return RequestException.checked(
                 "ephemeralSeconds",
                 () -> new InviteRequest(
                         validity,

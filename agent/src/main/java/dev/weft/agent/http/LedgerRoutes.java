@@ -21,6 +21,7 @@ import dev.weft.controlplane.ledger.inquiry.Explanation;
 import dev.weft.controlplane.ledger.inquiry.LedgerPage;
 import dev.weft.controlplane.ledger.inquiry.OwnPastView;
 import dev.weft.controlplane.ledger.inquiry.PastView;
+import dev.weft.controlplane.ledger.plan.RequestException;
 import dev.weft.program.http.Problem;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
@@ -92,7 +93,7 @@ final class LedgerRoutes {
         boolean newest = Routes.flag(context, "newest");
         int limit = limit(context.queryParam("limit"));
         LedgerPage.Query query =
-                Routes.checked("limit", () -> new LedgerPage.Query(filter, after, before, newest, limit));
+                RequestException.checked("limit", () -> new LedgerPage.Query(filter, after, before, newest, limit));
         LedgerCopy copy = Routes.await(agent.controlPlane().ledger());
         try {
             Answers.json(context, page(copy, LedgerPage.of(copy, query), at));
@@ -107,7 +108,7 @@ final class LedgerRoutes {
         if (at != null && until != null) {
             throw Problem.ofField("until", "at already ends the entries; give either at or until");
         }
-        Set<EntryTopic> topics = Routes.checked(
+        Set<EntryTopic> topics = RequestException.checked(
                 "topic",
                 () -> context.queryParams("topic").stream()
                         .flatMap(words -> Stream.of(words.split(",", -1)))

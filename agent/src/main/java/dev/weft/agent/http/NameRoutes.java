@@ -1,18 +1,16 @@
 package dev.weft.agent.http;
 
 import dev.weft.agent.hosts.GivenNames;
-import dev.weft.agent.hosts.HostNames;
+import dev.weft.agent.hosts.NamePlan;
 import dev.weft.agent.hosts.NamedHost;
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.NamesJson;
 import dev.weft.agent.http.view.AgentNode;
-import dev.weft.agent.http.view.OwnerNotes;
-import dev.weft.controlplane.Fact;
-import dev.weft.controlplane.Member;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
-import dev.weft.controlplane.rules.ReservedNames;
+import dev.weft.controlplane.ledger.plan.OldMembers;
+import dev.weft.controlplane.ledger.plan.RequestException;
 import dev.weft.program.http.Problem;
 import dev.weft.program.http.RequestBody;
 import io.javalin.config.RoutesConfig;
@@ -47,28 +45,21 @@ final class NameRoutes {
 
     private TrustChange.State<NamedHost> add(Context context) throws IOException {
         NamesJson.Request request = RequestBody.read(context, NamesJson.Request.class, AgentServer.MAX_BODY_BYTES);
-        String name = Routes.checked("name", () -> GivenNames.label(Objects.requireNonNullElse(request.name(), "")));
+        String name = RequestException.checked(
+                "name", () -> GivenNames.label(Objects.requireNonNullElse(request.name(), "")));
         List<@Nullable String> given = request.addresses();
         List<String> texts =
                 given == null ? List.of() : given.stream().map(String::valueOf).toList();
-        List<InetAddress> addresses = Routes.checked("addresses", () -> GivenNames.addresses(texts));
-        ReservedNames reserved = ReservedNames.in(view());
-        if (!reserved.hosts().contains(name)
-                && (reserved.guests().contains(name)
-                        || HostNames.of(view()).taken().contains(name))) {
-            throw new Problem(409, "a member or a guest is called '" + name + "', and keeps that name: choose another");
-        }
-        return new TrustChange.State<>(GivenNames.TOPIC, name, new NamedHost(name, addresses));
+        List<InetAddress> addresses = RequestException.checked("addresses", () -> GivenNames.addresses(texts));
+        return new NamePlan(view()).give(name, addresses);
     }
 
     private TrustChange.State<NamedHost> remove(Context context) {
-        String name = Routes.checked("name", () -> GivenNames.label(context.pathParam("name")));
-        if (view().facts().of(GivenNames.TOPIC).stream()
-                .noneMatch(fact -> fact.key().equals(name))) {
-            throw new Problem(
-                    404, "no owner has given the name '" + name + "'; 'weft name' lists those that were given");
-        }
-        return new TrustChange.State<>(GivenNames.TOPIC, name, null);
+        String name = RequestException.checked("name", () -> GivenNames.label(context.pathParam("name")));
+        return new NamePlan(view())
+                .remove(name)
+                .orElseThrow(() -> new Problem(
+                        404, "no owner has given the name '" + name + "'; 'weft name' lists those that were given"));
     }
 
     private void state(Context context, TrustChange.State<NamedHost> fact) throws IOException {
@@ -78,7 +69,6 @@ final class NameRoutes {
     }
 
     private NamesJson list(View view) {
-
         return new NamesJson(
                 view.facts().of(GivenNames.TOPIC).stream()
                         .map(fact -> new NamesJson.NameJson(
@@ -87,16 +77,8 @@ final class NameRoutes {
                                         .map(InetAddress::getHostAddress)
                                         .toList(),
                                 false,
-                                author(fact, view)))
+                                NamedNodeJson.of(fact.author(), view)))
                         .toList(),
-                OwnerNotes.tooOld(view, member -> true).orElse(null));
-    }
-
-    private static NamedNodeJson author(Fact<NamedHost> fact, View view) {
-        return new NamedNodeJson(
-                fact.author().toString(),
-                view.member(fact.author())
-                        .map(Member::name)
-                        .orElse(fact.author().shortText()));
+                OldMembers.among(view, member -> true).orElse(null));
     }
 }

@@ -12,6 +12,7 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.ledger.plan.RequestException;
 import dev.weft.program.http.RequestBody;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
@@ -51,11 +52,11 @@ final class OwnerRoutes {
     }
 
     private void setRecoveryKey(Context context) throws IOException {
-        String text = TrustRequests.required(
+        String text = RequestException.required(
                 "key",
                 RequestBody.read(context, RecoveryKeyRequestJson.class, AgentServer.MAX_BODY_BYTES)
                         .key());
-        PublicKey32 key = Routes.checked("key", () -> PublicKey32.parse(text));
+        PublicKey32 key = RequestException.checked("key", () -> PublicKey32.parse(text));
         Answers.json(context, RolesJson.of(Routes.await(governance().setRecoveryKey(key))));
     }
 

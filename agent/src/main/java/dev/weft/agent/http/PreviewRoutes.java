@@ -14,7 +14,12 @@ import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.inquiry.Aftermath;
 import dev.weft.controlplane.ledger.inquiry.Difference;
+import dev.weft.controlplane.ledger.inquiry.Succession;
+import dev.weft.controlplane.ledger.plan.RequestException;
+import dev.weft.controlplane.ledger.plan.Revoking;
+import dev.weft.controlplane.ledger.plan.TagPlan;
 import dev.weft.program.http.Problem;
 import dev.weft.program.http.RequestBody;
 import io.javalin.config.RoutesConfig;
@@ -76,28 +81,25 @@ final class PreviewRoutes {
         }
         TrustRequests requests = new TrustRequests(agent.controlPlane());
         if (request.revocations() != null) {
-            List<TrustRequests.Revoking> all =
+            List<Revoking> all =
                     revocations(request.revocations()).map(requests::revocation).toList();
-            return json(
-                    rehearse(all.stream()
-                            .<TrustChange>map(TrustRequests.Revoking::change)
-                            .toList()),
-                    all,
-                    List.of());
+            return json(rehearse(all.stream().<TrustChange>map(Revoking::change).toList()), all, List.of());
         } else if (request.replacement() != null) {
-            InviteRoutes.check(
+            InviteRoutes.plan(
                     request.replacement(), agent.controlPlane().snapshot().view());
-            TrustRequests.Revoking revoking = requests.replacement(request.replacement());
+            Revoking revoking = requests.replacement(request.replacement());
             Governance.Preview preview = rehearse(List.of(new TrustChange.Replace(revoking.change())));
             Succession succession =
                     new Succession(revoking.target(), preview.after().view());
-            return json(preview, List.of(revoking), succession.notes(), succession::reword);
+            List<String> notes = new ArrayList<>(succession.notes());
+            Disagreements.ofReplacement(succession.after()).ifPresent(notes::add);
+            return json(preview, List.of(revoking), notes, succession::reword);
         } else if (request.tags() != null) {
-            TagRoutes.Plan plan = TagRoutes.plan(agent, request.tags());
+            TagPlan.Outcome plan = TagRoutes.plan(agent, request.tags());
             return json(rehearse(plan.changes()), List.of(), plan.notes());
         } else if (request.withdrawal() != null) {
             String name = InviteRoutes.find(
-                    TrustRequests.required("withdrawal", request.withdrawal()),
+                    RequestException.required("withdrawal", request.withdrawal()),
                     Routes.await(agent.controlPlane().ledger()),
                     clock);
             return json(rehearse(List.of(new TrustChange.Withdraw(name))), List.of(), List.of());
@@ -123,32 +125,27 @@ final class PreviewRoutes {
         return Routes.await(agent.controlPlane().governance().preview(changes));
     }
 
-    private PreviewJson json(Governance.Preview preview, List<TrustRequests.Revoking> revocations, List<String> given) {
+    private PreviewJson json(Governance.Preview preview, List<Revoking> revocations, List<String> given) {
         return json(preview, revocations, given, UnaryOperator.identity());
     }
 
     private PreviewJson json(
             Governance.Preview preview,
-            List<TrustRequests.Revoking> revocations,
+            List<Revoking> revocations,
             List<String> given,
             UnaryOperator<Difference.Change> wording) {
         List<String> notes = new ArrayList<>();
         revocations.forEach(revoking -> notes.addAll(revoking.notes()));
         notes.addAll(given);
         View after = preview.after().view();
-        if (after.owners().bySeniority().isEmpty()
-                && !preview.before().view().owners().bySeniority().isEmpty()) {
-            notes.add("no owner would be left, so nobody could change the network's rules or roles"
-                    + (after.owners().isRecoverable() ? " without the recovery phrase" : "")
-                    + "; 'weft role set NODE owner' makes another");
-        }
+        Aftermath.noOwner(preview.before().view(), after).ifPresent(notes::add);
         Disagreements.note(after, member -> true).ifPresent(notes::add);
         return new PreviewJson(
                 Difference.of(preview, Instant.ofEpochSecond(clock.epochSeconds())).stream()
                         .map(wording)
                         .map(PreviewJson.ChangeJson::of)
                         .toList(),
-                union(revocations.stream().map(TrustRequests.Revoking::keptOut).toList()),
+                union(revocations.stream().map(Revoking::keptOut).toList()),
                 union(revocations.stream()
                         .map(revoking -> revoking.change().restored())
                         .toList()),

@@ -12,14 +12,14 @@ import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.ledger.Revocation;
-import dev.weft.controlplane.ledger.inquiry.Invites;
+import dev.weft.controlplane.ledger.inquiry.Aftermath;
+import dev.weft.controlplane.ledger.plan.Revoking;
 import dev.weft.program.http.Problem;
 import dev.weft.program.http.RequestBody;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.List;
 
 /** Revokes a member and reports who else is revoked as a result. */
 final class RevocationRoutes {
@@ -37,37 +37,26 @@ final class RevocationRoutes {
 
     private void revoke(Context context) throws IOException {
         ControlPlane plane = agent.controlPlane();
-        TrustRequests.Revoking order = new TrustRequests(plane)
+        Revoking order = new TrustRequests(plane)
                 .revocation(RequestBody.read(context, RevocationRequestJson.class, AgentServer.MAX_BODY_BYTES));
         View before = plane.snapshot().view();
         View after = Routes.await(plane.governance().revoke(order.change()));
         Answers.json(context, json(order, before, after, Routes.await(plane.ledger())));
     }
 
-    private RevocationJson json(TrustRequests.Revoking order, View before, View after, LedgerCopy ledger) {
+    private RevocationJson json(Revoking order, View before, View after, LedgerCopy ledger) {
         Member target = order.target();
         Revocation revocation = Revocation.of(ledger, target.id())
                 .orElseThrow(() -> new Problem(
                         409, target.name() + " is out because whoever invited it was revoked: nothing was changed"));
-        List<NamedNodeJson> alsoOut = before.members().stream()
-                .filter(member -> after.member(member.id()).isEmpty())
-                .map(NamedNodeJson::of)
-                .toList();
-        List<String> openInvites = Invites.of(ledger, Instant.ofEpochSecond(clock.epochSeconds())).stream()
-                .filter(item -> item.state() == Invites.State.OPEN
-                        // The invite that it joined with would let it rejoin under another name.
-                        && (item.invite().inviterId().equals(target.id())
-                                || item.joined().contains(target.id())))
-                .map(item -> item.invite().name())
-                .toList();
         return new RevocationJson(
                 target.id().toString(),
                 target.name(),
                 revocation.entry().toString(),
                 revocation.time().toString(),
                 revocation.cut(),
-                alsoOut,
-                openInvites,
+                Aftermath.alsoOut(before, after).stream().map(NamedNodeJson::of).toList(),
+                Aftermath.openInvites(target.id(), ledger, Instant.ofEpochSecond(clock.epochSeconds())),
                 ReadmissionsJson.of(order.keptOut()),
                 ReadmissionsJson.of(order.change().restored()));
     }

@@ -15,6 +15,8 @@ import dev.weft.agent.rules.EnforcementJson;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.KeyFileException;
+import dev.weft.controlplane.ledger.plan.RequestException;
+import dev.weft.controlplane.rules.NameException;
 import dev.weft.program.http.Problem;
 import dev.weft.program.http.ProblemAnswers;
 import dev.weft.program.http.ProblemJson;
@@ -76,6 +78,14 @@ final class Routes {
         operations.register(routes);
         ProblemAnswers.register(routes);
         routes.exception(
+                RequestException.class,
+                (e, context) ->
+                        ProblemAnswers.answer(context, ProblemJson.of(400, String.valueOf(e.getMessage()), e.field())));
+        routes.exception(
+                NameException.class,
+                (e, context) -> ProblemAnswers.answer(
+                        context, ProblemJson.of(e.isAmbiguous() ? 409 : 404, String.valueOf(e.getMessage()))));
+        routes.exception(
                 ControlPlaneException.class,
                 (e, context) -> ProblemAnswers.answer(context, ProblemJson.of(409, String.valueOf(e.getMessage()))));
         routes.exception(
@@ -95,15 +105,6 @@ final class Routes {
         Snapshot snapshot = snapshot();
         Answers.json(
                 context, Views.member(Views.find(snapshot, context.pathParam("idOrName")), snapshot, agent.tunnels()));
-    }
-
-    /** Creates a value, and reports an invalid argument as an error in {@code field}. */
-    static <T> T checked(String field, java.util.function.Supplier<T> maker) {
-        try {
-            return maker.get();
-        } catch (IllegalArgumentException e) {
-            throw Problem.ofField(field, String.valueOf(e.getMessage()));
-        }
     }
 
     private void rotateKey(Context context) throws IOException {

@@ -34,7 +34,11 @@ final class RoutingRoutes {
         decide(routes, "/routes/remove", request -> routes().remove(request));
         post(routes, "/v1/exit", RoutesJson.Request.class, (context, request) -> routes().useExit(request.node()));
         Answers.read(routes, "/v1/guests", context -> Answers.json(context, guests().list()));
-        post(routes, "/v1/guests", GuestsJson.Request.class, (context, request) -> guests().add(request));
+        post(
+                routes,
+                "/v1/guests",
+                GuestsJson.Request.class,
+                (context, request) -> guests().configure(guests().adding(request), request));
         post(
                 routes,
                 "/v1/guests/{name}",
@@ -44,9 +48,13 @@ final class RoutingRoutes {
                 routes,
                 "/v1/guests/{name}/renew",
                 GuestsJson.Request.class,
-                (context, request) -> guests().renew(name(context), request));
+                (context, request) -> guests().configure(guests().renewing(name(context), request), request));
         routes.delete("/v1/guests/{name}", context -> answer(context, () -> guests().remove(name(context))));
-        preview(routes, "/guests", GuestsJson.Request.class, (context, request) -> guests().toAdd(request));
+        preview(
+                routes,
+                "/guests",
+                GuestsJson.Request.class,
+                (context, request) -> guests().adding(request).changes());
         preview(
                 routes,
                 "/guests/{name}",
@@ -56,7 +64,7 @@ final class RoutingRoutes {
                 routes,
                 "/guests/{name}/renew",
                 GuestsJson.Request.class,
-                (context, request) -> guests().toRenew(name(context), request));
+                (context, request) -> guests().renewing(name(context), request).changes());
         routes.delete(
                 DryRun.PATH + "/guests/{name}",
                 context -> answer(context, () -> DryRun.of(agent, guests().toRemove(name(context)))));

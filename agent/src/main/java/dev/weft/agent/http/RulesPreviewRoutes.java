@@ -9,6 +9,7 @@ import dev.weft.agent.rules.RulesRequestJson;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.plan.RequestException;
 import dev.weft.controlplane.rules.SignedText;
 import dev.weft.program.http.Problem;
 import dev.weft.program.http.RequestBody;
@@ -28,11 +29,11 @@ final class RulesPreviewRoutes {
     void register(RoutesConfig routes) {
         routes.post(DryRun.PATH + "/rules", context -> {
             RulesRequestJson request = RequestBody.read(context, RulesRequestJson.class, AgentServer.MAX_BODY_BYTES);
-            Answers.json(context, Routes.checked("text", () -> preview(request)));
+            Answers.json(context, RequestException.checked("text", () -> preview(request)));
         });
         routes.post(DryRun.PATH + "/rules/keep", context -> {
             RequestBody.read(context, EmptyBodyJson.class, AgentServer.MAX_BODY_BYTES);
-            Answers.json(context, Routes.checked("text", () -> preview(trial())));
+            Answers.json(context, RequestException.checked("text", () -> preview(trial())));
         });
     }
 

@@ -7,6 +7,7 @@ import dev.weft.agent.http.view.Lookup;
 import dev.weft.agent.rules.EnforcementJson;
 import dev.weft.agent.rules.RulesCheckJson;
 import dev.weft.agent.rules.RulesRequestJson;
+import dev.weft.controlplane.ledger.plan.RequestException;
 import dev.weft.controlplane.rules.Protocol;
 import dev.weft.controlplane.rules.RuleException;
 import dev.weft.program.http.Problem;
@@ -52,11 +53,13 @@ final class RulesRoutes {
         routes.post("/v1/rules/check", context -> {
             RulesRequestJson request = request(context);
             boolean listsFaults = Routes.flag(context, "faults");
-            Answers.json(context, Routes.checked("text", () -> check(request, listsFaults)));
+            Answers.json(context, RequestException.checked("text", () -> check(request, listsFaults)));
         });
         routes.post("/v1/rules", context -> {
             RulesRequestJson request = request(context);
-            Answers.json(context, Routes.checked("text", () -> agent.rules().apply(request)));
+            Answers.json(
+                    context,
+                    RequestException.checked("text", () -> agent.rules().apply(request)));
         });
         routes.post("/v1/rules/keep", context -> {
             RequestBody.read(context, EmptyBodyJson.class, AgentServer.MAX_BODY_BYTES);
@@ -97,7 +100,8 @@ final class RulesRoutes {
         }
         int number = port == null ? 0 : Integer.parseInt(port);
         Protocol protocol = protocol(context.queryParam("protocol"));
-        Answers.json(context, Routes.checked("from", () -> agent.rules().explain(from, to, number, protocol)));
+        Answers.json(
+                context, RequestException.checked("from", () -> agent.rules().explain(from, to, number, protocol)));
     }
 
     private static @Nullable Protocol protocol(@Nullable String keyword) {

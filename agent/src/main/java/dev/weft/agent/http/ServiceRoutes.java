@@ -7,6 +7,7 @@ import dev.weft.agent.http.json.ServiceRequestJson;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.invite.NamedEndpoint;
+import dev.weft.controlplane.ledger.plan.RequestException;
 import dev.weft.program.http.Problem;
 import dev.weft.program.http.RequestBody;
 import io.javalin.config.RoutesConfig;
@@ -63,7 +64,7 @@ final class ServiceRoutes {
 
     private String name(Context context) {
         String name = context.pathParam("name");
-        Routes.checked("name", () -> new Service(name, ANY_PORT, Map.of()));
+        RequestException.checked("name", () -> new Service(name, ANY_PORT, Map.of()));
         if (name.equals(Service.MESH)) {
             throw new Problem(409, "'" + name + "' is announced by the agent itself: choose another name");
         }
@@ -83,14 +84,14 @@ final class ServiceRoutes {
         if (port == null) {
             throw Problem.ofField("port", "a service needs a port: 1 to 65535");
         }
-        Routes.checked("port", () -> new Service(name, port, Map.of()));
+        RequestException.checked("port", () -> new Service(name, port, Map.of()));
         Map<String, @Nullable String> attributes = Objects.requireNonNullElse(body.attributes(), Map.of());
         attributes.forEach((key, value) -> {
             if (value == null) {
                 throw Problem.ofField("attributes." + key, "an attribute must be a string, not null");
             }
         });
-        return Routes.checked("attributes", () -> new Service(name, port, checkedTexts(attributes)));
+        return RequestException.checked("attributes", () -> new Service(name, port, checkedTexts(attributes)));
     }
 
     @SuppressWarnings("NullAway") // the caller has just checked for nulls

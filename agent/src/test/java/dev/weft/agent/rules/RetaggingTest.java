@@ -7,8 +7,8 @@ import dev.weft.agent.testing.MadeUpMesh;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.ledger.plan.TagPlan;
 import dev.weft.controlplane.rules.AuthorRules;
-import dev.weft.controlplane.rules.Retagging;
 import dev.weft.controlplane.rules.RuleFile;
 import dev.weft.controlplane.rules.Rulebook;
 import java.time.Instant;
@@ -32,7 +32,7 @@ class RetaggingTest {
     private void assertRefused(String cause, AuthorRules... ruleSets) {
         View view = mesh.view();
         Member member = view.member(mesh.id(second)).orElseThrow();
-        Retagging retagging = new Retagging(view, new Rulebook(view, List.of(ruleSets)));
+        TagPlan retagging = new TagPlan(view, new Rulebook(view, List.of(ruleSets)));
 
         assertThatThrownBy(() -> retagging.of(member, List.of("web"))).hasMessageContaining(cause);
         assertThat(retagging.of(member, List.of())).isEmpty();

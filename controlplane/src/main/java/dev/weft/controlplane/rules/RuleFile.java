@@ -166,7 +166,7 @@ public record RuleFile(List<Line> lines) {
     }
 
     /** Adds a line {@code tag NAME =} for each of these tags that has no line yet. */
-    RuleFile declaring(Collection<String> names) {
+    public RuleFile declaring(Collection<String> names) {
         Set<String> declared = tags().keySet();
         return new RuleFile(Stream.concat(
                         lines.stream(),

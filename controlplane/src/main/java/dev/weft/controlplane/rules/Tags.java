@@ -117,7 +117,8 @@ public final class Tags {
                 .collect(Collectors.toSet());
     }
 
-    static Stream<RuleFile> read(SignedRules rules) {
+    /** Empty if this version cannot read the rules. */
+    public static Stream<RuleFile> read(SignedRules rules) {
         try {
             return Stream.of(RuleFile.parseSigned(rules.text()));
         } catch (RuleException e) {

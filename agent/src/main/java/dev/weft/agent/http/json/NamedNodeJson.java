@@ -2,6 +2,7 @@ package dev.weft.agent.http.json;
 
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
+import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 
 /**
@@ -17,5 +18,11 @@ public record NamedNodeJson(String id, String name) {
 
     public static NamedNodeJson of(NodeId node, LedgerCopy ledger) {
         return new NamedNodeJson(node.toString(), ledger.nameOf(node));
+    }
+
+    /** A node that is not in the view is called by its short id. */
+    public static NamedNodeJson of(NodeId node, View view) {
+        return new NamedNodeJson(
+                node.toString(), view.member(node).map(Member::name).orElse(node.shortText()));
     }
 }

@@ -1,6 +1,7 @@
 package dev.weft.agent.http.json;
 
 import dev.weft.controlplane.Readmissions;
+import dev.weft.controlplane.ledger.plan.Revoking;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -19,11 +20,10 @@ public record ReadmissionsJson(List<NamedNodeJson> members, List<String> invites
     public static final ReadmissionsJson NONE = new ReadmissionsJson(List.of(), List.of(), List.of());
 
     /** The decision that stands for a change of the network's rules. */
-    public static final String RULES = "rules";
+    public static final String RULES = Revoking.RULES;
 
     /** What it means that {@link #RULES} are kept. */
-    public static final String RULES_KEPT =
-            "the rules that it signed after the cut stay in force beside the earlier ones, so traffic has to pass both";
+    public static final String RULES_KEPT = Revoking.RULES_KEPT;
 
     /** An older agent omits the decisions. */
     public ReadmissionsJson {

@@ -2,37 +2,23 @@ package dev.weft.agent.http.view;
 
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
-import dev.weft.controlplane.FeatureLevel;
-import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Owners;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.rules.MemberNames;
+import dev.weft.controlplane.ledger.plan.OldMembers;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /** What a user should know about how the network is governed. */
-public final class OwnerNotes {
+final class OwnerNotes {
     private OwnerNotes() {}
-
-    /** The members whose agents ignore roles, replacements and recoveries; empty if there are none. */
-    public static Optional<String> tooOld(View view, Predicate<Member> among) {
-        return new MemberNames(view)
-                .list(member -> among.test(member)
-                        // It may not have announced a level yet, but an older agent cannot read such a token.
-                        && member.terms().isNone()
-                        && FeatureLevel.of(member) < FeatureLevel.OWNERS
-                        // A guest has no agent.
-                        && view.member(member.id()).isPresent());
-    }
 
     /** A newcomer has no level until it has announced itself, which its incarnation shows. */
     static Optional<String> warning(View view) {
-        return tooOld(view, member -> view.owners().needsLevel() && member.incarnation() > 1)
+        return OldMembers.among(view, member -> view.owners().needsLevel() && member.incarnation() > 1)
                 .map(names -> "these members are too old to follow roles, replacements and recoveries, so they may keep"
                         + " talking to revoked machines, miss tagged and ephemeral ones, and enforce other rules; upgrade Weft on "
                         + names);

@@ -1,19 +1,30 @@
-package dev.weft.controlplane.rules;
+package dev.weft.controlplane.ledger.plan;
 
 import dev.weft.controlplane.ControlPlaneException;
+import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.routing.Guest;
+import dev.weft.controlplane.rules.AuthorRules;
+import dev.weft.controlplane.rules.KnownNames;
+import dev.weft.controlplane.rules.MemberFinder;
+import dev.weft.controlplane.rules.MemberNames;
+import dev.weft.controlplane.rules.RuleFile;
 import dev.weft.controlplane.rules.RuleFile.Line;
 import dev.weft.controlplane.rules.RuleFile.Tag;
+import dev.weft.controlplane.rules.Rulebook;
+import dev.weft.controlplane.rules.SignedText;
+import dev.weft.controlplane.rules.Tags;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -26,7 +37,69 @@ import java.util.stream.Stream;
  *
  * @param rulebook the rules in force
  */
-public record Retagging(View view, Rulebook rulebook) {
+public record TagPlan(View view, Rulebook rulebook) {
+    /** What a request comes to. A preview and the change itself both use it, so they cannot differ. */
+    public record Outcome(List<TrustChange> changes, List<String> notes) {}
+
+    /**
+     * Gives the member or guest that a user names exactly these tags.
+     *
+     * @param declare whether a tag may be new
+     * @throws NameException if the word stands for nobody, or for several
+     */
+    public Outcome set(NodeId self, String word, List<String> typed, boolean declare) {
+        if (!view.owners().contains(self)) {
+            throw new ControlPlaneException("only an owner can set tags: "
+                    + new MemberNames(view)
+                            .list(member -> view.owners().contains(member.id()))
+                            .orElse("none is left; 'weft recover' makes one"));
+        }
+        List<String> tags = RequestException.checked("tags", () -> parse(typed, declare));
+        List<TrustChange> changes;
+        NodeId holder;
+        Optional<Guest> guest = guest(word);
+        if (guest.isPresent()) {
+            holder = guest.get().id();
+            changes = of(guest.get(), tags);
+        } else {
+            Member member =
+                    ((KnownNames.Node) KnownNames.in(view).find(word, KnownNames.Node.class::isInstance)).member();
+            holder = member.id();
+            changes = of(member, tags);
+        }
+        List<String> notes = new ArrayList<>(notes(holder, tags));
+        Set<String> used = Tags.used(rulebook);
+        tags.stream()
+                .filter(tag -> !used.contains(tag))
+                .forEach(tag -> notes.add("no rule uses tag:" + tag + " yet, so it grants and restricts nothing"));
+        if (changes.stream().anyMatch(TrustChange.SignRules.class::isInstance)) {
+            notes.add(
+                    "this edits the tag lines of the network's rules, so applying an older copy of them would undo it");
+        }
+        return new Outcome(changes, notes);
+    }
+
+    /** The first tags need no declaration, because there is none yet that they could be a misspelling of. */
+    private List<String> parse(List<String> typed, boolean declare) {
+        List<String> tags = Tags.parse(typed);
+        SortedSet<String> known = Tags.inRules(view);
+        if (!declare && !known.isEmpty()) {
+            view.members().forEach(member -> known.addAll(member.terms().tags()));
+            Guest.in(view).forEach(guest -> known.addAll(guest.value().tags()));
+            Tags.requireKnown(tags, known, tag -> "declare it with --declare");
+        }
+        return tags;
+    }
+
+    private Optional<Guest> guest(String word) {
+        String name = MemberFinder.withoutDomain(word.toLowerCase(Locale.ROOT));
+        return Guest.in(view).stream()
+                .map(Fact::value)
+                .filter(guest ->
+                        guest.name().equals(name) || guest.id().toString().equals(name))
+                .findFirst();
+    }
+
     /**
      * The changes after which the member has exactly these tags; none if it has them already.
      *

@@ -1,10 +1,8 @@
-package dev.weft.agent.http;
+package dev.weft.controlplane.ledger.inquiry;
 
-import dev.weft.agent.rules.Disagreements;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.View;
-import dev.weft.controlplane.ledger.inquiry.Difference;
 import dev.weft.controlplane.ledger.inquiry.Difference.Change;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.GuestState;
@@ -20,9 +18,9 @@ import java.util.stream.Stream;
  * @param old the member that is replaced
  * @param after the network once that member is revoked
  */
-record Succession(Member old, View after) {
+public record Succession(Member old, View after) {
     /** Shows what the successor takes over as passing to it, rather than as lost. */
-    Change reword(Change change) {
+    public Change reword(Change change) {
         if (change.kind() == Difference.Kind.ROUTE
                 && approvals().anyMatch(offer -> offer.approvalKey(old.id()).equals(change.id()))) {
             return new Change(
@@ -41,7 +39,8 @@ record Succession(Member old, View after) {
         return change;
     }
 
-    List<String> notes() {
+    /** Says what the successor inherits, and what it cannot. */
+    public List<String> notes() {
         String routes = approvals().map(Offer::key).collect(Collectors.joining(", "));
         List<String> notes = new ArrayList<>(List.of(
                 "the machine that joins inherits the name, the addresses, the tags and the place in the rules of "
@@ -50,7 +49,6 @@ record Succession(Member old, View after) {
             notes.add(
                     "it cannot inherit the key for guests: once it has joined, 'weft guest renew NAME' moves each guest to it");
         }
-        Disagreements.ofReplacement(after).ifPresent(notes::add);
         return notes;
     }
 

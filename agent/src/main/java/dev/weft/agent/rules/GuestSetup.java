@@ -1,0 +1,108 @@
+package dev.weft.agent.rules;
+
+import dev.weft.agent.routing.GuestConfiguration;
+import dev.weft.agent.routing.GuestEndpoint;
+import dev.weft.agent.routing.GuestMapping;
+import dev.weft.agent.routing.Statements;
+import dev.weft.controlplane.ControlPlane;
+import dev.weft.controlplane.ControlPlaneException;
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.TrustChange;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.ledger.plan.GuestPlan;
+import dev.weft.controlplane.ledger.plan.OldMembers;
+import dev.weft.controlplane.routing.Gateway;
+import dev.weft.controlplane.routing.Guest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Signs a new or renewed guest, waits until its gateway has put that into force, and takes it back otherwise.
+ *
+ * @param before what to go back to if the gateway does not confirm; null for a new guest
+ * @param givenEndpoint where the guest finds its gateway; null for what that announces
+ */
+public record GuestSetup(
+        GuestPlan plan,
+        Guest guest,
+        @Nullable Guest before,
+        @Nullable String givenEndpoint) {
+    private static final long GATEWAY_WITHIN_SECONDS = 20;
+
+    /** The configuration for the guest's device, and what its user should know. */
+    public record Result(String configuration, List<String> notes) {}
+
+    /** What {@link #carryOut} signs. */
+    public List<TrustChange> changes() {
+        // A gateway that the guest could not find is refused before anything is signed.
+        GuestEndpoint unused = GuestEndpoint.of(givenEndpoint, gateway());
+        return plan.changes(Objects.requireNonNullElse(before, guest), guest);
+    }
+
+    private Member gateway() {
+        return plan.view().member(guest.gateway()).orElseThrow();
+    }
+
+    /** @param dns false if the device keeps its own DNS servers */
+    public Result carryOut(ControlPlane controlPlane, boolean dns) {
+        Member gateway = gateway();
+        GuestEndpoint endpoint = GuestEndpoint.of(givenEndpoint, gateway);
+        Statements.sign(controlPlane, changes());
+        Gateway receiving = awaitGateway(controlPlane).orElse(null);
+        if (receiving == null) {
+            Statements.sign(controlPlane, List.of(new TrustChange.State<>(Guest.TOPIC, guest.name(), before)));
+            throw new ControlPlaneException(gateway.name() + " has not opened its port for guests within "
+                    + GATEWAY_WITHIN_SECONDS + " s, so the guest "
+                    + (before == null
+                            ? "was not added"
+                            : "keeps its former key (if the device is lost, remove the guest)")
+                    + "; 'weft status' there says why");
+        }
+        View view = controlPlane.snapshot().view();
+        if (givenEndpoint == null) {
+            endpoint = GuestMapping.of(gateway.id(), view).map(endpoint::behind).orElse(endpoint);
+        }
+        List<String> notes = new ArrayList<>(endpoint.notes(gateway.name(), receiving.port()));
+        GuestConfiguration configuration = new GuestConfiguration(guest, gateway, endpoint.host(), dns, view);
+        notes.addAll(configuration.notes());
+        if (!receiving.receives(guest)) {
+            notes.add(gateway.name() + " runs a version that cannot confirm its port for guests, so " + receiving.port()
+                    + " may be out of date: check 'weft status' there, and upgrade it");
+        }
+        GuestPlan.idleTags(guest, view).ifPresent(notes::add);
+        OldMembers.routingNote(view).ifPresent(notes::add);
+        Disagreements.note(view, member -> true).ifPresent(notes::add);
+        return new Result(configuration.text(receiving, endpoint.text(receiving.port())), notes);
+    }
+
+    /** A renewed guest keeps its number, so the gateway must also have confirmed the decision itself. */
+    private Optional<Gateway> awaitGateway(ControlPlane controlPlane) {
+        CompletableFuture<Optional<Gateway>> found = new CompletableFuture<>();
+        ControlPlane.Subscription subscription =
+                controlPlane.subscribe((snapshot, events) -> Gateway.of(guest.gateway(), snapshot.view())
+                        .filter(gateway -> gateway.received() == null || gateway.receives(guest))
+                        .filter(gateway -> isUpToDate(snapshot.view()))
+                        .ifPresent(gateway -> found.complete(Optional.of(gateway))));
+        try {
+            return found.completeOnTimeout(Optional.empty(), GATEWAY_WITHIN_SECONDS, TimeUnit.SECONDS)
+                    .join();
+        } finally {
+            subscription.close();
+        }
+    }
+
+    private boolean isUpToDate(View view) {
+        return view.facts().of(Guest.TOPIC).stream()
+                        .anyMatch(fact -> fact.value().equals(guest))
+                && view.member(guest.gateway())
+                        .flatMap(EnforcementJson.reasons(view))
+                        .filter(reason ->
+                                reason.equals(EnforcementJson.PENDING) || reason.equals(EnforcementJson.OFFLINE))
+                        .isEmpty();
+    }
+}
