@@ -15,6 +15,8 @@ import java.util.TreeMap;
  * @param storeTrouble describes a non-fatal problem with the disk that holds the ledger; empty when all is well
  * @param forks proofs that a member is running twice or was rolled back; almost always empty
  * @param counters since the start, by name: datagrams, drops by reason ({@code dropped.REASON}), entries, probes
+ * @param conflicts on an owner, a sentence for each recent case in which two decisions did not know of each other
+ * @param limits a sentence for each limit that is near or reached, with the way out
  */
 public record ControlPlaneStatus(
         String kind,
@@ -23,9 +25,25 @@ public record ControlPlaneStatus(
         String note,
         String storeTrouble,
         List<Fork> forks,
-        SortedMap<String, Long> counters) {
+        SortedMap<String, Long> counters,
+        List<String> conflicts,
+        List<String> limits) {
     public ControlPlaneStatus {
         forks = List.copyOf(forks);
         counters = java.util.Collections.unmodifiableSortedMap(new TreeMap<>((Map<String, Long>) counters));
+        conflicts = List.copyOf(conflicts);
+        limits = List.copyOf(limits);
+    }
+
+    /** The constructor of version 0.4. */
+    public ControlPlaneStatus(
+            String kind,
+            long ledgerEntries,
+            String ledgerDigest,
+            String note,
+            String storeTrouble,
+            List<Fork> forks,
+            SortedMap<String, Long> counters) {
+        this(kind, ledgerEntries, ledgerDigest, note, storeTrouble, forks, counters, List.of(), List.of());
     }
 }

@@ -30,6 +30,7 @@ public final class PackageOrder {
             "controlplane.ledger.event",
             "controlplane.ledger.trust",
             "controlplane.ledger",
+            "controlplane.ledger.plan",
             "controlplane.ledger.inquiry",
             "controlplane.coordinator.protocol",
             "controlplane.coordinator",

@@ -54,11 +54,15 @@ public final class Diagnosis {
                                         member.name(),
                                         member.id().equals(snapshot.self()),
                                         member.status() == MemberStatus.REVOKED,
+                                        member.cause().author().equals(member.id()),
                                         fork.sequence(),
                                         fork.times().stream()
                                                 .map(Instant::toString)
                                                 .toList())))));
-        return add(Code.NOT_A_MEMBER, status.note()).add(Code.DISK_FULL, status.storeTrouble());
+        return add(Code.NOT_A_MEMBER, status.note())
+                .add(Code.DISK_FULL, status.storeTrouble())
+                .add(Code.DECISIONS_CONFLICT, status.conflicts())
+                .add(Code.LIMIT_NEAR, status.limits());
     }
 
     /**

@@ -6,14 +6,23 @@ import java.util.List;
 public final class ForkText {
     private ForkText() {}
 
-    /** @param times when the member signed each of the entries with that number */
-    public static String of(String name, boolean isSelf, boolean isRevoked, long entry, List<String> times) {
+    /**
+     * @param isForkedOut whether its own forks have put it out, rather than a revocation
+     * @param times when the member signed each of the entries with that number
+     */
+    public static String of(
+            String name, boolean isSelf, boolean isRevoked, boolean isForkedOut, long entry, List<String> times) {
         String what = (isSelf ? "this machine" : name) + " signed "
                 + count(times.size())
                 + " entries number " + entry + " (" + String.join(", ", times) + "): its state was "
                 + "cloned or restored from an old backup.";
         if (isRevoked) {
-            return what + " It is revoked, so there is nothing to do.";
+            return what
+                    + (isForkedOut
+                            ? " Its feed has forked too often, so it is out, and so is every machine that joined through it."
+                                    + " If it was an owner, 'weft recover " + name + " --cut " + (entry - 1)
+                                    + "' brings the others back; otherwise they need new invites."
+                            : " It is revoked, so there is nothing to do.");
         }
         String advice =
                 " If only one machine runs with its keys, there is nothing to do. If a copy runs too, run 'weft join --new-identity' there, with a new invite. If its keys were stolen: ";

@@ -369,6 +369,19 @@ public enum Code {
             Severity.ADVICE,
             "The network has no recovery phrase, so it cannot recover from the loss of its owners.",
             "Run 'weft recover --new-phrase' on the founder."),
+    DECISIONS_CONFLICT(
+            Symptom.OWNERS,
+            Severity.WARNING,
+            "A guest, a name, an approval or a role was changed on two owners that could not hear each other, or on"
+                    + " an owner that was restored from a backup. The stricter outcome holds.",
+            "If that outcome is right, nothing needs doing, and the finding ends after 7 days. Otherwise make the"
+                    + " change again."),
+    LIMIT_NEAR(
+            Symptom.OWNERS,
+            Severity.WARNING,
+            "Four fifths of a limit are used. At the limit, Weft refuses to sign more; nothing that is in force is"
+                    + " dropped.",
+            "Take the way out that the finding names."),
     NO_OWNER(
             Symptom.OWNERS,
             Severity.ADVICE,

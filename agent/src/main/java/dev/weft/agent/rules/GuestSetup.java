@@ -55,6 +55,10 @@ public record GuestSetup(
         Statements.sign(controlPlane, changes());
         Gateway receiving = awaitGateway(controlPlane).orElse(null);
         if (receiving == null) {
+            if (!isStated(controlPlane.snapshot().view())) {
+                // Going back would undo what an owner has decided during the wait, such as a removal.
+                throw new ControlPlaneException(guest.name() + " was changed or removed meanwhile: see 'weft guest'");
+            }
             Statements.sign(controlPlane, List.of(new TrustChange.State<>(Guest.TOPIC, guest.name(), before)));
             throw new ControlPlaneException(gateway.name() + " has not opened its port for guests within "
                     + GATEWAY_WITHIN_SECONDS + " s, so the guest "
@@ -96,9 +100,13 @@ public record GuestSetup(
         }
     }
 
-    private boolean isUpToDate(View view) {
+    private boolean isStated(View view) {
         return view.facts().of(Guest.TOPIC).stream()
-                        .anyMatch(fact -> fact.value().equals(guest))
+                .anyMatch(fact -> fact.value().equals(guest));
+    }
+
+    private boolean isUpToDate(View view) {
+        return isStated(view)
                 && view.member(guest.gateway())
                         .flatMap(EnforcementJson.reasons(view))
                         .filter(reason ->

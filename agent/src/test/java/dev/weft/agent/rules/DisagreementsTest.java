@@ -61,7 +61,7 @@ class DisagreementsTest {
     @Test
     void inheritedRouteIsNotUsed() {
         mesh.route(second, Offer.EXIT);
-        mesh.authority().revoke(new TrustChange.Revoke(mesh.id(second)));
+        mesh.sign(new TrustChange.Revoke(mesh.id(second)));
 
         int successor = mesh.join("new", JoinTerms.replacing(mesh.id(second), List.of()));
 

@@ -151,8 +151,7 @@ public final class FakeControlPlane implements ControlPlane {
                             revocation.cut(),
                             some.members().keySet(),
                             some.invites())
-                    .thenCompose(
-                            before -> decide(followed -> followed.authority().revoke(revocation)));
+                    .thenCompose(before -> decide(followed -> followed.sign(revocation)));
         }
 
         @Override
@@ -235,7 +234,7 @@ public final class FakeControlPlane implements ControlPlane {
     public CompletableFuture<Readmissions> readmissions(NodeId node, OptionalLong cut) {
         MadeUpMesh followed = mesh;
         return CompletableFuture.completedFuture(
-                followed == null ? readmissions : followed.authority().readmissions(node, cut));
+                followed == null ? readmissions : followed.planner().readmissions(node, cut));
     }
 
     @Override

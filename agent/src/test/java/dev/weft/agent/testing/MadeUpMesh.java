@@ -28,23 +28,21 @@ import dev.weft.controlplane.ledger.Verdict;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.RulesText;
-import dev.weft.controlplane.nodeplane.admission.Authority;
-import dev.weft.controlplane.nodeplane.admission.OwnerDecisions;
-import dev.weft.controlplane.nodeplane.admission.Rehearsal;
-import dev.weft.controlplane.nodeplane.step.CoreClock;
+import dev.weft.controlplane.ledger.plan.FactPlan;
+import dev.weft.controlplane.ledger.plan.Planner;
+import dev.weft.controlplane.ledger.plan.Rehearsal;
+import dev.weft.controlplane.ledger.trust.PublishedFacts;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.rules.Applied;
 import dev.weft.controlplane.rules.Rulebook;
 import dev.weft.controlplane.rules.SignedText;
-import dev.weft.controlplane.time.Moment;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A scripted mesh of any size with a real, signed ledger, seen from its first node. */
@@ -237,9 +235,9 @@ public final class MadeUpMesh {
 
     /** A member states a fact, or removes it if the value is null. */
     public <T> void state(int node, Topic<T> topic, String key, @Nullable T value) {
-        long version = ledger.facts().nextVersion(id(node), topic.name(), topic.byOwners(), key);
+        PublishedFacts.Slot slot = new PublishedFacts.Slot(topic.name(), key, topic.byOwners() ? null : id(node));
         Map<String, String> fields = value == null ? Map.of() : topic.writer().apply(value);
-        feed(node).write(new Event.Stated(topic.name(), topic.byOwners(), key, version, new TreeMap<>(fields)));
+        FactPlan.replacing(slot, fields, ledger.facts().history(slot)).forEach(feed(node)::write);
     }
 
     /** A member offers a route, and the founder approves it. */
@@ -265,12 +263,13 @@ public final class MadeUpMesh {
 
     /** The same for any owner. */
     public void signNetworkRules(int owner, String text) {
-        RulesText.split(ledger.asNetworkRules(id(owner), text), 0).forEach(feed(owner)::write);
+        RulesText.split(ledger.publishedRules().asNetworkRules(id(owner), text), 0)
+                .forEach(feed(owner)::write);
     }
 
     /** The founder gives the network this phrase. */
     public void setRecoveryKey(RecoveryPhrase phrase) {
-        new OwnerDecisions(ledger, feed(1)::write, clock()).setRecoveryKey(CRYPTO.signingPublicKey(phrase.key()));
+        planner().recoveryKey(CRYPTO.signingPublicKey(phrase.key())).events().forEach(feed(1)::write);
     }
 
     /** A member signs this text for itself and for those who joined through it. */
@@ -278,19 +277,18 @@ public final class MadeUpMesh {
         RulesText.split(text, 0).forEach(feed(node)::write);
     }
 
-    /** The founder's decisions about members and invites. */
-    public Authority authority() {
-        return new Authority(ledger, feed(1)::write, clock());
+    /** Plans the founder's decisions. */
+    public Planner planner() {
+        return new Planner(ledger, CRYPTO, now.toEpochMilli());
+    }
+
+    /** The founder signs this change. */
+    public void sign(TrustChange change) {
+        planner().plan(change).events().forEach(feed(1)::write);
     }
 
     public void setRole(NodeId member, Role role) {
-        new OwnerDecisions(ledger, feed(1)::write, clock()).setRole(member, role);
-    }
-
-    private CoreClock clock() {
-        CoreClock clock = new CoreClock();
-        clock.set(new Moment(0, now.toEpochMilli()));
-        return clock;
+        sign(new TrustChange.SetRole(member, role));
     }
 
     /** What would follow if that member made these changes. */
@@ -300,7 +298,7 @@ public final class MadeUpMesh {
                 NonVerifyingCrypto.CRYPTO,
                 id(node),
                 ledger.feeds().held());
-        return new Rehearsal(its, CRYPTO, new Moment(0, now.toEpochMilli())).of(changes);
+        return new Rehearsal(its, CRYPTO, now.toEpochMilli()).of(changes);
     }
 
     public NodeId id(int node) {

@@ -200,6 +200,11 @@ final class Extent {
         return false;
     }
 
+    /** Whether every entry that the checkpoints keep is held. */
+    boolean holdsAllKept() {
+        return links.stream().allMatch(link -> held.keySet().containsAll(link.kept()));
+    }
+
     Set<Long> kept() {
         return links.stream().flatMap(link -> link.kept().stream()).collect(Collectors.toSet());
     }

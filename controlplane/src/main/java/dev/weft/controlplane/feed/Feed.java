@@ -11,6 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * All locally held entries of one author. They almost always form one chain. If the author's state was cloned or rolled
@@ -33,6 +35,9 @@ final class Feed {
 
     /** This many of a checkpoint's kept entries fit into any response. */
     private static final int MAX_KEPT_AT_ONCE = 16;
+
+    /** How far back {@link #inEffect} looks. A member that catches up gets one chain of checkpoints at a time. */
+    private static final int MAX_INCOMPLETE_CHECKPOINTS = 4 * Extent.MAX_LINKS;
 
     private final FeedRules rules;
     /** Entries by number; those with the same number in {@link #ORDER}. */
@@ -213,6 +218,14 @@ final class Feed {
         return Branches.of(held.headMap(upTo, true).values());
     }
 
+    /** The same up to the cut, if these entries were held too. */
+    Branches branchesWith(Collection<Entry> added) {
+        return Branches.of(Stream.concat(range(1, NO_CUT).stream(), added.stream())
+                .distinct()
+                .collect(Collectors.groupingBy(Entry::sequence))
+                .values());
+    }
+
     void limit(Cut newEnd, boolean close) {
         end = newEnd;
         cut = newEnd.last();
@@ -317,6 +330,26 @@ final class Feed {
     /** The entries that count, in {@link #ORDER}. */
     List<Entry> counting() {
         return closed ? at(1) : extent.counting();
+    }
+
+    /** See {@link FeedSet#isCatchingUp}. */
+    boolean isCatchingUp() {
+        return !closed && !isSettled() && !extent.holdsAllKept();
+    }
+
+    /** See {@link FeedSet#inEffect}. */
+    List<Entry> inEffect() {
+        if (!isCatchingUp()) {
+            return counting();
+        }
+        Extent before = extent;
+        for (int tried = 0; tried < MAX_INCOMPLETE_CHECKPOINTS && !before.holdsAllKept(); tried++) {
+            before = Extent.of(held, rules, Cut.at(before.base() - 1));
+        }
+        Extent complete = before;
+        return range(1, NO_CUT).stream()
+                .filter(entry -> extent.counts(entry) || complete.counts(entry))
+                .toList();
     }
 
     /** The entries that count, plus those that would after another checkpoint. */

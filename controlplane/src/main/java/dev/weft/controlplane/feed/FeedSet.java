@@ -271,6 +271,21 @@ public final class FeedSet {
         return feed == null ? List.of() : feed.counting();
     }
 
+    /** Whether the author's newest checkpoint has arrived before some of the entries that it keeps. */
+    public boolean isCatchingUp(NodeId author) {
+        Feed feed = feeds.get(author);
+        return feed != null && feed.isCatchingUp();
+    }
+
+    /**
+     * The author's entries that count and, {@linkplain #isCatchingUp while catching up}, those that counted before. A
+     * checkpoint thus releases nothing until whatever has taken its place is here.
+     */
+    public List<Entry> inEffect(NodeId author) {
+        Feed feed = feeds.get(author);
+        return feed == null ? List.of() : feed.inEffect();
+    }
+
     /** The author's entries that count, and those that would if it wrote a checkpoint now that names them. */
     public List<Entry> countingAfterCheckpoint(NodeId author) {
         Feed feed = feeds.get(author);
@@ -358,6 +373,18 @@ public final class FeedSet {
     public boolean isFullOfForks(NodeId author) {
         Feed feed = held(author);
         return feed != null && feed.branchCount() >= MAX_BRANCHES;
+    }
+
+    /** Whether these entries would make their author's feed {@linkplain #isFullOfForks full of forks}. */
+    public boolean wouldFillWithForks(NodeId author, Collection<Entry> entries) {
+        Feed feed = held(author);
+        return feed != null && !feed.isNamed() && feed.branchesWith(entries).count() >= MAX_BRANCHES;
+    }
+
+    /** How many branches the author's feed has besides the first. */
+    public int forks(NodeId author) {
+        Feed feed = held(author);
+        return feed == null ? 0 : feed.branchCount();
     }
 
     /** All authors in the order of their ids. */

@@ -4,6 +4,7 @@ import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.ledger.KeptEntries.Kept;
 import dev.weft.controlplane.ledger.KeptEntries.Rank;
 import dev.weft.controlplane.ledger.event.Event.Checkpoint;
+import dev.weft.controlplane.ledger.trust.Limits;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,15 +21,13 @@ import java.util.Map;
  */
 final class CheckpointChain {
     /** Every checkpoint repeats the rules, so that they also hold on a member that has missed the ones before it. */
-    private static final int PLACES_FOR_RULES = 12;
+    private final int placesForRules;
 
     /** One further place names the checkpoint before. */
-    private static final int PLACES = Checkpoint.MAX_KEPT - 1 - PLACES_FOR_RULES;
+    private final int places;
 
     /** At least this many decisions can follow a checkpoint before the next is needed. */
-    private static final int MIN_ROOM = 32;
-
-    static final int CAPACITY = FeedSet.MAX_LINKS * PLACES - MIN_ROOM;
+    private final int minRoom;
 
     /** The depth of the last link that readers follow; the newest has 0. */
     private static final int OLDEST = FeedSet.MAX_LINKS - 1;
@@ -44,9 +43,12 @@ final class CheckpointChain {
      * @param ranked what matters, the most important first; those beyond the capacity are released
      * @param links the checkpoints to build on, the newest first
      */
-    CheckpointChain(List<Kept> ranked, List<FeedSet.Link> links) {
+    CheckpointChain(List<Kept> ranked, List<FeedSet.Link> links, Limits limits) {
+        this.placesForRules = Math.max(1, limits.checkpointPlaces() * 12 / Checkpoint.MAX_KEPT);
+        this.minRoom = Math.max(1, limits.checkpointPlaces() * 32 / Checkpoint.MAX_KEPT);
+        this.places = limits.checkpointPlaces() - 1 - placesForRules;
         this.length = links.size();
-        this.entries = ranked.subList(0, Math.min(ranked.size(), CAPACITY));
+        this.entries = ranked.subList(0, Math.min(ranked.size(), capacity()));
         for (int depth = links.size() - 1; depth >= 0; depth--) {
             for (long number : links.get(depth).kept()) {
                 depths.put(number, depth);
@@ -54,9 +56,14 @@ final class CheckpointChain {
         }
     }
 
+    /** How many entries a chain can keep. */
+    int capacity() {
+        return FeedSet.MAX_LINKS * places - minRoom;
+    }
+
     /** How many further essential entries the next checkpoint could take; negative if too many are due already. */
     int room() {
-        return PLACES
+        return places
                 - (int) entries.stream()
                         .filter(entry -> entry.isEssential() && depth(entry) >= OLDEST)
                         .count();
@@ -64,7 +71,7 @@ final class CheckpointChain {
 
     /** Whether one checkpoint is enough to keep everything. */
     boolean needsOnlyOne() {
-        return entries.stream().filter(entry -> depth(entry) >= OLDEST).count() <= PLACES && extend().size() == 1;
+        return entries.stream().filter(entry -> depth(entry) >= OLDEST).count() <= places && extend().size() == 1;
     }
 
     /** Plans the next checkpoints, and returns the numbers that each names besides its predecessor. */
@@ -77,7 +84,7 @@ final class CheckpointChain {
             length++;
             parts.add(part);
         } while (parts.size() < FeedSet.MAX_LINKS
-                && (room() < MIN_ROOM || entries.stream().anyMatch(entry -> depth(entry) > OLDEST)));
+                && (room() < minRoom || entries.stream().anyMatch(entry -> depth(entry) > OLDEST)));
         return parts;
     }
 
@@ -91,7 +98,7 @@ final class CheckpointChain {
         int others = 0;
         for (Kept entry : urgentFirst) {
             boolean needsPlace = depth(entry) >= OLDEST || length >= OLDEST;
-            if ((entry.rank() == Rank.RULES && rules++ < PLACES_FOR_RULES) || (needsPlace && others++ < PLACES)) {
+            if ((entry.rank() == Rank.RULES && rules++ < placesForRules) || (needsPlace && others++ < places)) {
                 part.add(entry.number());
             }
         }

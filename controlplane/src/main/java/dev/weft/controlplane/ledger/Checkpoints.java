@@ -1,6 +1,5 @@
 package dev.weft.controlplane.ledger;
 
-import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.feed.HybridTime;
@@ -8,7 +7,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.KeptEntries.Kept;
 import dev.weft.controlplane.ledger.event.Event.Checkpoint;
 import dev.weft.controlplane.ledger.event.EventCodec;
-import dev.weft.controlplane.ledger.event.LedgerLimits;
+import dev.weft.controlplane.ledger.trust.Limits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +19,7 @@ public final class Checkpoints {
      * How long after an invite expires a node may still turn out to have joined with it in time, through other members.
      * If the issuer has been revoked by then, an invite missing from its feed counts as issued after the cut.
      */
-    static final long LATE_INVITEE_GRACE_MILLIS = Duration.ofDays(7).toMillis();
+    public static final long LATE_INVITEE_GRACE_MILLIS = Duration.ofDays(7).toMillis();
 
     private Checkpoints() {}
 
@@ -40,11 +39,11 @@ public final class Checkpoints {
      */
     public static List<Checkpoint> parts(Ledger ledger, NodeId author, long wallMillis) {
         List<Kept> ranked = KeptEntries.of(ledger, author, wallMillis);
-        if (ranked.size() <= Checkpoint.MAX_KEPT) {
+        if (ranked.size() <= ledger.limits().checkpointPlaces()) {
             return List.of(new Checkpoint(numbers(ranked)));
         }
-        List<FeedSet.Link> links = linksToBuildOn(ranked, ledger.feeds().links(author));
-        List<List<Long>> parts = new CheckpointChain(ranked, links).extend();
+        List<FeedSet.Link> links = linksToBuildOn(ranked, ledger.feeds().links(author), ledger.limits());
+        List<List<Long>> parts = new CheckpointChain(ranked, links, ledger.limits()).extend();
         if (!links.isEmpty()) {
             Stream<Long> link = Stream.of(links.get(0).checkpoint().sequence());
             parts.set(
@@ -61,10 +60,10 @@ public final class Checkpoints {
      * Leaves out the newest links if one checkpoint can take their place, since a short chain is fetched sooner. A full
      * chain must not get shorter: readers would then follow it to links that it has already released.
      */
-    private static List<FeedSet.Link> linksToBuildOn(List<Kept> ranked, List<FeedSet.Link> links) {
+    private static List<FeedSet.Link> linksToBuildOn(List<Kept> ranked, List<FeedSet.Link> links, Limits limits) {
         for (int replaced = links.size() == FeedSet.MAX_LINKS ? 1 : links.size() - 1; replaced > 0; replaced--) {
             List<FeedSet.Link> older = links.subList(replaced, links.size());
-            if (new CheckpointChain(ranked, older).needsOnlyOne()) {
+            if (new CheckpointChain(ranked, older, limits).needsOnlyOne()) {
                 return older;
             }
         }
@@ -80,7 +79,8 @@ public final class Checkpoints {
     public static int room(Ledger ledger, NodeId author, long wallMillis) {
         return new CheckpointChain(
                         KeptEntries.of(ledger, author, wallMillis),
-                        ledger.feeds().links(author))
+                        ledger.feeds().links(author),
+                        ledger.limits())
                 .room();
     }
 
@@ -88,33 +88,16 @@ public final class Checkpoints {
         return entries.stream().map(Kept::number).sorted().toList();
     }
 
-    /**
-     * Refuses a further invite or fact that the author's checkpoints might have no place for.
-     *
-     * @return how many places are free
-     */
-    public static int requirePlace(Ledger ledger, NodeId author, long wallMillis) {
-        int limit = LedgerLimits.MAX_KEPT_DECISIONS;
-        int free = limit - essential(ledger, author, wallMillis);
-        if (free <= 0) {
-            throw new ControlPlaneException("this machine has reached the limit of " + limit
-                    + " invites and other decisions that it keeps in force, so nothing was signed. An unused invite"
-                    + " frees its place "
-                    + Duration.ofMillis(LATE_INVITEE_GRACE_MILLIS).toDays()
-                    + " days after it expires; until then, use another owner or admin. One invite with --uses can admit"
-                    + " many machines");
-        }
-        return free;
-    }
-
     /** How many decisions, unused invites first, the next checkpoint has to release for want of places. */
     public static int overflow(Ledger ledger, NodeId author, long wallMillis) {
-        return ledger.feeds().size(author) <= CheckpointChain.CAPACITY
+        int capacity = new CheckpointChain(List.of(), List.of(), ledger.limits()).capacity();
+        return ledger.feeds().size(author) <= capacity
                 ? 0
-                : Math.max(0, essential(ledger, author, wallMillis) - CheckpointChain.CAPACITY);
+                : Math.max(0, essential(ledger, author, wallMillis) - capacity);
     }
 
-    private static int essential(Ledger ledger, NodeId author, long wallMillis) {
+    /** How many of the author's decisions count only while its checkpoints name them. */
+    public static int essential(Ledger ledger, NodeId author, long wallMillis) {
         return (int) KeptEntries.of(ledger, author, wallMillis).stream()
                 .filter(Kept::isEssential)
                 .count();

@@ -46,7 +46,7 @@ final class Inspection {
         if (entry.wireLength() > LedgerLimits.MAX_ENTRY_BYTES) {
             return Verdict.TOO_LARGE;
         }
-        if (feeds.heldCount(entry.author()) >= LedgerLimits.MAX_ENTRIES_PER_AUTHOR && !makesRoom(entry)) {
+        if (feeds.heldCount(entry.author()) >= trust.limits().entriesPerAuthor() && !makesRoom(entry)) {
             return Verdict.TOO_MANY_ENTRIES;
         }
         EntryFit offer = feeds.check(entry);
@@ -107,7 +107,7 @@ final class Inspection {
     }
 
     private Verdict inspectFirst(Entry entry) {
-        if (records.size() >= LedgerLimits.MAX_MEMBERS) {
+        if (records.size() >= trust.limits().members()) {
             return Verdict.TOO_MANY_MEMBERS;
         }
         Event event = EventCodec.decode(entry);
@@ -142,7 +142,7 @@ final class Inspection {
                 // Check this first: an inviter that has signed two admissions may be an admin under only one of them.
                 return whyVoid(entry, invite);
             }
-            if (!trust.rights().mayInvite(invite, trust.joinedAsAdmin(inviter.id()))) {
+            if (!trust.rights().permits(invite)) {
                 return Verdict.INVITER_NOT_ADMIN;
             }
         }

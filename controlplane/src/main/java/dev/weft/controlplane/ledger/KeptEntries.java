@@ -12,7 +12,6 @@ import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.ForgettingCodec;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,13 +30,15 @@ final class KeptEntries {
         UNUSED_INVITE,
         /** It counts even if no checkpoint names it, or the failure detector finds it out again. */
         OPTIONAL,
+        /** It matters only if an edit that did not know of it is still to arrive. */
+        IDLE_REMOVAL,
         /** It counts unnamed too, and a network can have far more of these than of anything else. */
         WITHDRAWAL;
 
         static Rank of(int kind) {
             return switch (kind) {
                 case EventCodec.ACCESS_RULES -> RULES;
-                case EventCodec.STATED -> FACT;
+                case EventCodec.STATED, EventCodec.SUPERSEDING -> FACT;
                 case EventCodec.ANNOUNCED,
                         EventCodec.LEFT,
                         EventCodec.SUSPECTED,
@@ -68,7 +69,9 @@ final class KeptEntries {
     private final long wallMillis;
     private final long newestSelf;
     private final Set<Long> rules;
-    private final Set<Long> facts;
+    private final Set<Entry> facts;
+    private final Set<Entry> removals;
+    private final long lastStated;
     private final Set<Event.Gone> loose;
 
     private KeptEntries(Ledger ledger, NodeId author, long wallMillis) {
@@ -77,9 +80,14 @@ final class KeptEntries {
         this.newestSelf = ledger.record(author)
                 .map(record -> record.incarnation().sequence())
                 .orElse(0L);
-        this.rules = ledger.relevantRuleEntries(author, wallMillis);
-        this.facts = new HashSet<>(ledger.facts().mattering(author, wallMillis));
-        facts.addAll(ledger.facts().supersedingKept(author));
+        this.rules = ledger.publishedRules().mattering(author, wallMillis);
+        this.facts = ledger.facts().restingOn(author);
+        this.removals = ledger.facts().removalsBy(author);
+        this.lastStated = ledger.feeds().countingAfterCheckpoint(author).stream()
+                .filter(entry -> Rank.of(entry.kind()) == Rank.FACT)
+                .mapToLong(Entry::sequence)
+                .max()
+                .orElse(0);
         this.loose = ledger.tombstones().loose();
     }
 
@@ -100,6 +108,9 @@ final class KeptEntries {
     }
 
     private Rank rankOf(Entry entry) {
+        if (entry.kind() == EventCodec.STATED && !facts.contains(entry)) {
+            return Rank.IDLE_REMOVAL;
+        }
         return entry.kind() == EventCodec.INVITE_ISSUED
                         && EventCodec.decode(entry) instanceof InviteIssued issued
                         && ledger.inviteeCount(issued.invite()) == 0
@@ -112,7 +123,11 @@ final class KeptEntries {
             return rules.contains(entry.sequence());
         }
         if (entry.kind() == EventCodec.STATED) {
-            return facts.contains(entry.sequence());
+            return facts.contains(entry) || removals.contains(entry);
+        }
+        if (entry.kind() == EventCodec.SUPERSEDING) {
+            // A checkpoint may come between this entry and its statement.
+            return facts.contains(entry) || entry.sequence() == lastStated;
         }
         Event event = EventCodec.decode(entry);
         if (event instanceof Announced || event instanceof Left) {

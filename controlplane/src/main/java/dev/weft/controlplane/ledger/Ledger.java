@@ -1,7 +1,6 @@
 package dev.weft.controlplane.ledger;
 
 import dev.weft.controlplane.LedgerCopy;
-import dev.weft.controlplane.Role;
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.Entry;
@@ -21,6 +20,9 @@ import dev.weft.controlplane.ledger.event.Event.Admission;
 import dev.weft.controlplane.ledger.event.Event.Genesis;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
+import dev.weft.controlplane.ledger.trust.Limits;
+import dev.weft.controlplane.ledger.trust.PublishedFacts;
+import dev.weft.controlplane.ledger.trust.PublishedRules;
 import dev.weft.controlplane.ledger.trust.RecoveryKeys;
 import dev.weft.controlplane.ledger.trust.Rights;
 import dev.weft.controlplane.ledger.trust.Tombstones;
@@ -32,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +46,9 @@ import org.jspecify.annotations.Nullable;
  * whose invite leads back to the genesis.
  */
 public final class Ledger {
+    private static final Set<Integer> ROUTINE_KINDS =
+            Set.of(EventCodec.ANNOUNCED, EventCodec.SUSPECTED, EventCodec.DEAD, EventCodec.OUTAGE);
+
     private final NetworkId network;
     private final NodeId self;
     private final Crypto crypto;
@@ -60,6 +66,7 @@ public final class Ledger {
     private final MeshAddresses meshAddresses = new MeshAddresses();
     private @Nullable View view;
     private long rebuilds;
+    private long decisions;
 
     /**
      * An empty ledger.
@@ -67,22 +74,30 @@ public final class Ledger {
      * @param self the node that keeps it; its own feed is accepted before its inviter is known
      */
     public Ledger(NetworkId network, Crypto crypto, NodeId self) {
-        this(network, crypto, self, LedgerLimits.MAX_ENTRIES_SINCE_CHECKPOINT);
+        this(network, crypto, self, Limits.DEFAULT);
+    }
+
+    /** An empty ledger with other limits than the real ones. */
+    public Ledger(NetworkId network, Crypto crypto, NodeId self, Limits limits) {
+        this(network, crypto, self, limits, LedgerLimits.MAX_ENTRIES_SINCE_CHECKPOINT);
     }
 
     /** @param reach see {@link FeedRules#reach}; unbounded for entries whose nearby checkpoint may be gone */
-    Ledger(NetworkId network, Crypto crypto, NodeId self, long reach) {
+    Ledger(NetworkId network, Crypto crypto, NodeId self, Limits limits, long reach) {
         this.network = network;
         this.self = self;
         this.crypto = crypto;
         this.feeds = new FeedSet(new LastingEntries(reach, this::wasPromoted));
-        this.trust = new Trust(self, feeds);
+        this.trust = new Trust(self, feeds, limits, this::hasLeft);
         this.records = new Records(self, feeds, trust);
         this.additions = new RebuildPolicy(feeds, records);
         this.inspection = new Inspection(network, crypto, self, feeds, records, trust);
         this.publishedRules = new PublishedRules(feeds, trust);
-        this.facts =
-                new PublishedFacts(feeds, trust, records, () -> replacements().heirs());
+        this.facts = new PublishedFacts(feeds, trust);
+    }
+
+    private boolean hasLeft(NodeId node) {
+        return records.of(node).filter(NodeRecord::hasLeft).isPresent();
     }
 
     private boolean wasPromoted(NodeId node) {
@@ -91,7 +106,21 @@ public final class Ledger {
 
     /** Accepts the entry if it is valid, and returns the outcome. */
     public Verdict offer(Entry entry) {
+        return offer(entry, null);
+    }
+
+    /**
+     * The same for an entry that has come over the network. A machine that is restored from a backup cannot know how
+     * often that has happened before. So the fork that would put it out is refused if it comes from that machine.
+     */
+    public Verdict offer(Entry entry, @Nullable NodeId sender) {
+        Predicate<List<Entry>> isOneForkTooMany = branches -> entry.author().equals(sender)
+                && entry.sequence() > 1
+                && feeds.wouldFillWithForks(entry.author(), branches);
         Verdict verdict = inspection.of(entry);
+        if (verdict == Verdict.FORK && isOneForkTooMany.test(List.of(entry))) {
+            return Verdict.TOO_MANY_FORKS;
+        }
         if (verdict == Verdict.AUTHOR_REVOKED && rights().isAnswer(entry)) {
             restore(List.of(entry));
             return feeds.holds(entry) ? Verdict.JUMPED : Verdict.BAD_SIGNATURE;
@@ -102,6 +131,9 @@ public final class Ledger {
             List<Entry> others = othersBeside(entry);
             if (others.isEmpty()) {
                 return verdict;
+            } else if (isOneForkTooMany.test(
+                    Stream.concat(Stream.of(entry), others.stream()).toList())) {
+                return Verdict.TOO_MANY_FORKS;
             }
             restore(others);
             proofs.addAll(others);
@@ -141,6 +173,7 @@ public final class Ledger {
             }
         }
         if (any) {
+            decisions++;
             settle();
             rebuild();
             view = null;
@@ -153,6 +186,7 @@ public final class Ledger {
         boolean letsGo = entry.kind() == EventCodec.CHECKPOINT;
         List<Entry> before = letsGo ? feeds.counting(author) : List.of();
         boolean wasSettled = feeds.isSettled(author);
+        decisions += ROUTINE_KINDS.contains(entry.kind()) && isLast ? 0 : 1;
         feeds.add(entry);
         publishedRules.taken(entry);
         facts.taken(entry);
@@ -192,6 +226,11 @@ public final class Ledger {
         return rebuilds + outages().changes();
     }
 
+    /** A counter that advances whenever an entry may have changed what is in force. */
+    public long decisions() {
+        return decisions;
+    }
+
     /** The view of somebody who is on no side of any split: see {@link Outages}. This ledger keeps that view. */
     public View viewOfAllSides() {
         outages().believeAll();
@@ -214,6 +253,10 @@ public final class Ledger {
         return trust.rights();
     }
 
+    public Limits limits() {
+        return trust.limits();
+    }
+
     public RecoveryKeys recoveryKeys() {
         return trust.recoveryKeys();
     }
@@ -225,24 +268,7 @@ public final class Ledger {
                 || rights().isAnswer(entry);
     }
 
-    public Replacements replacements() {
-        return new Replacements(
-                records.termsMet().stream().filter(rights()::isByOwner).toList(),
-                records,
-                node -> overruledBy(node).isPresent());
-    }
-
-    /** The numbers of the author's entries that end a text of the network's rules. */
-    public Set<Long> networkRulesBy(NodeId author) {
-        return publishedRules.networkRulesBy(author);
-    }
-
-    /** The text with which this author replaces the network's rules. */
-    public String asNetworkRules(NodeId author, String text) {
-        return publishedRules.asNetworkRules(author, text);
-    }
-
-    PublishedRules publishedRules() {
+    public PublishedRules publishedRules() {
         return publishedRules;
     }
 
@@ -250,7 +276,8 @@ public final class Ledger {
         return facts;
     }
 
-    Trust trust() {
+    /** For reading; {@link #offer} alone changes it. */
+    public Trust trust() {
         return trust;
     }
 
@@ -322,18 +349,8 @@ public final class Ledger {
     }
 
     /** Access rules that count, see {@link View#rules}. */
-    List<SignedRules> rules() {
+    public List<SignedRules> rules() {
         return publishedRules.all(records.times());
-    }
-
-    /** The digests of the rules that an author has signed since its feed forked; its next rules must name them. */
-    public List<Long> rulesSinceFork(NodeId author) {
-        return publishedRules.sinceFork(author);
-    }
-
-    /** Which of an author's entries with access rules still matter. */
-    Set<Long> relevantRuleEntries(NodeId author, long wallMillis) {
-        return publishedRules.mattering(author, wallMillis);
     }
 
     /** The node that keeps this ledger. */
@@ -390,26 +407,12 @@ public final class Ledger {
     }
 
     /**
-     * The members that may revoke a node: its inviter, that member's inviter and so on, and the owners; except those
-     * that are cut themselves. Only owners may revoke an owner.
-     */
-    public List<NodeId> mayRevoke(NodeId node) {
-        Stream<NodeId> admins = trust.ancestors(node).stream()
-                .filter(above -> !rights().wasOwner(node)
-                        && rights().role(above).filter(Role.MEMBER::equals).isEmpty());
-        return Stream.concat(admins, rights().owners().stream())
-                .distinct()
-                .filter(other -> !other.equals(node) && !trust.fate(other).isCut())
-                .toList();
-    }
-
-    /**
      * The entry that expelled a node or voided its admission. Such a node may no longer have a record.
      *
      * @return empty for a member, an unknown node, or a node that merely died or left
      */
     public Optional<Entry> overruledBy(NodeId node) {
-        return Optional.ofNullable(trust.fate(node).cause()).or(() -> trust.tombstoneOfStranger(node));
+        return trust.overruledBy(node);
     }
 
     /** Whether a revocation identifies exactly which of the node's entries count, rather than only the last number. */
@@ -453,8 +456,7 @@ public final class Ledger {
 
     /** Whether the invite's issuer is an admin, or was one when it issued it. */
     public boolean isIssuedWithRight(Invite invite) {
-        return record(invite.inviterId()).isPresent()
-                && rights().mayInvite(invite, trust.joinedAsAdmin(invite.inviterId()));
+        return record(invite.inviterId()).isPresent() && rights().permits(invite);
     }
 
     /** The entry that withdrew an invite. */

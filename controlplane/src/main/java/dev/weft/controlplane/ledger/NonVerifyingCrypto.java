@@ -29,7 +29,7 @@ public final class NonVerifyingCrypto implements Crypto {
         throw new UnsupportedOperationException();
     }
 
-    /** What a {@link Draft} writes passes only here, so it cannot be mistaken for a decision. */
+    /** What a draft writes passes only here, so it cannot be mistaken for a decision. */
     @Override
     public byte[] sign(PrivateKey32 privateKey, byte[] message) {
         return new byte[SIGNATURE_BYTES];

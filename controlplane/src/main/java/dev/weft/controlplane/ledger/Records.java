@@ -15,12 +15,10 @@ import dev.weft.controlplane.ledger.event.Event.Genesis;
 import dev.weft.controlplane.ledger.event.Event.InviteIssued;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.trust.Trust;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -40,7 +38,6 @@ final class Records {
     /** Nodes accused before they were known here; their accusations are looked up once they are. */
     private final Set<NodeId> accusedStrangers = new HashSet<>();
 
-    private final List<Entry> termsMet = new ArrayList<>();
     private final Seniority seniority = new Seniority();
     private final EntryTimes times = new EntryTimes();
     private final Outages outages;
@@ -60,7 +57,6 @@ final class Records {
         seniority.clear();
         times.clear();
         accusedStrangers.clear();
-        termsMet.clear();
         outages.clear();
         for (NodeId author : feeds.authors()) {
             feeds.first(author).ifPresent(first -> admit(first, EventCodec.decode(first)));
@@ -116,8 +112,6 @@ final class Records {
             accuse(entry, accusation);
         } else if (event instanceof InviteIssued issued) {
             seniority.issued(entry, issued);
-        } else if (event instanceof Event.TermsMet) {
-            termsMet.add(entry);
         } else if (times.add(entry)) {
             byId.values().forEach(NodeRecord::redated);
         }
@@ -200,11 +194,6 @@ final class Records {
 
     Optional<NodeRecord> of(NodeId node) {
         return Optional.ofNullable(byId.get(node));
-    }
-
-    /** The entries about replacements, whoever signed them. */
-    List<Entry> termsMet() {
-        return termsMet;
     }
 
     EntryTimes times() {

@@ -5,6 +5,7 @@ import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.trust.Limits;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -31,7 +32,13 @@ public final class Replay {
 
     /** The ledger of a node that holds these entries, some possibly without their predecessors. */
     public static Ledger ofHeld(NetworkId network, Crypto crypto, NodeId self, Collection<Entry> entries) {
-        Ledger ledger = new Ledger(network, crypto, self, Long.MAX_VALUE);
+        return ofHeld(network, crypto, self, Limits.DEFAULT, entries);
+    }
+
+    /** The same with other limits than the real ones. */
+    public static Ledger ofHeld(
+            NetworkId network, Crypto crypto, NodeId self, Limits limits, Collection<Entry> entries) {
+        Ledger ledger = new Ledger(network, crypto, self, limits, Long.MAX_VALUE);
         fill(ledger, entries);
         return ledger;
     }

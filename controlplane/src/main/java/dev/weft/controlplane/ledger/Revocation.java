@@ -35,11 +35,13 @@ public record Revocation(EntryRef entry, Instant time, long cut) {
         return parts(target, cut(ledger, target, last));
     }
 
-    static Cut cut(Ledger ledger, NodeId target, long last) {
+    /** The exact cut at that number. */
+    public static Cut cut(Ledger ledger, NodeId target, long last) {
         return ledger.feeds().exactCut(target, last, Revocation::isWorthNaming).orElse(Cut.at(last));
     }
 
-    static List<Revoked> parts(NodeId target, Cut end) {
+    /** The events that make this cut. */
+    public static List<Revoked> parts(NodeId target, Cut end) {
         int parts = Math.max(1, (end.older().size() + Cut.MAX_OLDER - 1) / Cut.MAX_OLDER);
         if (parts > Cut.MAX_PARTS) {
             // Only a cut that a misbehaving admin has signed can name so many.
@@ -60,7 +62,7 @@ public record Revocation(EntryRef entry, Instant time, long cut) {
      * Omits accusations and outages, because their targets are rechecked, and checkpoints, because the cut carries the
      * same information. Lists of forgotten members may be too many to name, so an owner signs them again.
      */
-    static boolean isWorthNaming(Entry entry) {
+    public static boolean isWorthNaming(Entry entry) {
         return !(EventCodec.decode(entry) instanceof Accusation)
                 && entry.kind() != EventCodec.OUTAGE
                 && entry.kind() != EventCodec.CHECKPOINT

@@ -2,7 +2,6 @@ package dev.weft.controlplane.ledger;
 
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
-import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Owners;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.View;
@@ -19,6 +18,7 @@ import dev.weft.controlplane.ledger.event.Event.Genesis;
 import dev.weft.controlplane.ledger.event.Event.Outage;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.trust.RecoveryKeys;
+import dev.weft.controlplane.ledger.trust.Replacements;
 import java.net.Inet4Address;
 import java.time.Instant;
 import java.util.Collection;
@@ -37,7 +37,7 @@ final class Views {
         }
         Collection<NodeRecord> members = ledger.records();
         Map<NodeId, Inet4Address> addresses = meshAddresses.give(genesis.ipv4Range(), ledger.claims());
-        Replacements replacements = ledger.replacements();
+        Replacements replacements = ledger.trust().replacements();
         return new View(
                 ledger.network(),
                 genesis.networkName(),
@@ -63,11 +63,7 @@ final class Views {
         List<EntryRef> roleChanges = ledger.rights().changes();
         return new Owners(
                 ledger.founder().orElse(null),
-                ledger.rights().owners().stream()
-                        .filter(owner -> ledger.record(owner)
-                                .filter(record -> !record.hasLeft() && record.status() != MemberStatus.REVOKED)
-                                .isPresent())
-                        .toList(),
+                ledger.rights().owners(),
                 recovery.signer(),
                 recovery.exists(),
                 !roleChanges.isEmpty()

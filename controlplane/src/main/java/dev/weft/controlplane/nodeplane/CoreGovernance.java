@@ -1,7 +1,7 @@
 package dev.weft.controlplane.nodeplane;
 
 import dev.weft.controlplane.Governance;
-import dev.weft.controlplane.Governance.Loss;
+import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.TrustChange;
@@ -10,74 +10,137 @@ import dev.weft.controlplane.coordinator.Preview;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.identity.RecoveryPhrase;
+import dev.weft.controlplane.ledger.plan.Plan;
+import dev.weft.controlplane.ledger.plan.Planner;
+import dev.weft.controlplane.ledger.plan.Rehearsal;
 import dev.weft.controlplane.nodeplane.core.NodeCore;
-import dev.weft.controlplane.time.Moment;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Hands the decisions of owners to the core's thread. */
-record CoreGovernance(NodeCore core, Loop loop, @Override Set<NodeId> awareOfLeave) implements Governance {
+/**
+ * Signs changes of trust, one at a time. A replay on the core's thread would make the members suspect this node, so a
+ * plan that needs one is made on another thread, and only its entries are handed back.
+ */
+final class CoreGovernance implements Governance {
+    private final NodeCore core;
+    private final Loop loop;
+    private final Supplier<Set<NodeId>> awareOfLeave;
+
+    /** Completes when the latest change is signed or refused. A plan must know of all that were asked for before it. */
+    private CompletableFuture<?> latest = CompletableFuture.completedFuture(null);
+
     /** Runs a command on the core's thread. */
     interface Loop {
         <T> CompletableFuture<T> submit(EventLoop.Command<T> command);
     }
 
+    CoreGovernance(NodeCore core, Loop loop, Supplier<Set<NodeId>> awareOfLeave) {
+        this.core = core;
+        this.loop = loop;
+        this.awareOfLeave = awareOfLeave;
+    }
+
+    private synchronized <T> CompletableFuture<T> inTurn(Supplier<CompletableFuture<T>> signing) {
+        CompletableFuture<T> signed =
+                latest.handle((result, refusal) -> signing).thenCompose(Supplier::get);
+        latest = signed;
+        // A caller's timeout must not let the next change overtake this one.
+        return signed.copy();
+    }
+
+    private <T> CompletableFuture<T> rehearse(List<TrustChange> changes, Function<Rehearsal, T> work) {
+        return loop.submit(now -> core.rehearsal(changes, now)).thenApplyAsync(work);
+    }
+
+    private CompletableFuture<Plan> plan(TrustChange change) {
+        return rehearse(List.of(change), rehearsal -> rehearsal.planner().plan(change));
+    }
+
+    /** Completes with the plan once it is stored. */
+    CompletableFuture<Plan> sign(TrustChange change) {
+        return inTurn(() -> Planner.replays(change)
+                ? plan(change)
+                        .thenCompose(plan -> loop.submit(now -> {
+                            core.commit(plan, now);
+                            return plan;
+                        }))
+                : loop.submit(now -> core.sign(change, now)));
+    }
+
+    private CompletableFuture<View> decide(TrustChange change) {
+        return sign(change).thenCompose(plan -> loop.submit(now -> core.ledgerView()));
+    }
+
+    CompletableFuture<Readmissions> readmissions(NodeId node, OptionalLong cut) {
+        return rehearse(
+                List.of(new TrustChange.Revoke(node)),
+                rehearsal -> rehearsal.planner().readmissions(node, cut));
+    }
+
+    @Override
+    public CompletableFuture<Preview> preview(List<TrustChange> changes) {
+        return rehearse(changes, rehearsal -> rehearsal.of(changes));
+    }
+
     @Override
     public CompletableFuture<View> setRole(NodeId member, Role role) {
-        return decide(now -> core.asOwner(now).setRole(member, role));
+        return decide(new TrustChange.SetRole(member, role));
+    }
+
+    @Override
+    public CompletableFuture<View> revoke(TrustChange.Revoke revocation) {
+        return decide(revocation);
+    }
+
+    @Override
+    public CompletableFuture<View> signOwnRules(String text, long trialMillis) {
+        return decide(new TrustChange.SignRules(text, trialMillis, true));
+    }
+
+    @Override
+    public <T> CompletableFuture<View> state(Topic<T> topic, String key, @Nullable T value) {
+        return decide(new TrustChange.State<>(topic, key, value));
+    }
+
+    @Override
+    public CompletableFuture<View> recover(RecoveryPhrase phrase, List<Loss> losses, boolean dryRun) {
+        TrustChange recovery = new TrustChange.Recover(phrase, losses);
+        return dryRun
+                ? preview(List.of(recovery))
+                        .thenApply(preview -> preview.after().view())
+                : decide(recovery);
+    }
+
+    @Override
+    public CompletableFuture<View> setRecoveryKey(PublicKey32 key) {
+        return loop.submit(now -> {
+            core.commit(core.planner(now).recoveryKey(key), now);
+            return core.ledgerView();
+        });
     }
 
     @Override
     public CompletableFuture<String> invite(Duration validity, Role role, @Nullable NodeId replaces) {
         return replaces == null
-                ? loop.submit(now -> core.invite(validity, role, null, now))
+                ? loop.submit(now -> core.invite(validity, role, null, Plan.of(List.of()), now))
                 : replace(new TrustChange.Replace(new TrustChange.Revoke(replaces)), validity, role);
     }
 
     @Override
     public CompletableFuture<String> replace(TrustChange.Replace replacement, Duration validity, Role role) {
-        return loop.submit(now -> core.invite(validity, role, replacement, now));
+        NodeId replaced = replacement.revocation().member();
+        return inTurn(() -> plan(replacement)
+                .thenCompose(vacating -> loop.submit(now -> core.invite(validity, role, replaced, vacating, now))));
     }
 
     @Override
-    public CompletableFuture<View> revoke(TrustChange.Revoke revocation) {
-        return decide(now -> core.revoke(revocation, now));
-    }
-
-    /** A long replay on the core's thread would make the members suspect this node. */
-    @Override
-    public CompletableFuture<Preview> preview(List<TrustChange> changes) {
-        return loop.submit(now -> core.rehearsal(changes, now)).thenApplyAsync(rehearsal -> rehearsal.of(changes));
-    }
-
-    @Override
-    public CompletableFuture<View> setRecoveryKey(PublicKey32 key) {
-        return decide(now -> core.asOwner(now).setRecoveryKey(key));
-    }
-
-    @Override
-    public CompletableFuture<View> recover(RecoveryPhrase phrase, List<Loss> losses, boolean dryRun) {
-        return loop.submit(now -> core.recover(phrase, losses, dryRun, now));
-    }
-
-    @Override
-    public CompletableFuture<View> signOwnRules(String text, long trialMillis) {
-        return decide(now -> core.signOwnRules(text, trialMillis, now));
-    }
-
-    @Override
-    public <T> CompletableFuture<View> state(Topic<T> topic, String key, @Nullable T value) {
-        return decide(now -> core.facts(now).state(topic, key, value));
-    }
-
-    private CompletableFuture<View> decide(Consumer<Moment> decision) {
-        return loop.submit(now -> {
-            decision.accept(now);
-            return core.ledgerView();
-        });
+    public Set<NodeId> awareOfLeave() {
+        return awareOfLeave.get();
     }
 }

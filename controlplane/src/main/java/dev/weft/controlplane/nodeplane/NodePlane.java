@@ -31,6 +31,7 @@ import dev.weft.controlplane.ledger.Verdict;
 import dev.weft.controlplane.ledger.event.Event.Announced;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
+import dev.weft.controlplane.ledger.plan.Plan;
 import dev.weft.controlplane.nodeplane.core.NodeCore;
 import dev.weft.controlplane.time.SystemTime;
 import java.nio.file.Path;
@@ -55,6 +56,7 @@ public final class NodePlane implements ControlPlane {
     private final NodePlaneConfig config;
     private volatile PublicKey32 wireguardPublicKey;
     private final NodeCore core;
+    private final CoreGovernance governance;
     private volatile Set<NodeId> awareOfLeave = Set.of();
     private final Publisher publisher;
     private @Nullable EventLoop loop;
@@ -71,6 +73,7 @@ public final class NodePlane implements ControlPlane {
         this.config = config;
         this.wireguardPublicKey = wireguardPublicKey;
         this.core = core;
+        this.governance = new CoreGovernance(core, this::submit, () -> awareOfLeave);
         boolean isJoining = folder.isJoining();
         if (isJoining) {
             core.awaitFirstSync();
@@ -360,7 +363,7 @@ public final class NodePlane implements ControlPlane {
 
     @Override
     public CompletableFuture<Integer> withdrawInvite(String name) {
-        return submit(now -> core.withdrawInvite(name, now));
+        return governance.sign(new TrustChange.Withdraw(name)).thenApply(Plan::staying);
     }
 
     @Override
@@ -370,32 +373,27 @@ public final class NodePlane implements ControlPlane {
 
     @Override
     public CompletableFuture<Readmissions> readmissions(NodeId node, OptionalLong cut) {
-        return submit(now -> core.readmissions(node, cut));
+        return governance.readmissions(node, cut);
     }
 
     @Override
     public CompletableFuture<Snapshot> revoke(NodeId node, OptionalLong cut, Set<NodeId> members, Set<String> invites) {
-        return submit(now -> {
-                    Map<NodeId, String> restored =
-                            members.stream().collect(Collectors.toMap(id -> id, NodeId::shortText));
-                    core.revoke(new TrustChange.Revoke(node, cut, new Readmissions(restored, invites)), now);
-                    return publisher;
-                })
-                .thenApply(Publisher::snapshot);
+        Map<NodeId, String> restored = members.stream().collect(Collectors.toMap(id -> id, NodeId::shortText));
+        return governance
+                .sign(new TrustChange.Revoke(node, cut, new Readmissions(restored, invites)))
+                .thenApply(plan -> snapshot());
     }
 
     @Override
     public CompletableFuture<Snapshot> signRules(String text, long trialMillis) {
-        return submit(now -> {
-                    core.signRules(text, trialMillis, now);
-                    return publisher;
-                })
-                .thenApply(Publisher::snapshot);
+        return governance
+                .sign(new TrustChange.SignRules(text, trialMillis, false))
+                .thenApply(plan -> snapshot());
     }
 
     @Override
     public Governance governance() {
-        return new CoreGovernance(core, this::submit, awareOfLeave);
+        return governance;
     }
 
     @Override

@@ -12,6 +12,7 @@ import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Contradictions;
 import dev.weft.controlplane.nodeplane.core.NodeCore;
+import dev.weft.controlplane.time.SystemTime;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -27,6 +28,7 @@ final class Publisher {
     private static final Logger LOG = LoggerFactory.getLogger(Publisher.class);
 
     private final NodeCore core;
+    private final AuthorityNotes notes = new AuthorityNotes();
     private final List<Listener> listeners = new ArrayList<>();
     private volatile Snapshot snapshot;
     private volatile Map<NodeId, TunnelProbe> tunnelProbes = Map.of();
@@ -121,6 +123,7 @@ final class Publisher {
     }
 
     private ControlPlaneStatus currentStatus(String failure, String storeTrouble) {
+        notes.refresh(core.ledger(), SystemTime.now().wallMillis());
         return new ControlPlaneStatus(
                 "nodeplane",
                 core.ledger().feeds().entryCount(),
@@ -128,6 +131,8 @@ final class Publisher {
                 failure.isEmpty() ? core.note() : failure,
                 storeTrouble,
                 Contradictions.forks(core.ledger()),
-                core.counters());
+                core.counters(),
+                notes.conflicts(),
+                notes.limits());
     }
 }

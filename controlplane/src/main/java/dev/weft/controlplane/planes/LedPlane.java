@@ -233,6 +233,8 @@ abstract class LedPlane implements ControlPlane {
                 status.note(),
                 status.storeTrouble(),
                 status.forks(),
-                status.counters());
+                status.counters(),
+                status.conflicts(),
+                status.limits());
     }
 }

@@ -16,10 +16,12 @@ import java.net.Inet6Address;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -139,6 +141,28 @@ public record Guest(
 
     public boolean hasExpired(long epochSeconds) {
         return expires != null && epochSeconds >= expires.getEpochSecond();
+    }
+
+    /**
+     * What remains of two versions of a guest that were signed without knowledge of each other. A renewal shuts out the
+     * former key, so nothing remains of two different configurations. A tag can grant access or deny it, so neither of
+     * two sets of tags is the stricter: the guest expires until an owner has chosen.
+     */
+    public Optional<Guest> stricter(Guest other) {
+        if (!key.equals(other.key)
+                || !firstKey.equals(other.firstKey)
+                || number != other.number
+                || !gateway.equals(other.gateway)) {
+            return Optional.empty();
+        }
+        Instant earliest = Set.copyOf(tags).equals(Set.copyOf(other.tags))
+                ? Stream.concat(Stream.ofNullable(expires), Stream.ofNullable(other.expires))
+                        .min(Comparator.naturalOrder())
+                        .orElse(null)
+                : Instant.EPOCH;
+        List<String> common =
+                tags.stream().filter(other.tags::contains).sorted().toList();
+        return Optional.of(new Guest(name, key, number, gateway, earliest, common, exit && other.exit, firstKey));
     }
 
     private Map<String, String> fields() {

@@ -33,8 +33,9 @@ import dev.weft.controlplane.ledger.event.Event.TermsMet;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.ForgettingCodec;
 import dev.weft.controlplane.ledger.event.RulesText;
+import dev.weft.controlplane.ledger.plan.RecoveryPlan;
+import dev.weft.controlplane.ledger.plan.RolePlan;
 import dev.weft.controlplane.ledger.trust.RecoveryKeys;
-import dev.weft.controlplane.ledger.trust.Rights;
 import dev.weft.controlplane.rules.MemberFinder;
 import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.rules.RuleFile;
@@ -101,12 +102,7 @@ class OwnersTest {
     }
 
     private static RoleSet roleSet(Ledger known, Author target, Role role) {
-        Rights rights = known.rights();
-        return new RoleSet(
-                target.id,
-                role,
-                rights.nextVersion(target.id),
-                rights.toUphold(target.id, role, known.networkRulesBy(target.id)));
+        return RolePlan.roleSet(known, target.id, role);
     }
 
     private void revoke(Author by, Author target) {
@@ -119,7 +115,7 @@ class OwnersTest {
     }
 
     private void signRules(Ledger known, Author by, String text) {
-        RulesText.split(known.asNetworkRules(by.id, text), 0).forEach(part -> write(by, part));
+        RulesText.split(known.publishedRules().asNetworkRules(by.id, text), 0).forEach(part -> write(by, part));
     }
 
     private void recover(Author heir, Author lost, long cut) {

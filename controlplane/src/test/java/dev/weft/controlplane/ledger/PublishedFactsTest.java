@@ -21,6 +21,7 @@ import dev.weft.controlplane.ledger.event.Event.Left;
 import dev.weft.controlplane.ledger.event.Event.RoleSet;
 import dev.weft.controlplane.ledger.event.Event.Stated;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
+import dev.weft.controlplane.ledger.trust.PublishedFacts;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -135,7 +136,16 @@ class PublishedFactsTest {
         assertThat(values(SHARED)).isEmpty();
 
         Author owner = member(Role.OWNER);
-        state(owner, SHARED, "a", ledgerOf(all).facts().nextVersion(owner.id, "size", true, "a"), "3");
+        state(
+                owner,
+                SHARED,
+                "a",
+                ledgerOf(all)
+                                .facts()
+                                .history(new PublishedFacts.Slot("size", "a", null))
+                                .nextVersion()
+                        - 1,
+                "3");
         write(owner, new Left());
         assertThat(values(SHARED)).containsExactly(3);
     }
@@ -150,8 +160,9 @@ class PublishedFactsTest {
         assertThat(kept(owner, YEARS_LATER)).contains(removal.sequence());
 
         write(founder, Checkpoints.of(ledgerOf(all), founder.id, LATER).orElseThrow());
-        assertThat(kept(owner, LATER)).contains(removal.sequence());
-        assertThat(kept(owner, YEARS_LATER)).doesNotContain(removal.sequence());
+        assertThat(kept(owner, YEARS_LATER))
+                .as("an owner that was cut off may still bring an edit")
+                .contains(removal.sequence());
     }
 
     @Test

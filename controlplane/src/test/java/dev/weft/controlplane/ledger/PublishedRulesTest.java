@@ -179,11 +179,11 @@ class PublishedRulesTest extends LedgerStory {
         assertThat(ledger.offer(founder.announce("founder"))).isEqualTo(Verdict.FORK);
         take(sign(founder, "restored", 0).toArray(Entry[]::new));
 
-        take(sign(founder, RulesText.replacing("trial", ledger.rulesSinceFork(founder.id)), 60_000)
+        take(sign(founder, RulesText.replacing("trial", ledger.publishedRules().sinceFork(founder.id)), 60_000)
                 .toArray(Entry[]::new));
         assertThat(inForce()).containsExactly("lost beside []", "restored beside [0]", "trial beside []");
 
-        take(sign(founder, RulesText.replacing("merged", ledger.rulesSinceFork(founder.id)), 0)
+        take(sign(founder, RulesText.replacing("merged", ledger.publishedRules().sinceFork(founder.id)), 0)
                 .toArray(Entry[]::new));
         assertThat(inForce()).containsExactly("merged beside []");
 

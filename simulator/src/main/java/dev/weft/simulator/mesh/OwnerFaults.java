@@ -3,6 +3,7 @@ package dev.weft.simulator.mesh;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Governance.Loss;
 import dev.weft.controlplane.Role;
+import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.HashSet;
 import java.util.List;
@@ -54,7 +55,7 @@ final class OwnerFaults {
         machines.command(owner, core -> {
             try {
                 long sequence = core.ledger().feeds().headSequence(owner.id) + 1;
-                core.asOwner(world.clock(owner)).setRole(target.id, role);
+                core.sign(new TrustChange.SetRole(target.id, role), world.clock(owner));
                 world.rights.signed(owner.id, sequence, target.id, role);
                 world.roleChanged.add(target.id);
                 world.report.count(role == Role.MEMBER ? Detail.DEMOTION : Detail.PROMOTION);
@@ -88,7 +89,9 @@ final class OwnerFaults {
         world.condemned.add(stolen.id);
         machines.command(heir, core -> {
             try {
-                core.recover(world.phrase, List.of(new Loss(stolen.id, cut, null)), false, world.clock(heir));
+                core.sign(
+                        new TrustChange.Recover(world.phrase, List.of(new Loss(stolen.id, cut, null))),
+                        world.clock(heir));
                 world.rights.recovered(stolen.id, cut);
                 world.report.count(Detail.RECOVERY);
                 world.note("the phrase revokes node" + stolen.index + " after " + cut);

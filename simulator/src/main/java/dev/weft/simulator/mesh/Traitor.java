@@ -19,6 +19,7 @@ import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.Incarnation;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
+import dev.weft.controlplane.ledger.trust.Act;
 import dev.weft.controlplane.nodeplane.Enrolment;
 import dev.weft.controlplane.nodeplane.step.Step;
 import dev.weft.controlplane.nodeplane.wire.Message;
@@ -168,14 +169,14 @@ final class Traitor {
         Invite invite = victim.invite();
         if (invite == null || random.nextBoolean()) {
             world.rights.onceOwner(node.id, () -> world.condemned.add(victim.id()));
-            if (ledger.mayRevoke(victim.id()).contains(node.id)) {
+            if (ledger.rights().may(node.id, Act.revoke(victim.id()))) {
                 world.condemned.add(victim.id());
             }
             return new Event.Revoked(victim.id(), 1 + random.nextInt(9));
         }
         world.rights.onceOwner(node.id, () -> world.withdrawn.add(invite.inviteKey()));
-        boolean isAbove = invite.inviterId().equals(node.id)
-                || ledger.mayRevoke(invite.inviterId()).contains(node.id);
+        boolean isAbove =
+                invite.inviterId().equals(node.id) || ledger.rights().may(node.id, Act.revoke(invite.inviterId()));
         if (isAbove) {
             world.withdrawn.add(invite.inviteKey());
         }

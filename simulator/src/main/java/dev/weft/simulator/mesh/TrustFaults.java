@@ -1,9 +1,12 @@
 package dev.weft.simulator.mesh;
 
 import dev.weft.controlplane.ControlPlaneException;
+import dev.weft.controlplane.Readmissions;
+import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.invite.InviteToken;
 import dev.weft.controlplane.ledger.NodeRecord;
+import dev.weft.controlplane.ledger.trust.Act;
 import dev.weft.controlplane.nodeplane.core.NodeCore;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +39,7 @@ final class TrustFaults {
                 .map(NodeRecord::id)
                 // The founder is needed for invites and recoveries.
                 .filter(target -> !target.equals(world.nodes.get(0).id))
-                .filter(target -> node.core().ledger().mayRevoke(target).contains(node.id))
+                .filter(target -> node.core().ledger().rights().may(node.id, Act.revoke(target)))
                 .toList();
         if (targets.isEmpty()) {
             return;
@@ -46,7 +49,8 @@ final class TrustFaults {
         boolean atEnd = random.nextInt(3) > 0 || held < 1;
         OptionalLong cut = atEnd ? OptionalLong.empty() : OptionalLong.of(random.nextLong(held) + 1);
         boolean isNew = world.condemned.add(target);
-        if (isDone(node, core -> core.revoke(target, cut, world.clock(node)))) {
+        if (isDone(
+                node, core -> core.sign(new TrustChange.Revoke(target, cut, Readmissions.NONE), world.clock(node)))) {
             happened(Fault.REVOCATION, node.index + " revokes " + target.shortText() + " after " + cut);
         } else if (isNew) {
             world.condemned.remove(target);
@@ -61,7 +65,7 @@ final class TrustFaults {
         String name = token.invite().name();
         boolean isNew = world.withdrawn.add(token.invite().inviteKey());
         if (isDone(node, core -> {
-            core.withdrawInvite(name, world.clock(node));
+            core.sign(new TrustChange.Withdraw(name), world.clock(node));
         })) {
             happened(Fault.WITHDRAWAL, node.index + " withdraws " + name);
             joins.tryWith(token);

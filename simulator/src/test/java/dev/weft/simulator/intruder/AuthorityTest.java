@@ -2,6 +2,7 @@ package dev.weft.simulator.intruder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.ledger.event.Event.InviteIssued;
@@ -28,7 +29,8 @@ class AuthorityTest extends BadInput {
                 anna.author.write(new InviteIssued(widened)),
                 anna.author.write(new InviteIssued(annas))));
         assertThat(core.ledger().feeds().headSequence(anna.author.id)).isEqualTo(4);
-        assertThat(core.withdrawInvite(invite.name(), now())).isZero();
+        assertThat(core.sign(new TrustChange.Withdraw(invite.name()), now()).staying())
+                .isZero();
         assertThat(core.ledger().withdrawal(invite)).isPresent();
     }
 }

@@ -3,6 +3,8 @@ package dev.weft.simulator.intruder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.InviteRequest;
+import dev.weft.controlplane.Readmissions;
+import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.Invite;
@@ -36,7 +38,7 @@ class ExpulsionProofTest extends BadInput {
     @ValueSource(ints = {0, 1, 2, 6})
     void revokedNodeWithAnEmptyLedgerGetsTheWholeProof(int between) throws MalformedException {
         Puppet last = newcomersAfter(between).get(between);
-        core.revoke(last.author.id, OptionalLong.empty(), now());
+        core.sign(new TrustChange.Revoke(last.author.id), now());
         assertLearnsOfItsRemoval(last);
     }
 
@@ -45,7 +47,7 @@ class ExpulsionProofTest extends BadInput {
     @ValueSource(ints = {1, 2, 6})
     void inviteeOfARevokedMemberGetsTheProofToo(int between) throws MalformedException {
         List<Puppet> chain = newcomersAfter(between);
-        core.revoke(chain.get(0).author.id, OptionalLong.of(1), now());
+        core.sign(new TrustChange.Revoke(chain.get(0).author.id, OptionalLong.of(1), Readmissions.NONE), now());
         assertThat(core.ledger().record(chain.get(between).author.id)).isEmpty();
         assertLearnsOfItsRemoval(chain.get(between));
     }

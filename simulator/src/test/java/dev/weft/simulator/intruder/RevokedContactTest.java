@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Snapshot.Standing;
+import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.feed.Bucket;
 import dev.weft.controlplane.feed.Entry;
@@ -26,7 +27,6 @@ import dev.weft.controlplane.nodeplane.wire.Message.Want;
 import dev.weft.controlplane.nodeplane.wire.SealedDatagrams;
 import dev.weft.simulator.mesh.SimulatedNode;
 import java.util.List;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -43,7 +43,7 @@ class RevokedContactTest extends BadInput {
         PublicKey32 annasKey = crypto.agreementPublicKey(anna.author.keys.control());
         Contact contact = Contact.of(anna.author.id, annasKey, List.of(Endpoint.of(anna.address)), List.of());
         InviteToken token = new InviteToken(issued.invite(), issued.key(), List.of(contact));
-        core.revoke(anna.author.id, OptionalLong.empty(), now());
+        core.sign(new TrustChange.Revoke(anna.author.id), now());
         Entry admission = Enrolment.FirstEntry.admission(crypto, newcomerKeys, token, now().wallMillis());
         newcomer = new SimulatedNode(2, crypto, newcomerKeys, admission, network, token);
         newcomer.boot(CoreConfig.DEFAULT, now(), random);

@@ -2,6 +2,7 @@ package dev.weft.simulator.intruder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.nodeplane.step.DropReason;
 import dev.weft.controlplane.nodeplane.step.Step;
 import dev.weft.controlplane.nodeplane.wire.Message;
@@ -13,7 +14,6 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 /** A node has received a datagram from a machine's clone, but none of its entries; then the original resumes. */
@@ -74,7 +74,7 @@ class StaleSessionTest extends BadInput {
     /** Otherwise a node revoked by a cloned or restored machine would never accept the response that says so. */
     @Test
     void revokedNodeIsNotifiedInASessionThatItAccepts() {
-        core.revoke(anna.author.id, OptionalLong.empty(), now());
+        core.sign(new TrustChange.Revoke(anna.author.id), now());
         List<Step.Send> sent = core.takeStep().sends();
         assertThat(sent).allMatch(send -> sessionOf(send.datagram()) < LATER);
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.TrustChange;
 import dev.weft.simulator.mesh.SimulatedNode;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
@@ -99,7 +100,7 @@ class ArrivalTest {
         mesh.run(4_000);
         for (int version = 1; version <= 300; version++) {
             String text = "deny all to all port " + version;
-            mesh.command(founder, (core, now) -> core.signRules(text, 0, now));
+            mesh.command(founder, (core, now) -> core.sign(new TrustChange.SignRules(text, 0, false), now));
             mesh.run(10);
         }
         SimulatedNode newcomer = mesh.admit(founder, LONG, false);
@@ -120,7 +121,9 @@ class ArrivalTest {
         SimulatedNode member = mesh.nodes.get(1);
         mesh.bootAll();
         mesh.run(4_000);
-        mesh.command(mesh.nodes.get(0), (core, now) -> core.signRules("deny all to all", 0, now));
+        mesh.command(
+                mesh.nodes.get(0),
+                (core, now) -> core.sign(new TrustChange.SignRules("deny all to all", 0, false), now));
         mesh.run(1_000);
 
         mesh.losePower(member);

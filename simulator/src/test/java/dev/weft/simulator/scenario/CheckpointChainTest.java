@@ -7,6 +7,7 @@ import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.Topic;
+import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.feed.FeedSet;
@@ -47,12 +48,15 @@ class CheckpointChainTest {
     void signRulesAndAName() {
         mesh.bootAll();
         mesh.run(3_000);
-        mesh.command(owner, (core, at) -> core.signRules("deny " + member.id + " to " + owner.id + "\n", 0, at));
+        mesh.command(
+                owner,
+                (core, at) -> core.sign(
+                        new TrustChange.SignRules("deny " + member.id + " to " + owner.id + "\n", 0, false), at));
         name("nas", "192.168.1.20");
     }
 
     private void name(String name, @Nullable String value) {
-        mesh.command(owner, (core, at) -> core.facts(at).state(NAMES, name, value));
+        mesh.command(owner, (core, at) -> core.sign(new TrustChange.State<>(NAMES, name, value), at));
     }
 
     private Invite invite() {
@@ -103,7 +107,9 @@ class CheckpointChainTest {
                 .hasMessageContaining("7 days after it expires");
         assertThatThrownBy(() -> name("printer", "192.168.1.21")).hasMessageContaining("nothing was signed");
         name("nas", "192.168.1.22");
-        mesh.command(owner, (core, at) -> core.signRules("deny all to " + owner.id + "\n", 0, at));
+        mesh.command(
+                owner,
+                (core, at) -> core.sign(new TrustChange.SignRules("deny all to " + owner.id + "\n", 0, false), at));
 
         mesh.skip(8 * DAY_MILLIS);
 
@@ -116,7 +122,7 @@ class CheckpointChainTest {
         for (int day = 0; day < 30; day++) {
             for (int runner = 0; runner < 100; runner++) {
                 String name = invite().name();
-                mesh.command(owner, (core, at) -> core.withdrawInvite(name, at));
+                mesh.command(owner, (core, at) -> core.sign(new TrustChange.Withdraw(name), at));
             }
             mesh.skip(DAY_MILLIS);
         }
@@ -230,7 +236,7 @@ class CheckpointChainTest {
                     .mapToObj(port -> "deny " + member.id + " to " + owner.id + " port " + port + "\n")
                     .limit(2_000)
                     .collect(Collectors.joining());
-            mesh.command(owner, (core, at) -> core.signRules(text, 0, at));
+            mesh.command(owner, (core, at) -> core.sign(new TrustChange.SignRules(text, 0, false), at));
         } else if (choice < 50) {
             name("host" + random.nextInt(400), "value" + random.nextInt());
         } else if (choice < 170) {
@@ -239,7 +245,7 @@ class CheckpointChainTest {
             name("host" + random.nextInt(400), null);
         } else {
             String name = invite().name();
-            mesh.command(owner, (core, at) -> core.withdrawInvite(name, at));
+            mesh.command(owner, (core, at) -> core.sign(new TrustChange.Withdraw(name), at));
         }
     }
 

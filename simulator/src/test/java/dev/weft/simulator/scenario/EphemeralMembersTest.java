@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.NodeId;
@@ -188,7 +190,7 @@ class EphemeralMembersTest {
     @ValueSource(booleans = {false, true})
     void theForgottenStayOutWhenTheirJudgeIsRevokedOrDemoted(boolean revoked) {
         start(4, "10.86.0.0/16");
-        mesh.command(node(0), (core, at) -> core.asOwner(at).setRole(node(1).id, Role.OWNER));
+        mesh.command(node(0), (core, at) -> core.sign(new TrustChange.SetRole(node(1).id, Role.OWNER), at));
         SimulatedNode runner = runner(TERMS);
         long before = node(1).core().ledger().feeds().headSequence(node(0).id);
         // This member still holds the runner's feed when it returns.
@@ -199,9 +201,9 @@ class EphemeralMembersTest {
 
         mesh.command(node(1), (core, at) -> {
             if (revoked) {
-                core.revoke(node(0).id, OptionalLong.of(before), at);
+                core.sign(new TrustChange.Revoke(node(0).id, OptionalLong.of(before), Readmissions.NONE), at);
             } else {
-                core.asOwner(at).setRole(node(0).id, Role.MEMBER);
+                core.sign(new TrustChange.SetRole(node(0).id, Role.MEMBER), at);
             }
         });
         mesh.run(1_000);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Snapshot.Standing;
+import dev.weft.controlplane.TrustChange;
 import dev.weft.simulator.mesh.SimulatedNode;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
@@ -29,12 +30,12 @@ class FirstSyncTest {
         mesh.nodes.stream().skip(1).forEach(mesh::leave);
         mesh.run(10_000);
         SimulatedNode admin = join(mesh, mesh.admit(founder, VALIDITY, true));
-        mesh.command(founder, (core, at) -> core.asOwner(at).setRole(admin.id, Role.MEMBER));
+        mesh.command(founder, (core, at) -> core.sign(new TrustChange.SetRole(admin.id, Role.MEMBER), at));
         for (int i = 0; i < LONG_HISTORY; i++) {
             mesh.invite(founder, VALIDITY, false);
             mesh.run(1_000);
         }
-        mesh.command(founder, (core, at) -> core.asOwner(at).setRole(admin.id, Role.ADMIN));
+        mesh.command(founder, (core, at) -> core.sign(new TrustChange.SetRole(admin.id, Role.ADMIN), at));
         mesh.run(5_000);
         SimulatedNode source = join(mesh, mesh.admit(admin, VALIDITY, false));
         SimulatedNode newcomer = mesh.admit(founder, VALIDITY, false);

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.RecoveryPhrase;
 import dev.weft.controlplane.identity.StandInCrypto;
@@ -41,9 +43,9 @@ class OwnersScenarioTest {
         mesh.bootAll();
         mesh.run(5_000);
         mesh.command(node(0), (core, at) -> {
-            core.asOwner(at).setRecoveryKey(new StandInCrypto().signingPublicKey(phrase.key()));
-            core.asOwner(at).setRole(node(1).id, Role.OWNER);
-            core.asOwner(at).setRole(node(2).id, Role.OWNER);
+            core.commit(core.planner(at).recoveryKey(new StandInCrypto().signingPublicKey(phrase.key())), at);
+            core.sign(new TrustChange.SetRole(node(1).id, Role.OWNER), at);
+            core.sign(new TrustChange.SetRole(node(2).id, Role.OWNER), at);
         });
         mesh.run(3_000);
     }
@@ -53,7 +55,7 @@ class OwnersScenarioTest {
     }
 
     private void revoke(SimulatedNode by, SimulatedNode target, OptionalLong cut) {
-        mesh.command(by, (core, at) -> core.revoke(target.id, cut, at));
+        mesh.command(by, (core, at) -> core.sign(new TrustChange.Revoke(target.id, cut, Readmissions.NONE), at));
     }
 
     private void split(Set<SimulatedNode> side) {
@@ -146,7 +148,8 @@ class OwnersScenarioTest {
 
         mesh.command(
                 heir,
-                (core, at) -> core.recover(phrase, List.of(new Governance.Loss(stolen.id, genuine, null)), false, at));
+                (core, at) -> core.sign(
+                        new TrustChange.Recover(phrase, List.of(new Governance.Loss(stolen.id, genuine, null))), at));
         mesh.run(45_000);
         mesh.heal();
 
@@ -167,7 +170,7 @@ class OwnersScenarioTest {
             SimulatedNode next = node(i + 1);
             // The first entry is one that the absent machine will lack, so that it cannot take the appointment.
             mesh.invite(node(i), new InviteRequest(Duration.ofHours(1), 1, false));
-            mesh.command(node(i), (core, at) -> core.asOwner(at).setRole(next.id, Role.OWNER));
+            mesh.command(node(i), (core, at) -> core.sign(new TrustChange.SetRole(next.id, Role.OWNER), at));
             mesh.run(3_000);
         }
         SimulatedNode revoker = node(2 + appointments);
@@ -187,7 +190,8 @@ class OwnersScenarioTest {
 
         mesh.command(
                 node(1),
-                (core, at) -> assertThatThrownBy(() -> core.revoke(node(0).id, OptionalLong.of(1), at))
+                (core, at) -> assertThatThrownBy(() -> core.sign(
+                                new TrustChange.Revoke(node(0).id, OptionalLong.of(1), Readmissions.NONE), at))
                         .hasMessageContaining("would void the appointment"));
     }
 
@@ -199,8 +203,10 @@ class OwnersScenarioTest {
         mesh.run(3_000);
         split(Set.of(demoted, node(5)));
         revoke(demoted, node(6), OptionalLong.empty());
-        mesh.command(demoted, (core, at) -> core.withdrawInvite(token.invite().name(), at));
-        mesh.command(node(0), (core, at) -> core.asOwner(at).setRole(demoted.id, Role.MEMBER));
+        mesh.command(
+                demoted,
+                (core, at) -> core.sign(new TrustChange.Withdraw(token.invite().name()), at));
+        mesh.command(node(0), (core, at) -> core.sign(new TrustChange.SetRole(demoted.id, Role.MEMBER), at));
         mesh.boot(mesh.admit(token));
         mesh.run(5_000);
         assertThat(node(5).core().ledgerView().member(node(6).id).orElseThrow().status())
@@ -218,10 +224,12 @@ class OwnersScenarioTest {
         mesh.run(3_000);
         SimulatedNode invitee = mesh.admit(token);
         mesh.cutOff(node(1));
-        mesh.command(node(1), (core, at) -> core.withdrawInvite(token.invite().name(), at));
+        mesh.command(
+                node(1),
+                (core, at) -> core.sign(new TrustChange.Withdraw(token.invite().name()), at));
         mesh.boot(invitee);
         mesh.run(5_000);
-        mesh.command(node(0), (core, at) -> core.asOwner(at).setRole(invitee.id, Role.OWNER));
+        mesh.command(node(0), (core, at) -> core.sign(new TrustChange.SetRole(invitee.id, Role.OWNER), at));
 
         mesh.heal();
 

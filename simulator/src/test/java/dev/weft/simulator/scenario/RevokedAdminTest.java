@@ -63,13 +63,13 @@ class RevokedAdminTest {
     }
 
     private void revoke(SimulatedNode by, SimulatedNode target, OptionalLong cut) {
-        mesh.command(by, (core, at) -> core.revoke(target.id, cut, at));
+        mesh.command(by, (core, at) -> core.sign(new TrustChange.Revoke(target.id, cut, Readmissions.NONE), at));
         mesh.run(2_000);
     }
 
     private void withdraw(SimulatedNode by, InviteToken token) {
         mesh.command(by, (core, at) -> {
-            core.withdrawInvite(token.invite().name(), at);
+            core.sign(new TrustChange.Withdraw(token.invite().name()), at);
         });
         mesh.run(2_000);
     }
@@ -77,7 +77,7 @@ class RevokedAdminTest {
     private void restore(OptionalLong cut, Set<NodeId> members, Set<String> invites) {
         Readmissions restored =
                 new Readmissions(members.stream().collect(Collectors.toMap(id -> id, NodeId::shortText)), invites);
-        mesh.command(founder, (core, at) -> core.revoke(new TrustChange.Revoke(admin.id, cut, restored), at));
+        mesh.command(founder, (core, at) -> core.sign(new TrustChange.Revoke(admin.id, cut, restored), at));
         mesh.run(2_000);
     }
 
@@ -224,13 +224,16 @@ class RevokedAdminTest {
         withdraw(admin, leaked);
         withdraw(admin, wanted);
 
-        var listed = founder.core().readmissions(admin.id, earlier);
+        var listed = founder.core().planner(mesh.clock()).readmissions(admin.id, earlier);
         assertThat(listed.members())
                 .containsOnlyKeys(lost.id, victim.id, named.id, unnamed.id)
                 .containsEntry(named.id, named.facts().name());
         assertThat(listed.invites())
                 .containsOnly(leaked.invite().name(), wanted.invite().name());
-        assertThat(founder.core().readmissions(admin.id, OptionalLong.empty()).members())
+        assertThat(founder.core()
+                        .planner(mesh.clock())
+                        .readmissions(admin.id, OptionalLong.empty())
+                        .members())
                 .isEmpty();
         assertThatExceptionOfType(ControlPlaneException.class)
                 .isThrownBy(() -> restore(earlier, Set.of(named.id), Set.of()))

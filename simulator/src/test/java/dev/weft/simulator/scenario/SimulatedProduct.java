@@ -88,7 +88,9 @@ final class SimulatedProduct implements Product {
         node(1).services = LEVEL;
         mesh.bootAll();
         mesh.run(1_000);
-        mesh.command(node(1), (core, at) -> core.asOwner(at).setRecoveryKey(crypto.signingPublicKey(phrase.key())));
+        mesh.command(
+                node(1),
+                (core, at) -> core.commit(core.planner(at).recoveryKey(crypto.signingPublicKey(phrase.key())), at));
         register(1, true);
     }
 
@@ -176,7 +178,7 @@ final class SimulatedProduct implements Product {
     }
 
     private <T> void state(int machine, Topic<T> topic, String key, @Nullable T value) {
-        mesh.command(node(machine), (core, at) -> core.facts(at).state(topic, key, value));
+        mesh.command(node(machine), (core, at) -> core.sign(new TrustChange.State<>(topic, key, value), at));
     }
 
     private Optional<Fact<Guest>> guest(int machine, String name) {
@@ -266,7 +268,7 @@ final class SimulatedProduct implements Product {
     public void sign(int owner, String rules) {
         View view = view(owner);
         String text = SignedText.write(rulebook(owner).parse(rules, node(1).id, view), view);
-        mesh.command(node(owner), (core, at) -> core.signRules(text, 0, at));
+        mesh.command(node(owner), (core, at) -> core.sign(new TrustChange.SignRules(text, 0, false), at));
     }
 
     @Override
@@ -295,11 +297,15 @@ final class SimulatedProduct implements Product {
 
     @Override
     public List<Previewed> revoke(int owner, int target, OptionalLong cut, List<String> restore) {
-        assertThat(node(owner).core().readmissions(node(target).id, cut).decisions())
+        assertThat(node(owner)
+                        .core()
+                        .planner(mesh.clock())
+                        .readmissions(node(target).id, cut)
+                        .decisions())
                 .containsAll(restore);
         TrustChange.Revoke change =
                 new TrustChange.Revoke(node(target).id, cut, new Readmissions(Map.of(), Set.of(), Set.copyOf(restore)));
-        return change(owner, change, (core, at) -> core.revoke(change, at));
+        return change(owner, change, (core, at) -> core.sign(change, at));
     }
 
     @Override
@@ -307,8 +313,15 @@ final class SimulatedProduct implements Product {
         TrustChange.Replace change =
                 new TrustChange.Replace(new TrustChange.Revoke(node(target).id, cut, Readmissions.NONE));
         List<String> token = new ArrayList<>();
-        List<Previewed> preview =
-                change(owner, change, (core, at) -> token.add(core.invite(VALIDITY, Role.MEMBER, change, at)));
+        List<Previewed> preview = change(
+                owner,
+                change,
+                (core, at) -> token.add(core.invite(
+                        VALIDITY,
+                        Role.MEMBER,
+                        change.revocation().member(),
+                        core.planner(at).plan(change),
+                        at)));
         return new Replacement(token.get(0), preview);
     }
 
@@ -317,7 +330,7 @@ final class SimulatedProduct implements Product {
         return change(
                 owner,
                 new TrustChange.SetRole(node(target).id, role),
-                (core, at) -> core.asOwner(at).setRole(node(target).id, role));
+                (core, at) -> core.sign(new TrustChange.SetRole(node(target).id, role), at));
     }
 
     @Override
@@ -338,7 +351,9 @@ final class SimulatedProduct implements Product {
     public List<Previewed> recover(int heir, int stolen, long cut) {
         List<Governance.Loss> losses = List.of(new Governance.Loss(node(stolen).id, cut, null));
         return change(
-                heir, new TrustChange.Recover(phrase, losses), (core, at) -> core.recover(phrase, losses, false, at));
+                heir,
+                new TrustChange.Recover(phrase, losses),
+                (core, at) -> core.sign(new TrustChange.Recover(phrase, losses), at));
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.weft.controlplane.coordinator.service.core.CoordinatorCore;
 import dev.weft.controlplane.coordinator.service.core.HeartbeatTimes;
 import dev.weft.controlplane.coordinator.service.core.RefusedException;
 import dev.weft.controlplane.encoding.MalformedException;
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.metrics.MetricsText;
 import dev.weft.controlplane.time.Moment;
 import java.util.List;
@@ -81,8 +82,8 @@ final class Routes {
                 yield Reply.json(core.give(JsonText.read(request.body(), Wanted.class)));
             }
             case "POST /v1/entries" -> {
-                core.requireMachine(request.token(), now);
-                yield Reply.json(core.take(JsonText.read(request.body(), Entries.class)));
+                NodeId sender = core.requireMachine(request.token(), now);
+                yield Reply.json(core.take(sender, JsonText.read(request.body(), Entries.class)));
             }
             default ->
                 throw new RefusedException(

@@ -87,6 +87,11 @@ public final class EntryText {
                         + ((Event.AddressesKept) event)
                                 .attempts().keySet().stream().map(names).collect(Collectors.joining(", "));
             case STATED -> new FactText(names).of((Event.Stated) event, null);
+            case SUPERSEDING -> {
+                Event.Superseding superseding = (Event.Superseding) event;
+                yield "noted that its next statement " + (superseding.isMerge() ? "merges " : "replaces ")
+                        + Phrases.count(superseding.replaced().size(), "earlier one");
+            }
             case UNKNOWN -> "wrote an entry that this version cannot read";
         };
     }

@@ -6,10 +6,12 @@ import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.feed.Cut;
 import dev.weft.controlplane.feed.EntryRef;
+import dev.weft.controlplane.identity.Hashes;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -315,11 +317,15 @@ public sealed interface Event {
      *
      * @param version higher than that of every change for this target that the author knew
      * @param upheld identifies the target's earlier decisions that need more than the new role, and stay in force: the
-     *     first 8 bytes of an entry's hash, or of the SHA-256 of an invite's signature
+     *     first 8 bytes of an entry's hash, or of the SHA-256 of an invite's signature. The list also names the changes
+     *     to a lesser role that this one replaces
      */
     record RoleSet(NodeId target, Role role, int version, List<Long> upheld) implements Decision {
         public static final int MAX_VERSION = 1_000_000;
         public static final int MAX_UPHELD = 100;
+
+        /** A change that replaces a lesser role only by naming it has a multiple of this as its version. */
+        public static final int VERSION_STEP = 1_000;
 
         @Override
         public EventType type() {
@@ -417,6 +423,13 @@ public sealed interface Event {
     record Stated(String topic, boolean byOwners, String key, long version, SortedMap<String, String> fields)
             implements Event {
         public static final long MAX_VERSION = 1L << 48;
+
+        /**
+         * A statement that replaces only what a {@link Superseding} names has a multiple of this as its version. Agents
+         * before version 0.5 count up by one, and follow the highest version.
+         */
+        public static final long VERSION_STEP = 1 << 16;
+
         static final int MAX_FIELDS = 16;
         /** Of all texts together, so that the entry fits into a datagram. */
         static final int MAX_CHARACTERS = 720;
@@ -432,6 +445,21 @@ public sealed interface Event {
             fields = Collections.unmodifiableSortedMap(new TreeMap<>(fields));
         }
 
+        /** The version of a statement that follows one with this version, or with 0, the first about a key. */
+        public static long versionAfter(long latest) {
+            return Math.min(MAX_VERSION, (latest / VERSION_STEP + 1) * VERSION_STEP);
+        }
+
+        /** Whether no version lies between that one and this statement's. */
+        public boolean followsVersion(long earlier) {
+            return version == earlier + 1 || version == versionAfter(earlier);
+        }
+
+        /** Identifies the statement before its entry exists. */
+        public long digest() {
+            return ByteBuffer.wrap(Hashes.sha256(EventCodec.encode(this))).getLong();
+        }
+
         public boolean isRemoval() {
             return fields.isEmpty();
         }
@@ -439,6 +467,23 @@ public sealed interface Event {
         @Override
         public EventType type() {
             return EventType.STATED;
+        }
+    }
+
+    /**
+     * Names the statements that its author's next statement replaces. It is an entry of its own because older agents
+     * would refuse a statement with a further field.
+     *
+     * @param statement the {@link Stated#digest} of that statement
+     * @param replaced the first 8 bytes of each entry's hash; at most {@link #MAX_REPLACED}
+     * @param isMerge whether that statement only repeats the outcome of a conflict, for older agents
+     */
+    record Superseding(long statement, List<Long> replaced, boolean isMerge) implements Event {
+        public static final int MAX_REPLACED = 64;
+
+        @Override
+        public EventType type() {
+            return EventType.SUPERSEDING;
         }
     }
 

@@ -45,6 +45,7 @@ public final class EventCodec {
     public static final int OUTAGE = 20;
 
     public static final int STATED = 30;
+    public static final int SUPERSEDING = 31;
 
     private EventCodec() {}
 
@@ -83,6 +84,7 @@ public final class EventCodec {
             case FORGOTTEN -> ForgettingCodec.encode(writer, (Event.Forgotten) event);
             case ADDRESSES_KEPT -> ForgettingCodec.encode(writer, (Event.AddressesKept) event);
             case STATED -> FactCodec.encode(writer, (Event.Stated) event);
+            case SUPERSEDING -> FactCodec.encode(writer, (Event.Superseding) event);
             case UNKNOWN -> throw new IllegalArgumentException("an unknown event cannot be encoded");
         }
     }
@@ -126,6 +128,7 @@ public final class EventCodec {
             case FORGOTTEN -> ForgettingCodec.decodeForgotten(reader);
             case ADDRESSES_KEPT -> ForgettingCodec.decodeAddressesKept(reader);
             case STATED -> FactCodec.decode(reader);
+            case SUPERSEDING -> FactCodec.decodeSuperseding(reader);
             case UNKNOWN -> throw new MalformedException("kind " + kind);
         };
     }
@@ -165,6 +168,21 @@ public final class EventCodec {
 
     static byte[] longBytes(long hash) {
         return ByteBuffer.allocate(Long.BYTES).putLong(hash).array();
+    }
+
+    static byte[] hashBytes(List<Long> hashes) {
+        ByteBuffer bytes = ByteBuffer.allocate(Long.BYTES * hashes.size());
+        hashes.forEach(bytes::putLong);
+        return bytes.array();
+    }
+
+    static List<Long> hashes(CborReader reader, int most) throws MalformedException {
+        ByteBuffer bytes = ByteBuffer.wrap(reader.bytes(0, Long.BYTES * most));
+        List<Long> hashes = new ArrayList<>();
+        while (bytes.remaining() >= Long.BYTES) {
+            hashes.add(bytes.getLong());
+        }
+        return List.copyOf(hashes);
     }
 
     static PublicKey32 key(CborReader reader) throws MalformedException {

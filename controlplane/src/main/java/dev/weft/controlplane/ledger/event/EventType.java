@@ -25,6 +25,7 @@ public enum EventType {
     ADDRESSES_KEPT(EventCodec.ADDRESSES_KEPT, "addresses-kept"),
     OUTAGE(EventCodec.OUTAGE, "outage"),
     STATED(EventCodec.STATED, "stated"),
+    SUPERSEDING(EventCodec.SUPERSEDING, "superseding"),
     /** Any other kind, or an unreadable body. */
     UNKNOWN(-1, "unknown");
 

@@ -4,10 +4,12 @@ import dev.weft.controlplane.encoding.CborReader;
 import dev.weft.controlplane.encoding.CborWriter;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.ledger.event.Event.Stated;
+import dev.weft.controlplane.ledger.event.Event.Superseding;
+import java.nio.ByteBuffer;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The body of an entry that states a fact. */
+/** The bodies of the entries about facts. */
 final class FactCodec {
     private FactCodec() {}
 
@@ -20,6 +22,24 @@ final class FactCodec {
                 .array(2 * stated.fields().size());
         stated.fields().forEach((name, value) -> writer.text(name).text(value));
         writer.end().end();
+    }
+
+    static void encode(CborWriter writer, Superseding names) {
+        writer.array(3)
+                .bytes(EventCodec.longBytes(names.statement()))
+                .bytes(EventCodec.hashBytes(names.replaced()))
+                .bool(names.isMerge())
+                .end();
+    }
+
+    static Superseding decodeSuperseding(CborReader reader) throws MalformedException {
+        reader.array(3);
+        Superseding names = new Superseding(
+                ByteBuffer.wrap(reader.bytes(Long.BYTES)).getLong(),
+                EventCodec.hashes(reader, Superseding.MAX_REPLACED),
+                reader.bool());
+        reader.end();
+        return names;
     }
 
     static Stated decode(CborReader reader) throws MalformedException {

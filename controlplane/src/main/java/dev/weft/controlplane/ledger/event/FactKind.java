@@ -1,5 +1,6 @@
 package dev.weft.controlplane.ledger.event;
 
+import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.ledger.event.Event.Stated;
 import dev.weft.controlplane.routing.Gateway;
 import dev.weft.controlplane.routing.Guest;
@@ -7,6 +8,9 @@ import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.SealedKey;
 import dev.weft.controlplane.routing.StrandedGuests;
 import dev.weft.controlplane.rules.ReservedNames;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** The facts that {@link FactText} has words for. The topics that the agent defines are known here by name only. */
@@ -45,6 +49,34 @@ public enum FactKind {
     /** What users find it under. */
     public EntryTopic topic() {
         return topic;
+    }
+
+    /**
+     * Where two statements about one key meet, if neither knew of the other. The result allows no more than either.
+     * Unless the topic has a finer rule, any difference removes the fact.
+     *
+     * @return no fields if the fact is removed
+     */
+    public Map<String, String> stricter(String key, Map<String, String> one, Map<String, String> other) {
+        if (one.equals(other)) {
+            return one;
+        }
+        return this == GUEST ? stricter(Guest.TOPIC, Guest::stricter, key, one, other) : Map.of();
+    }
+
+    private static <T> Map<String, String> stricter(
+            Topic<T> topic,
+            BiFunction<T, T, Optional<T>> rule,
+            String key,
+            Map<String, String> one,
+            Map<String, String> other) {
+        try {
+            return rule.apply(topic.reader().apply(key, one), topic.reader().apply(key, other))
+                    .map(topic.writer())
+                    .orElse(Map.of());
+        } catch (IllegalArgumentException removedOrUnreadable) {
+            return Map.of();
+        }
     }
 
     /** Whether agents state it by themselves while all is well. */

@@ -50,7 +50,7 @@ public final class FactText {
                 before == null || before.isRemoval() || before.fields().equals(fact.fields())
                         ? "gave the name " + NodeName.check(fact.key()) + " to " + addresses(fact)
                         : "moved the name " + NodeName.check(fact.key()) + " to " + addresses(fact);
-            case HOST_KEY -> "published " + (fact.version() == 1 ? "its" : "a new") + " SSH host key";
+            case HOST_KEY -> "published " + (fact.followsVersion(0) ? "its" : "a new") + " SSH host key";
             case FORWARDING ->
                 "reported that it cannot carry "
                         + Phrases.list(fact.fields().entrySet().stream()
@@ -114,7 +114,7 @@ public final class FactText {
                 // The earlier statement had no effect, so this one is told in full.
             }
         }
-        boolean isNew = fact.version() == 1 || before != null;
+        boolean isNew = fact.followsVersion(0) || before != null;
         return (isNew ? "added " : "updated ") + called + ", which connects through " + gateway
                 + (guest.expires() == null ? "" : " until " + guest.expires())
                 + (guest.exit() ? ", also for the internet" : "")

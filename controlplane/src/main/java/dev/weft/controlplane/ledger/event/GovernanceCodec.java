@@ -10,8 +10,6 @@ import dev.weft.controlplane.ledger.event.Event.RecoveryBegun;
 import dev.weft.controlplane.ledger.event.Event.RecoveryKey;
 import dev.weft.controlplane.ledger.event.Event.RoleSet;
 import dev.weft.controlplane.ledger.event.Event.TermsMet;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,13 +22,12 @@ final class GovernanceCodec {
 
     static void encode(CborWriter writer, Event event) {
         if (event instanceof RoleSet set) {
-            ByteBuffer upheld = ByteBuffer.allocate(Long.BYTES * set.upheld().size());
-            set.upheld().forEach(upheld::putLong);
+
             writer.array(4)
                     .bytes(set.target().toBytes())
                     .number(ROLES.indexOf(set.role()))
                     .number(set.version())
-                    .bytes(upheld.array());
+                    .bytes(EventCodec.hashBytes(set.upheld()));
         } else if (event instanceof RecoveryKey named) {
             writer.array(1).bytes(named.key().toBytes());
         } else if (event instanceof RecoveryBegun begun) {
@@ -62,7 +59,7 @@ final class GovernanceCodec {
                         node(reader),
                         ROLES.get((int) reader.number(0, ROLES.size() - 1)),
                         (int) reader.number(1, RoleSet.MAX_VERSION),
-                        hashes(reader));
+                        EventCodec.hashes(reader, RoleSet.MAX_UPHELD));
             }
             case EventCodec.RECOVERY_KEY -> {
                 reader.array(1);
@@ -93,14 +90,5 @@ final class GovernanceCodec {
     private static @Nullable NodeId nodeOrNone(CborReader reader) throws MalformedException {
         byte[] bytes = reader.bytes(0, NodeId.BYTES);
         return bytes.length == NodeId.BYTES ? NodeId.fromBytes(bytes) : null;
-    }
-
-    private static List<Long> hashes(CborReader reader) throws MalformedException {
-        ByteBuffer bytes = ByteBuffer.wrap(reader.bytes(0, Long.BYTES * RoleSet.MAX_UPHELD));
-        List<Long> hashes = new ArrayList<>();
-        while (bytes.remaining() >= Long.BYTES) {
-            hashes.add(bytes.getLong());
-        }
-        return List.copyOf(hashes);
     }
 }

@@ -197,6 +197,7 @@ final class Activity {
                 new Happening(Set.of(EntryTopic.MACHINES), ((Event.InviteWithdrawn) event).part() > 1, plain);
             case ROLE_SET, RECOVERY_KEY, RECOVERY_BEGUN -> Happening.notable(EntryTopic.ROLES, plain);
             case CHECKPOINT, CLOCK_WAS_AHEAD, ADDRESSES_KEPT -> Happening.routine(EntryTopic.BOOKKEEPING, plain);
+            case SUPERSEDING -> Happening.routine(EntryTopic.BOOKKEEPING, plain);
             case ACCESS_RULES, STATED, UNKNOWN -> Happening.notable(EntryTopic.BOOKKEEPING, plain);
         };
     }
@@ -205,7 +206,7 @@ final class Activity {
         Slot slot = new Slot(fact.topic(), fact.key(), fact.byOwners() ? null : entry.author());
         Stated last = counts ? facts.put(slot, fact) : facts.get(slot);
         // The statements in between may have been pruned, or were made without knowledge of each other.
-        Stated before = last != null && last.version() == fact.version() - 1 ? last : null;
+        Stated before = last != null && fact.followsVersion(last.version()) ? last : null;
         FactKind kind = FactKind.of(fact);
         if (kind == FactKind.GUEST && counts && !fact.isRemoval()) {
             try {

@@ -11,7 +11,7 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,20 +26,17 @@ import java.util.stream.Stream;
  * them is their seniority.
  */
 final class Appointments {
-    /** Owners and former owners. Appointments beyond this many, which are the most junior, have no effect. */
-    static final int MAX_APPOINTED = 256;
-
-    private static final int NEVER = -1;
 
     private final Ownership held;
     private final Map<NodeId, Fate> cuts = new HashMap<>();
-    private final Map<NodeId, RoleChange> lesserRoles = new HashMap<>();
+    private final Map<NodeId, RoleHistory> histories = new HashMap<>();
 
-    /** The version of each one's latest appointment, in the order of seniority. */
-    private final Map<NodeId, Integer> appointed = new LinkedHashMap<>();
+    /** The owners and former owners, in the order of seniority. */
+    private final Set<NodeId> appointed = new LinkedHashSet<>();
 
     private final Set<NodeId> promoted = new HashSet<>();
     private final Map<NodeId, Fate> fates = new HashMap<>();
+    private int removals;
 
     Appointments(Ownership held, Collection<Removal> removals) {
         this.held = held;
@@ -48,7 +45,7 @@ final class Appointments {
             if (demotion == null) {
                 cuts.merge(removal.target(), removal.fate(), BinaryOperator.minBy(Revocations.STRICTEST));
             } else {
-                lower(demotion);
+                note(demotion);
             }
         }
         Deque<NodeId> open = new ArrayDeque<>();
@@ -57,7 +54,7 @@ final class Appointments {
         Collections.reverse(recoveries);
         recoveries.forEach(change -> appoint(change, open));
         NodeId founder = held.recovery().founder();
-        if (founder != null && appointed.putIfAbsent(founder, 0) == null) {
+        if (founder != null && appointed.add(founder)) {
             open.add(founder);
         }
         while (!open.isEmpty()) {
@@ -68,29 +65,45 @@ final class Appointments {
     /**
      * Adds the roles that have no bearing on who may decide, which the many trials of {@link Ownership} can do without.
      */
-    void addOtherRoles() {
+    void complete(int decidedRemovals) {
+        removals = decidedRemovals;
         for (RoleChange change : changes()) {
             if (change.set().role() != Role.MEMBER) {
                 promoted.add(change.set().target());
             }
             if (change.set().role() != Role.OWNER && !wasAppointed(change.set().target())) {
-                lower(change);
+                note(change);
             }
         }
     }
 
-    private void lower(RoleChange change) {
-        lesserRoles.merge(change.set().target(), change, BinaryOperator.maxBy(RoleChange.PRECEDENCE));
+    private void note(RoleChange change) {
+        histories
+                .computeIfAbsent(change.set().target(), node -> new RoleHistory())
+                .add(change);
+    }
+
+    Collection<RoleHistory> histories() {
+        return histories.values();
+    }
+
+    int removals() {
+        return removals;
+    }
+
+    Set<NodeId> appointed() {
+        return Collections.unmodifiableSet(appointed);
     }
 
     private void appoint(RoleChange change, Deque<NodeId> open) {
         NodeId target = change.set().target();
         boolean isKnown = wasAppointed(target);
         if (change.set().role() == Role.OWNER
-                && (isKnown || appointed.size() < MAX_APPOINTED)
+                && (isKnown || appointed.size() < held.limits().owners())
                 && mayDecide(change.entry())) {
             boolean wasOwner = isOwner(target);
-            appointed.merge(target, change.set().version(), Math::max);
+            appointed.add(target);
+            note(change);
             if (!isKnown || isOwner(target) != wasOwner) {
                 open.add(target);
             }
@@ -107,13 +120,13 @@ final class Appointments {
 
     /** The recovery key, then the owners and former owners by seniority. */
     List<NodeId> deciders() {
-        return Stream.concat(Stream.ofNullable(held.recovery().signer()), appointed.keySet().stream())
+        return Stream.concat(Stream.ofNullable(held.recovery().signer()), appointed.stream())
                 .toList();
     }
 
     /** Whether the node is or was an owner. Only owners and the recovery key decide about such a node. */
     boolean wasAppointed(NodeId node) {
-        return appointed.containsKey(node);
+        return appointed.contains(node);
     }
 
     /** The nodes that an owner has ever made an admin or an owner. */
@@ -121,10 +134,10 @@ final class Appointments {
         return promoted;
     }
 
+    /** Whether the node has the role of an owner, even if it has left or is cut. */
     boolean isOwner(NodeId node) {
-        RoleChange lesser = lesserRoles.get(node);
-        return appointed.getOrDefault(node, NEVER)
-                > (lesser == null ? NEVER : lesser.set().version());
+        RoleHistory history = histories.get(node);
+        return wasAppointed(node) && (history == null || history.demotion().isEmpty());
     }
 
     /** The role that a decision has given the node; empty if its invite decides. */
@@ -134,15 +147,16 @@ final class Appointments {
                 : lesserRole(node).map(change -> change.set().role());
     }
 
-    /** The latest decision that made the node an admin or a plain member. */
+    /** The decision that makes the node an admin or a plain member; for an owner, the latest that did. */
     Optional<RoleChange> lesserRole(NodeId node) {
-        return Optional.ofNullable(lesserRoles.get(node));
+        return Optional.ofNullable(histories.get(node))
+                .flatMap(history -> history.demotion().or(() -> history.latest(role -> role != Role.OWNER)));
     }
 
     /** The nodes whose rights differ between the two. */
     Set<NodeId> differingFrom(Appointments other) {
         return Stream.of(this, other)
-                .flatMap(each -> Stream.concat(each.appointed.keySet().stream(), each.lesserRoles.keySet().stream()))
+                .flatMap(each -> Stream.concat(each.appointed.stream(), each.histories.keySet().stream()))
                 .filter(node -> !role(node).equals(other.role(node))
                         || !lesserRole(node).equals(other.lesserRole(node))
                         || wasAppointed(node) != other.wasAppointed(node)

@@ -1,7 +1,6 @@
 package dev.weft.controlplane.ledger.trust;
 
 import dev.weft.controlplane.Role;
-import dev.weft.controlplane.feed.Cut;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.identity.NodeId;
@@ -39,13 +38,12 @@ import org.jspecify.annotations.Nullable;
  * <p>A removal that would void itself, or one that has taken effect, has no effect.
  */
 final class Ownership {
-    /** Removals of owners beyond this many have no effect, except those of the recovery key. */
-    static final int MAX_REMOVALS = 256;
 
     /** How many pending removals, those of the most senior owners, are compared with each other at a time. */
     private static final int MAX_COMPARED = 16;
 
     private final FeedPremises feeds;
+    private final Limits limits;
     private final Revocations revocations;
     private final Predicate<NodeId> isAdmittedTwice;
     private final RecoveryKeys recovery = new RecoveryKeys();
@@ -54,7 +52,8 @@ final class Ownership {
     /** The last settlement; null once an entry may have outdated it. */
     private @Nullable Appointments settled;
 
-    Ownership(FeedSet feeds, Revocations revocations, Predicate<NodeId> isAdmittedTwice) {
+    Ownership(FeedSet feeds, Revocations revocations, Predicate<NodeId> isAdmittedTwice, Limits limits) {
+        this.limits = limits;
         this.feeds = new FeedPremises(feeds);
         this.revocations = revocations;
         this.isAdmittedTwice = isAdmittedTwice;
@@ -81,6 +80,10 @@ final class Ownership {
         settled = null;
     }
 
+    Limits limits() {
+        return limits;
+    }
+
     FeedPremises feeds() {
         return feeds;
     }
@@ -98,32 +101,27 @@ final class Ownership {
         return isAdmittedTwice.test(node) || feeds.isFullOfForks(node, upTo);
     }
 
-    /**
-     * Every admission and every entry of a revoked member asks for this, and almost none changes the answer.
-     *
-     * @param supposed revocations that nobody has signed yet
-     */
-    Appointments settle(Map<NodeId, Cut> supposed) {
-        if (supposed.isEmpty() && settled != null && feeds.stillHold()) {
-            return settled;
+    /** Every admission and every entry of a revoked member asks for this, and almost none changes the answer. */
+    Appointments settle() {
+        if (settled == null || !feeds.stillHold()) {
+            feeds.clear();
+            settled = applyRemovals();
         }
-        feeds.clear();
-        Appointments result = applyRemovals(supposed);
-        settled = supposed.isEmpty() ? result : null;
-        return result;
+        return settled;
     }
 
-    private Appointments applyRemovals(Map<NodeId, Cut> supposed) {
+    private Appointments applyRemovals() {
         Set<Removal> applied = new LinkedHashSet<>();
-        supposed.forEach((node, cut) -> applied.add(new Removal(node, Fate.cutAt(cut, null), null)));
+
         NodeId key = recovery.signer();
         for (NodeId target : key == null ? Set.<NodeId>of() : revocations.targetsOf(key)) {
             applied.add(new Removal(
                     target, revocations.against(target, entry -> entry.author().equals(key)), null));
         }
         Set<Removal> decided = new HashSet<>(applied);
+        int byRecovery = decided.size();
         Appointments now = new Appointments(this, applied);
-        for (int round = 0; round < MAX_REMOVALS; round++) {
+        for (int round = 0; round < limits.removals(); round++) {
             Map<Removal, Appointments> pending = new LinkedHashMap<>();
             removals(now).stream()
                     .filter(removal -> !decided.contains(removal))
@@ -147,7 +145,7 @@ final class Ownership {
                 now = Objects.requireNonNull(pending.get(next));
             }
         }
-        now.addOtherRoles();
+        now.complete(decided.size() - byRecovery);
         return now;
     }
 

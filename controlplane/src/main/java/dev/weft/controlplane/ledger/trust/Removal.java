@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * @param demotion null for a revocation
  */
 record Removal(NodeId target, Fate fate, @Nullable RoleChange demotion) {
-    /** Null for a revocation that nobody has signed yet. */
     @Nullable
     Entry entry() {
         return demotion == null ? fate.cause() : demotion.entry();

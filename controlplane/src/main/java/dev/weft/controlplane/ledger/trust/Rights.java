@@ -3,14 +3,10 @@ package dev.weft.controlplane.ledger.trust;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.EntryRef;
-import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.identity.Hashes;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event;
-import dev.weft.controlplane.ledger.event.Event.Decision;
-import dev.weft.controlplane.ledger.event.Event.InviteIssued;
-import dev.weft.controlplane.ledger.event.Event.InviteWithdrawn;
 import dev.weft.controlplane.ledger.event.Event.Revoked;
 import dev.weft.controlplane.ledger.event.Event.RoleSet;
 import dev.weft.controlplane.ledger.event.EventCodec;
@@ -19,22 +15,91 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Says who may decide what, by role and by place in the tree of admissions. Valid until the next entry. */
+/**
+ * Says who may decide what, by role and by place in the tree of admissions. Signers, verifiers and pages all ask
+ * {@link #allows}. Valid until the next entry.
+ */
 public final class Rights {
     private final Trust trust;
     private final Appointments appointments;
-    private final FeedSet feeds;
 
-    Rights(Trust trust, Appointments appointments, FeedSet feeds) {
+    Rights(Trust trust, Appointments appointments) {
         this.trust = trust;
         this.appointments = appointments;
-        this.feeds = feeds;
+    }
+
+    /**
+     * The one rule of permission.
+     *
+     * @param asOwner whether the node acts with the authority of an owner or of the recovery key
+     * @param isUpheld whether the node's demotion leaves this very decision in force
+     */
+    private boolean allows(NodeId node, Act act, boolean asOwner, boolean isUpheld) {
+        boolean isDemoted = !isUpheld && role(node).equals(Optional.of(Role.MEMBER));
+        NodeId subject = Objects.requireNonNullElse(act.subject(), node);
+        return switch (act.kind()) {
+            case GOVERN -> asOwner;
+            case INVITE -> !isDemoted && (role(node).isPresent() || trust.joinedAsAdmin(node));
+            case REVOKE ->
+                !node.equals(subject)
+                        && (asOwner || (!isDemoted && !wasOwner(subject) && trust.isAncestor(node, subject)));
+            case WITHDRAW -> asOwner || (!isDemoted && (node.equals(subject) || trust.isAncestor(node, subject)));
+        };
+    }
+
+    /** Whether the node may sign this now. */
+    public boolean may(NodeId node, Act act) {
+        return trust.isMember(node) && allows(node, act, appointments.isOwner(node), false);
+    }
+
+    /** The members that may sign this now: the subject and those above it, the nearest first, and then the owners. */
+    public List<NodeId> whoMay(Act act) {
+        NodeId subject = act.subject();
+        Stream<NodeId> admins = subject != null
+                ? Stream.concat(Stream.of(subject), trust.ancestors(subject).stream())
+                : act.kind() == Act.Kind.INVITE ? trust.nodes().stream().sorted() : Stream.empty();
+        return Stream.concat(admins, appointments.deciders().stream())
+                .distinct()
+                .filter(node -> may(node, act))
+                .toList();
+    }
+
+    /** Whether the entry's author had the right to it, provided that the entry is not beyond the author's cut. */
+    public boolean permits(Entry entry, Act act) {
+        return allows(
+                entry.author(),
+                act,
+                appointments.mayDecide(entry),
+                appointments.upholds(entry.author(), entry.shortHash()));
+    }
+
+    /** The same if the author were not an owner. */
+    public boolean permitsAsAdmin(Entry entry, Act act) {
+        return allows(entry.author(), act, false, appointments.upholds(entry.author(), entry.shortHash()));
+    }
+
+    /** The same for an invite, which counts without an entry. */
+    public boolean permits(Invite invite) {
+        NodeId inviter = invite.inviterId();
+        boolean isUpheld =
+                appointments.lesserRole(inviter).isPresent() && appointments.upholds(inviter, hashOf(invite));
+        return allows(
+                inviter,
+                Act.invite(invite.terms()),
+                appointments.isOwner(inviter) || (wasOwner(inviter) && isUpheld),
+                isUpheld);
+    }
+
+    /** Whether the entry has the authority of an owner. */
+    public boolean isByOwner(Entry entry) {
+        return permits(entry, Act.GOVERN);
     }
 
     /** The role that a decision has given the node; empty if its invite decides. */
@@ -42,9 +107,36 @@ public final class Rights {
         return appointments.role(node);
     }
 
-    /** The owners by seniority, including those that are cut or have left. */
+    /** The owners that are members, the most senior first. */
     public List<NodeId> owners() {
-        return appointments.deciders().stream().filter(appointments::isOwner).toList();
+        return whoMay(Act.GOVERN);
+    }
+
+    /** The present and former owners, whether or not they are members. */
+    public Set<NodeId> appointed() {
+        return appointments.appointed();
+    }
+
+    /** How many revocations and demotions of owners count towards {@link Limits#removals}. */
+    public int removals() {
+        return appointments.removals();
+    }
+
+    /** The changes of the node's role that count. */
+    public RoleHistory history(NodeId node) {
+        RoleHistory history = new RoleHistory();
+        appointments.changes().stream()
+                .filter(change -> change.set().target().equals(node))
+                .forEach(history::add);
+        return history;
+    }
+
+    /** The members whose role is held down by a change that a promotion did not know of. */
+    public List<RoleHistory.Conflict> conflicts() {
+        return appointments.histories().stream()
+                .flatMap(history -> history.conflict().stream())
+                .filter(conflict -> trust.isMember(conflict.demotion().set().target()))
+                .toList();
     }
 
     /** Whether the node is or was an owner, which admins cannot revoke. */
@@ -62,11 +154,6 @@ public final class Rights {
         return appointments.changes().stream()
                 .map(change -> change.entry().ref())
                 .toList();
-    }
-
-    /** Whether the entry has the authority of an owner. */
-    public boolean isByOwner(Entry entry) {
-        return appointments.mayDecide(entry);
     }
 
     /** The latest appointment of the owner, that of its appointer, and so on towards the founder. */
@@ -98,7 +185,7 @@ public final class Rights {
             if (EventCodec.decode(entry) instanceof RoleSet set
                     && set.role() == Role.OWNER
                     && (isByOwner(entry) || appointed.contains(entry.author()))
-                    && set.version() >= nextVersion(set.target())
+                    && history(set.target()).isSupersededBy(new RoleChange(entry, set))
                     && !trust.fate(set.target()).isCut()) {
                 appointed.add(set.target());
             }
@@ -106,97 +193,9 @@ public final class Rights {
         return appointed.contains(node);
     }
 
-    /** Whether the entry's author may use it against the node, provided that it is not beyond the author's cut. */
-    boolean mayOverrule(Entry entry, NodeId node) {
-        return !entry.author().equals(node) && (isByOwner(entry) || (!wasOwner(node) && isByAdminAbove(entry, node)));
-    }
-
-    /** The same for withdrawing an invite of that issuer. */
-    boolean mayWithdraw(Entry entry, NodeId issuer) {
-        return isByOwner(entry)
-                || (entry.author().equals(issuer) && keepsRight(issuer, entry.shortHash()))
-                || isByAdminAbove(entry, issuer);
-    }
-
-    private boolean isByAdminAbove(Entry entry, NodeId node) {
-        return trust.isAncestor(entry.author(), node) && keepsRight(entry.author(), entry.shortHash());
-    }
-
-    /** Whether no demotion stands against this decision of an admin. */
-    private boolean keepsRight(NodeId admin, long hash) {
-        return role(admin).filter(Role.MEMBER::equals).isEmpty() || appointments.upholds(admin, hash);
-    }
-
-    /** @param isAdminByInvite whether the inviter joined as an admin */
-    public boolean mayInvite(Invite invite, boolean isAdminByInvite) {
-        NodeId inviter = invite.inviterId();
-        if (!invite.terms().tags().isEmpty()) {
-            // A tag has rights under the network's rules.
-            return appointments.isOwner(inviter)
-                    || (wasOwner(inviter) && appointments.upholds(inviter, hashOf(invite)));
-        }
-        return role(inviter).isEmpty() ? isAdminByInvite : keepsRight(inviter, hashOf(invite));
-    }
-
-    private static long hashOf(Invite invite) {
+    /** How a demotion names an invite. */
+    public static long hashOf(Invite invite) {
         return ByteBuffer.wrap(Hashes.sha256(invite.signature())).getLong();
-    }
-
-    /** The version for a change that supersedes all that count for the node. */
-    public int nextVersion(NodeId node) {
-        int latest = appointments.changes().stream()
-                .map(RoleChange::set)
-                .filter(set -> set.target().equals(node))
-                .mapToInt(RoleSet::version)
-                .max()
-                .orElse(0);
-        return Math.min(RoleSet.MAX_VERSION, latest + 1);
-    }
-
-    /**
-     * The hashes of the node's decisions that are in force and need more than this role. They are named one by one,
-     * because a demoted key could sign others under old numbers.
-     *
-     * @param rules the numbers of its entries that hold the network's rules or facts
-     */
-    public List<Long> toUphold(NodeId node, Role role, Set<Long> rules) {
-        if (role == Role.OWNER) {
-            return List.of();
-        }
-        boolean wasAdmin = role(node).orElse(trust.joinedAsAdmin(node) ? Role.ADMIN : Role.MEMBER) != Role.MEMBER;
-        Set<Long> upheld = new TreeSet<>();
-        for (Entry entry : feeds.counting(node)) {
-            Event event = EventCodec.decode(entry);
-            if (event instanceof InviteIssued issued) {
-                Invite invite = issued.invite();
-                boolean needsMore =
-                        role == Role.MEMBER || !invite.terms().tags().isEmpty();
-                if (needsMore && invite.inviterId().equals(node) && mayInvite(invite, wasAdmin)) {
-                    upheld.add(hashOf(invite));
-                }
-            } else if (isAdminsDecision(entry, event)
-                    ? role == Role.MEMBER
-                    : isByOwner(entry)
-                            && (event instanceof Decision
-                                    || event instanceof Event.AddressesKept
-                                    || rules.contains(entry.sequence()))) {
-                upheld.add(entry.shortHash());
-            }
-        }
-        return List.copyOf(upheld);
-    }
-
-    /** Whether the entry is in force by the right of an admin. */
-    private boolean isAdminsDecision(Entry entry, Event event) {
-        if (event instanceof Revoked revoked) {
-            return !wasOwner(revoked.target()) && isByAdminAbove(entry, revoked.target());
-        }
-        return event instanceof InviteWithdrawn withdrawn
-                && keepsRight(entry.author(), entry.shortHash())
-                && feeds.authors().stream()
-                        .filter(issuer -> issuer.equals(entry.author()) || trust.isAncestor(entry.author(), issuer))
-                        .flatMap(issuer -> feeds.counting(issuer).stream())
-                        .anyMatch(other -> Trust.isIssueOf(other, withdrawn.inviteKey()));
     }
 
     /**

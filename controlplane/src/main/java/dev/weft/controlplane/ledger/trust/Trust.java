@@ -4,6 +4,7 @@ import dev.weft.controlplane.feed.Cut;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.identity.Invite;
+import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.ledger.event.Event;
@@ -13,6 +14,7 @@ import dev.weft.controlplane.ledger.event.Event.Revoked;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.ForgettingCodec;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
@@ -29,31 +31,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which nodes count, and up to which entry. Admissions form a tree with the founder at its root, and authority
- * flows down it: an ancestor can revoke a node, but not the reverse. So fates are settled from the root downwards, and
- * the order in which entries arrive does not matter.
- *
- * <p>Owners stand above the tree: they count as ancestors of everybody, and {@link Ownership} settles their own fates
- * first.
- *
- * <pre>
- *   fate of a node, from the fates of its ancestors           its entries count     it is
- *   forgotten by an owner ({@link Tombstones})                 none                  void
- *   inviter is void                                           none                  void, with its inviter
- *   inviter cut before it issued this invite                  none                  void
- *   invite withdrawn by the inviter or an ancestor of it,
- *     and the node is not among those who stay                none                  void
- *   invite used up by those admitted before ({@link InviteUses})  none                  void
- *   some Revoked of an ancestor, itself not beyond a cut      up to the lowest cut, revoked
- *                                                             or what that names
- *   forked more often than is taken                           the first             revoked
- *   signed two admissions, which no honest machine does       the first             revoked; void where both are
- *   else                                                      all                   a member
- * </pre>
+ * Decides which nodes count, and up to which entry, by the rules of {@code docs/6-understand/authority.md}. Admissions
+ * form a tree with the founder at its root, and authority flows down it. So {@link Ownership} settles the owners first,
+ * the other fates are settled from the root downwards, and the order in which entries arrive does not matter.
  */
 public final class Trust {
     private final NodeId self;
     private final FeedSet feeds;
+    private final Predicate<NodeId> hasLeft;
     private final InviteUses inviteUses;
     private final Map<NodeId, Admitted> tree;
     private final Map<NodeId, Set<NodeId>> children;
@@ -64,6 +49,9 @@ public final class Trust {
     private final Withdrawals withdrawals;
     private final Ownership ownership;
     private final Tombstones tombstones;
+
+    /** The entries about replacements, with or without the right. */
+    private final List<Entry> termsMet = new ArrayList<>();
 
     /** Those who have signed an entry about tombstones, with or without the right. */
     private final Set<NodeId> forgetters = new HashSet<>();
@@ -78,15 +66,20 @@ public final class Trust {
     private Map<NodeId, Entry> forgotten = Map.of();
 
     private Appointments appointments;
-    /** Revocations that nobody has signed yet, see {@link #supposing}. */
-    private final Map<NodeId, Cut> supposed;
 
     private Map<NodeId, Fate> fates = new HashMap<>();
     private boolean active;
 
     /** How a node joined. */
-    private record Admitted(
-            NodeId node, long admissionHash, @Nullable Invite invite) {}
+    record Admitted(
+            NodeId node,
+            long admissionHash,
+            long time,
+            @Nullable Invite invite) {
+        JoinTerms terms() {
+            return invite == null ? JoinTerms.NONE : invite.terms();
+        }
+    }
 
     /**
      * How much of a node's feed counts.
@@ -126,7 +119,8 @@ public final class Trust {
      *
      * @param self the ledger's owner; whatever voids this node is never forgotten
      */
-    public Trust(NodeId self, FeedSet feeds) {
+    public Trust(NodeId self, FeedSet feeds, Limits limits, Predicate<NodeId> hasLeft) {
+        this.hasLeft = hasLeft;
         this.self = self;
         this.feeds = feeds;
         this.tombstones = new Tombstones();
@@ -136,40 +130,40 @@ public final class Trust {
         this.admittedTwice = new HashMap<>();
         this.revocations = new Revocations();
         this.withdrawals = new Withdrawals();
-        this.ownership = new Ownership(feeds, revocations, admittedTwice::containsKey);
-        this.appointments = ownership.settle(Map.of());
-        this.supposed = Map.of();
-    }
-
-    private Trust(Trust real, Map<NodeId, Cut> supposed) {
-        this.self = real.self;
-        this.feeds = real.feeds;
-        this.tombstones = real.tombstones;
-        this.inviteUses = real.inviteUses;
-        this.tree = real.tree;
-        this.children = real.children;
-        this.admittedTwice = real.admittedTwice;
-        this.revocations = real.revocations;
-        this.withdrawals = real.withdrawals;
-        this.ownership = real.ownership;
-        this.appointments = real.appointments;
-        this.supposed = Map.copyOf(supposed);
-        this.active = true;
-    }
-
-    /**
-     * The fates and withdrawals that would hold if these nodes were revoked too. The result shares this object's data:
-     * it is for reading, and valid until the next entry.
-     */
-    public Trust supposing(Map<NodeId, Cut> cuts) {
-        Trust then = new Trust(this, cuts);
-        then.settle();
-        inviteUses.invalidateLastUses();
-        return then;
+        this.ownership = new Ownership(feeds, revocations, admittedTwice::containsKey, limits);
+        this.appointments = ownership.settle();
     }
 
     public Rights rights() {
-        return new Rights(this, appointments, feeds);
+        return new Rights(this, appointments);
+    }
+
+    public Limits limits() {
+        return ownership.limits();
+    }
+
+    /** Whether the node has joined, and is neither void, revoked nor gone by its own leave. */
+    public boolean isMember(NodeId node) {
+        return tree.containsKey(node) && !fate(node).isCut() && !hasLeft.test(node);
+    }
+
+    /** Whether the node has joined and is not void, so that a view lists it. */
+    boolean isListed(NodeId node) {
+        return tree.containsKey(node) && !fate(node).isVoid();
+    }
+
+    /** The entry that revoked, voided or forgot the node. */
+    public Optional<Entry> overruledBy(NodeId node) {
+        return Optional.ofNullable(fate(node).cause()).or(() -> tombstoneOfStranger(node));
+    }
+
+    public Replacements replacements() {
+        return new Replacements(
+                termsMet.stream().filter(rights()::isByOwner).toList(),
+                tree.values().stream()
+                        .filter(node -> node.terms().predecessor().isPresent() && isListed(node.node()))
+                        .toList(),
+                this);
     }
 
     public Tombstones tombstones() {
@@ -235,7 +229,7 @@ public final class Trust {
             active = true;
         }
         if (known == null || Long.compareUnsigned(known.admissionHash(), entry.shortHash()) > 0) {
-            tree.put(node, new Admitted(node, entry.shortHash(), invite));
+            tree.put(node, new Admitted(node, entry.shortHash(), entry.time(), invite));
         }
         if (invite != null) {
             childrenOf(invite.inviterId()).add(node);
@@ -255,7 +249,10 @@ public final class Trust {
     public boolean taken(Entry entry, Event event) {
         ownership.taken(entry, event);
         if (event instanceof Event.Genesis && entry.sequence() == 1) {
-            appointments = ownership.settle(Map.of());
+            appointments = ownership.settle();
+        }
+        if (event instanceof Event.TermsMet) {
+            termsMet.add(entry);
         }
         if (event instanceof Revoked revoked) {
             revocations.add(entry, revoked);
@@ -313,7 +310,6 @@ public final class Trust {
     }
 
     private void settleTombstones() {
-        // They are never stale under a supposed revocation, whose signer would sign the lists again.
         if (areTombstonesStale && !forgetters.isEmpty()) {
             areTombstonesStale = false;
             tombstones.set(
@@ -350,9 +346,7 @@ public final class Trust {
 
     private boolean isEphemeral(NodeId node) {
         Admitted admitted = tree.get(node);
-        return admitted != null
-                && admitted.invite() != null
-                && admitted.invite().terms().isEphemeral();
+        return admitted != null && admitted.terms().isEphemeral();
     }
 
     public Fate fate(NodeId node) {
@@ -405,7 +399,7 @@ public final class Trust {
      */
     public Set<NodeId> settle() {
         Appointments before = appointments;
-        appointments = ownership.settle(supposed);
+        appointments = ownership.settle();
         settleTombstones();
         Map<NodeId, Fate> settled = new HashMap<>();
         inviteUses.invalidateLastUses();
@@ -487,6 +481,7 @@ public final class Trust {
         tree.remove(node);
         fates.remove(node);
         forgetters.remove(node);
+        termsMet.removeIf(entry -> entry.author().equals(node));
         withdrawals.forget(node);
         ownership.forget(node);
         revocations.forget(node);
@@ -498,11 +493,9 @@ public final class Trust {
     }
 
     private Fate revokedBelow(NodeId node, Map<NodeId, Fate> above) {
-        Fate revoked = revocations.against(node, entry -> rights().mayOverrule(entry, node) && counts(entry, above));
-        Cut cut = supposed.get(node);
-        if (cut != null && Revocations.STRICTEST.compare(Fate.cutAt(cut, null), revoked) < 0) {
-            revoked = Fate.cutAt(cut, null);
-        }
+        Fate revoked =
+                revocations.against(node, entry -> rights().permits(entry, Act.revoke(node)) && counts(entry, above));
+
         // A cut at the first entry leaves no room for forks, except another first entry. Nor does an exact cut;
         // otherwise the revoked node could still retract those entries by forking.
         return revoked.cut() > 1 && !revoked.end().isExact() && feeds.isFullOfForks(node, revoked.cut())
@@ -526,7 +519,7 @@ public final class Trust {
     private Optional<Fate> voidByRole(NodeId node, Invite invite) {
         NodeId inviter = invite.inviterId();
         return node.equals(self)
-                        || rights().mayInvite(invite, joinedAsAdmin(inviter))
+                        || rights().permits(invite)
                         || (!appointments.wasAppointed(self) && isAncestor(node, self))
                 ? Optional.empty()
                 : Optional.of(Fate.cutAt(
@@ -564,7 +557,8 @@ public final class Trust {
                 || !feeds.isWhole(inviter, cut);
     }
 
-    static boolean isIssueOf(Entry entry, PublicKey32 inviteKey) {
+    /** Whether the entry publishes an invite with this key. */
+    public static boolean isIssueOf(Entry entry, PublicKey32 inviteKey) {
         return entry.kind() == EventCodec.INVITE_ISSUED
                 && EventCodec.decode(entry) instanceof InviteIssued issued
                 && issued.invite().inviteKey().equals(inviteKey);
@@ -572,7 +566,8 @@ public final class Trust {
 
     private Optional<Entry> withdrawalAgainst(NodeId node, Invite invite, Map<NodeId, Fate> above) {
         NodeId inviter = invite.inviterId();
-        return withdrawals.against(node, invite, entry -> rights().mayWithdraw(entry, inviter) && counts(entry, above));
+        return withdrawals.against(
+                node, invite, entry -> rights().permits(entry, Act.withdrawInviteOf(inviter)) && counts(entry, above));
     }
 
     private boolean counts(Entry entry, Map<NodeId, Fate> above) {
@@ -591,7 +586,7 @@ public final class Trust {
         }
         boolean isByNewOwner = rights().isAppointedBy(appointments, entry.author());
         Predicate<NodeId> mayOverrule =
-                target -> isByNewOwner ? !target.equals(entry.author()) : rights().mayOverrule(entry, target);
+                target -> isByNewOwner ? !target.equals(entry.author()) : rights().permits(entry, Act.revoke(target));
         if (event instanceof Event.Forgotten list) {
             return (isByNewOwner || rights().isByOwner(entry))
                     && !rights().wasOwner(node)

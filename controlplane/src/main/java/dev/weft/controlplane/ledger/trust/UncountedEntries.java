@@ -16,13 +16,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the entries that do not count. This runs on the ledger's thread, so it decodes only what admins decide. */
 public final class UncountedEntries {
-    private final Trust trust;
     private final Rights rights;
     private final List<Entry> visible;
     private @Nullable Map<PublicKey32, NodeId> issuers;
 
     private UncountedEntries(Trust trust, List<Entry> visible) {
-        this.trust = trust;
         this.rights = trust.rights();
         this.visible = visible;
     }
@@ -56,17 +54,17 @@ public final class UncountedEntries {
                     EventCodec.ACCESS_RULES -> !rights.isByOwner(entry);
             case EventCodec.REVOKED ->
                 EventCodec.decode(entry) instanceof Event.Revoked revoked
-                        && !rights.mayOverrule(entry, revoked.target());
+                        && !rights.permits(entry, Act.revoke(revoked.target()));
             case EventCodec.INVITE_WITHDRAWN ->
                 !rights.isByOwner(entry)
                         && EventCodec.decode(entry) instanceof Event.InviteWithdrawn withdrawn
-                        && !rights.mayWithdraw(entry, issuers().getOrDefault(withdrawn.inviteKey(), entry.author()));
+                        && !rights.permits(
+                                entry,
+                                Act.withdrawInviteOf(issuers().getOrDefault(withdrawn.inviteKey(), entry.author())));
             case EventCodec.INVITE_ISSUED ->
                 !rights.isByOwner(entry)
                         && EventCodec.decode(entry) instanceof Event.InviteIssued issued
-                        && !rights.mayInvite(
-                                issued.invite(),
-                                trust.joinedAsAdmin(issued.invite().inviterId()));
+                        && !rights.permits(issued.invite());
             default -> false;
         };
     }

@@ -36,14 +36,17 @@ final class Withdrawals {
      * @param counts whether its author may do so, and the entry is not beyond a cut
      */
     Optional<Entry> against(NodeId node, Invite invite, Predicate<Entry> counts) {
-        Map<NodeId, List<Entry>> byAuthor = new HashMap<>();
+        Map<Object, List<Entry>> withdrawals = new HashMap<>();
         for (Entry entry : byInvite.getOrDefault(invite.inviteKey(), List.of())) {
             if (counts.test(entry)) {
-                byAuthor.computeIfAbsent(entry.author(), author -> new ArrayList<>())
+                // An author that was restored from a backup may withdraw again, and list those who joined meanwhile.
+                boolean isWhole = EventCodec.decode(entry) instanceof InviteWithdrawn part && part.parts() == 1;
+                withdrawals
+                        .computeIfAbsent(isWhole ? entry : entry.author(), same -> new ArrayList<>())
                         .add(entry);
             }
         }
-        return byAuthor.values().stream()
+        return withdrawals.values().stream()
                 .filter(parts -> excludes(parts, node))
                 .flatMap(List::stream)
                 .min(Comparator.comparing(Trust::timeOf));

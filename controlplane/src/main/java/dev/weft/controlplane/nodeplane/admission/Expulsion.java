@@ -60,6 +60,18 @@ public final class Expulsion {
 
     /** Explains the expulsion to the user. */
     public String text() {
+        NodeId forked = cause().map(Entry::author)
+                .filter(author -> ledger.trust().fate(author).isClosed())
+                .orElse(null);
+        if (self.equals(forked) && ledger.feeds().isFullOfForks(self)) {
+            return "this machine's state was restored or copied too often, so the members refuse what it has signed"
+                    + " since. Restore it once more, and start the agent only once its link is up; or run"
+                    + " 'weft invite --replace' for it on an owner, and join with that token";
+        } else if (forked != null && ledger.feeds().isFullOfForks(forked)) {
+            return "this node is no longer a member: it joined through " + forked.shortText()
+                    + ", whose feed has forked too often. If that is an owner, 'weft recover' with a --cut before its"
+                    + " first fork brings the members back; otherwise join again with a new invite";
+        }
         return cause().map(entry -> (entry.kind() == EventCodec.FORGOTTEN
                                 ? "this node was absent for too long, or its invite was used up, and was removed by "
                                 : ledger.inviteesUpTo(entry).isEmpty()

@@ -3,12 +3,13 @@ package dev.weft.controlplane.nodeplane.admission;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.InviteRequest;
-import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.detector.Shuffle;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.Invite;
+import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.invite.Contact;
@@ -17,15 +18,19 @@ import dev.weft.controlplane.invite.TcpUrl;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.NodeRecord;
 import dev.weft.controlplane.ledger.event.Event.InviteIssued;
+import dev.weft.controlplane.ledger.event.Event.InviteTerms;
+import dev.weft.controlplane.ledger.plan.Plan;
+import dev.weft.controlplane.ledger.plan.Planner;
 import dev.weft.controlplane.nodeplane.delivery.LedgerMembership;
 import dev.weft.controlplane.nodeplane.replication.EntryIntake;
 import dev.weft.controlplane.nodeplane.step.CoreClock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Issues invites. */
 public final class Inviter {
@@ -62,16 +67,12 @@ public final class Inviter {
 
     /** Appends the invite to this node's feed. */
     public InviteToken issue(InviteRequest request) {
-        NodeRecord own = ledger.record(self)
-                .orElseThrow(() -> new ControlPlaneException("this node has not joined yet, so it cannot invite"));
-        if (!own.isAdmin()) {
-            throw new ControlPlaneException("this node may not invite: it is not an admin. Ask one of: " + admins());
-        }
-        if (!request.terms().tags().isEmpty() && !ledger.view().owners().contains(self)) {
-            throw new ControlPlaneException(
-                    "only an owner can give tags, because they have rights under the network's rules");
-        }
+        planner().requireInvite(request.terms());
         requireRoom();
+        return sign(request);
+    }
+
+    private InviteToken sign(InviteRequest request) {
         PrivateKey32 inviteKey = PrivateKey32.random(random);
         Invite invite = Invite.sign(
                         crypto,
@@ -83,10 +84,36 @@ public final class Inviter {
                         request.uses())
                 .signedWith(request.terms(), crypto, keys.signing());
         intake.publish(new InviteIssued(invite));
-        return new InviteToken(invite, inviteKey, contacts(own));
+        return new InviteToken(invite, inviteKey, contacts(ledger.record(self).orElseThrow()));
     }
 
-    void requireRoom() {
+    /**
+     * Issues an invite for one machine that becomes an owner, replaces a member, or both.
+     *
+     * @param vacating see {@link TrustChange.Replace}; signed first, so that no cut leaves the invite without it
+     */
+    public InviteToken issue(Duration validity, Role role, @Nullable NodeId replaced, Plan vacating) {
+        planner().requireInvite(role);
+        requireRoom();
+        intake.commit(vacating);
+        JoinTerms terms = JoinTerms.NONE;
+        if (replaced != null) {
+            List<String> tags = ledger.view()
+                    .member(replaced)
+                    .map(old -> old.terms().tags())
+                    .orElse(List.of());
+            terms = JoinTerms.replacing(replaced, tags);
+        }
+        InviteToken token = sign(new InviteRequest(validity, 1, role != Role.MEMBER, terms));
+        intake.publish(new InviteTerms(token.invite().inviteKey(), role == Role.OWNER, replaced));
+        return token;
+    }
+
+    private Planner planner() {
+        return new Planner(ledger, crypto, clock.wallMillis());
+    }
+
+    private void requireRoom() {
         if (!intake.hasRoom()) {
             throw new ControlPlaneException("this node has written too much lately: try again later");
         }
@@ -124,14 +151,5 @@ public final class Inviter {
                 .distinct()
                 .limit(Contact.MAX_ENDPOINTS)
                 .toList();
-    }
-
-    private String admins() {
-        return ledger.records().stream()
-                .filter(record -> record.isAdmin()
-                        && record.status() != MemberStatus.REVOKED
-                        && record.status() != MemberStatus.LEFT)
-                .map(NodeRecord::name)
-                .collect(Collectors.joining(", "));
     }
 }

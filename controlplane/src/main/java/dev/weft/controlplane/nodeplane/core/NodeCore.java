@@ -5,7 +5,6 @@ import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.LocalFacts;
-import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Snapshot.Standing;
 import dev.weft.controlplane.TrustChange;
@@ -15,27 +14,23 @@ import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.identity.RecoveryPhrase;
 import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.ledger.Ledger;
-import dev.weft.controlplane.ledger.RecoveryPlan;
 import dev.weft.controlplane.ledger.Verdict;
 import dev.weft.controlplane.ledger.event.Event.Left;
+import dev.weft.controlplane.ledger.plan.Plan;
+import dev.weft.controlplane.ledger.plan.Planner;
+import dev.weft.controlplane.ledger.plan.Rehearsal;
 import dev.weft.controlplane.nodeplane.admission.Announcer;
-import dev.weft.controlplane.nodeplane.admission.Authority;
+import dev.weft.controlplane.nodeplane.admission.Caretaker;
 import dev.weft.controlplane.nodeplane.admission.Expulsion;
-import dev.weft.controlplane.nodeplane.admission.FactWriter;
 import dev.weft.controlplane.nodeplane.admission.IntroductionHandler;
 import dev.weft.controlplane.nodeplane.admission.Inviter;
 import dev.weft.controlplane.nodeplane.admission.Joining;
 import dev.weft.controlplane.nodeplane.admission.LeaveAnnouncement;
 import dev.weft.controlplane.nodeplane.admission.OwnStanding;
-import dev.weft.controlplane.nodeplane.admission.OwnerDecisions;
 import dev.weft.controlplane.nodeplane.admission.RecoverySpread;
-import dev.weft.controlplane.nodeplane.admission.Rehearsal;
-import dev.weft.controlplane.nodeplane.admission.RulesWriter;
 import dev.weft.controlplane.nodeplane.admission.Sweeper;
-import dev.weft.controlplane.nodeplane.admission.TermsKeeper;
 import dev.weft.controlplane.nodeplane.delivery.ActiveRole;
 import dev.weft.controlplane.nodeplane.delivery.AddressBook;
 import dev.weft.controlplane.nodeplane.delivery.GossipQueue;
@@ -74,7 +69,6 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -114,10 +108,7 @@ public final class NodeCore {
     private final EntryIntake intake;
     private final Inbox inbox;
     private final Inviter inviter;
-    private final Authority authority;
-    private final RulesWriter rulesWriter;
-    private final OwnerDecisions ownerDecisions;
-    private final TermsKeeper termsKeeper;
+    private final Caretaker caretaker;
     private final Sweeper sweeper;
     private final RecoverySpread recoverySpread;
     private final GossipRounds gossip;
@@ -183,8 +174,6 @@ public final class NodeCore {
                 transmitter::reply,
                 outbox);
         this.intake = new EntryIntake(clock, ledger, ownFeed, news, dialogue, outbox, new News());
-        this.authority = new Authority(ledger, intake, clock);
-        this.rulesWriter = new RulesWriter(self, ledger, intake);
         this.expulsion = new Expulsion(self, ledger);
         this.standing = new OwnStanding(self, ledger, members, expulsion);
         this.joining =
@@ -194,8 +183,7 @@ public final class NodeCore {
         this.gossip = new GossipRounds(config, activeRole, ledger, members, news, transmitter, random);
         this.announcer = new Announcer(self, clock, ledger, ownFeed, intake, gossip, outbox, this::slowness);
         this.inviter = new Inviter(self, clock, crypto, keys, ledger, members, intake, announcer, random);
-        this.ownerDecisions = new OwnerDecisions(ledger, intake, clock);
-        this.termsKeeper = new TermsKeeper(ledger, intake, inviter, ownerDecisions);
+        this.caretaker = new Caretaker(clock, ledger, intake);
         this.sweeper = new Sweeper(self, clock, config, activeRole, ledger, members, intake, outbox);
         this.recoverySpread = new RecoverySpread(self, ledger, transmitter, random);
         this.leaveAnnouncement =
@@ -307,6 +295,7 @@ public final class NodeCore {
         startup = new Startup(clock.millis(), config.recoveryMillis(), peers.size(), !ledger.isFounded());
         phase = Phase.RECOVERING;
         if (peers.isEmpty()) {
+            retention.feedConfirmed();
             begin();
         } else {
             wake(new Moment(clock.millis(), clock.wallMillis()));
@@ -351,10 +340,11 @@ public final class NodeCore {
 
     /** See {@code LedgerMembership#holdsAllOf}. */
     public void holdsAllOf(@Nullable NodeId source) {
+        retention.feedConfirmed();
         if (members.holdsAllOf(source)) {
             outbox.viewChanged();
             if (phase == Phase.RUNNING) {
-                termsKeeper.ledgerChanged();
+                caretaker.ledgerChanged();
             }
         }
     }
@@ -418,91 +408,53 @@ public final class NodeCore {
         return inviter.issue(request).toText();
     }
 
-    /** Revokes a node and restores nothing. */
-    public void revoke(NodeId target, OptionalLong cut, Moment at) {
-        revoke(new TrustChange.Revoke(target, cut, Readmissions.NONE), at);
-    }
-
-    /** See {@code Authority#revoke}. */
-    public void revoke(TrustChange.Revoke revocation, Moment at) {
+    /**
+     * Issues an invite for one machine that becomes an owner, replaces a member, or both, and returns its token's text.
+     *
+     * @param vacating the plan of the {@link TrustChange.Replace}, if there is one
+     */
+    public String invite(Duration validity, Role role, @Nullable NodeId replaced, Plan vacating, Moment at) {
         setTime(at);
-        standing.require(phase == Phase.RUNNING, "it cannot revoke anybody");
-        authority.revoke(revocation);
+        standing.require(phase == Phase.RUNNING, "it cannot invite");
+        return inviter.issue(validity, role, replaced, vacating).toText();
     }
 
-    /** See {@code Authority#readmissions}. */
-    public Readmissions readmissions(NodeId target, OptionalLong cut) {
-        standing.require(phase == Phase.RUNNING, "it cannot revoke anybody");
-        return authority.readmissions(target, cut);
+    /** Plans on the ledger itself, which takes long where {@link Planner#replays} says so. */
+    public Planner planner(Moment at) {
+        standing.require(phase == Phase.RUNNING, "it cannot decide anything");
+        return new Planner(ledger, crypto, at.wallMillis());
     }
 
-    /** For previews of these changes. Any running node may leave, and an expelled one may recover the network. */
+    /** For planning and previewing these changes on another thread. */
     public Rehearsal rehearsal(List<TrustChange> changes, Moment at) {
+        requireStanding(changes);
+        return new Rehearsal(ledger, crypto, at.wallMillis());
+    }
+
+    /** Any running node may leave, and an expelled one may recover the network. */
+    private void requireStanding(List<TrustChange> changes) {
         if (changes.stream().allMatch(TrustChange.Leave.class::isInstance)) {
             standing.requireRunning(phase == Phase.RUNNING);
         } else if (!(isExpelled && changes.stream().allMatch(TrustChange.Recover.class::isInstance))) {
             standing.require(phase == Phase.RUNNING, "it cannot decide anything");
         }
-        return new Rehearsal(ledger, crypto, at);
     }
 
-    /** See {@code TermsKeeper#invite}. */
-    public String invite(Duration validity, Role role, TrustChange.@Nullable Replace replacement, Moment at) {
-        setTime(at);
-        standing.require(phase == Phase.RUNNING, "it cannot invite");
-        return termsKeeper.invite(validity, role, replacement);
+    /** Plans a change other than a leave, and signs it. */
+    public Plan sign(TrustChange change, Moment at) {
+        requireStanding(List.of(change));
+        Plan plan = new Planner(ledger, crypto, at.wallMillis()).plan(change);
+        commit(plan, at);
+        return plan;
     }
 
-    /** See {@code Authority#withdraw}. */
-    public int withdrawInvite(String name, Moment at) {
+    /** Signs a plan. Entries that have arrived since it was made are like those that are still on their way. */
+    public void commit(Plan plan, Moment at) {
         setTime(at);
-        standing.require(phase == Phase.RUNNING, "it cannot withdraw an invite");
-        return authority.withdraw(name);
-    }
-
-    /** See {@code RulesWriter#sign}. */
-    public void signRules(String text, long trialMillis, Moment at) {
-        setTime(at);
-        standing.require(phase == Phase.RUNNING, "it cannot sign access rules");
-        rulesWriter.sign(text, trialMillis, false);
-    }
-
-    /** Like {@link #signRules}, but never the network's rules. */
-    public void signOwnRules(String text, long trialMillis, Moment at) {
-        setTime(at);
-        standing.require(phase == Phase.RUNNING, "it cannot sign access rules");
-        rulesWriter.sign(text, trialMillis, true);
-    }
-
-    /** For one decision, which checks this node's role itself. */
-    public OwnerDecisions asOwner(Moment at) {
-        setTime(at);
-        standing.require(phase == Phase.RUNNING, "it cannot decide anything");
-        return ownerDecisions;
-    }
-
-    /** For one statement. */
-    public FactWriter facts(Moment at) {
-        setTime(at);
-        standing.require(phase == Phase.RUNNING, "it cannot state anything");
-        return new FactWriter(self, ledger, intake, intake::requirePlace);
-    }
-
-    /** See {@link Governance#recover}. */
-    public View recover(RecoveryPhrase phrase, List<Governance.Loss> losses, boolean dryRun, Moment at) {
-        setTime(at);
-        if (!isExpelled) {
-            standing.require(phase == Phase.RUNNING, "it cannot recover the network");
+        if (!isExpelled || !plan.events().isEmpty()) {
+            standing.require(phase == Phase.RUNNING, "it cannot decide anything");
         }
-        RecoveryPlan plan = new RecoveryPlan(ledger, crypto, phrase, self, losses, at.wallMillis());
-        if (dryRun) {
-            return plan.outcome().view();
-        }
-        Map<Entry, Verdict> refused = intake.takeFound(plan.entries());
-        if (!refused.isEmpty()) {
-            throw new IllegalStateException("a recovery that passed its trial run was refused: " + refused);
-        }
-        return ledger.view();
+        intake.commit(plan);
     }
 
     /** Leaves permanently; {@link Phase#GONE} is reached a moment later. */
@@ -659,7 +611,7 @@ public final class NodeCore {
         recoverySpread.running(clock.millis());
         sweeper.ledgerChanged();
         if (members.isSynced()) {
-            termsKeeper.ledgerChanged();
+            caretaker.ledgerChanged();
         }
     }
 
@@ -763,6 +715,7 @@ public final class NodeCore {
 
         @Override
         public void isEqual() {
+            retention.feedConfirmed();
             gossip.peerIsEqual();
         }
 
@@ -774,6 +727,9 @@ public final class NodeCore {
         @Override
         public void introduced(NodeId sender, InetSocketAddress from, Introduced introduced) {
             if (startup != null && phase == Phase.RECOVERING) {
+                if (introduced.headSequence() == ownHead()) {
+                    retention.feedConfirmed();
+                }
                 startup.reported(sender, introduced.headSequence(), clock.millis());
                 recoverOwnFeed();
             }

@@ -6,7 +6,6 @@ import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.feed.Pruning;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Checkpoints;
-import dev.weft.controlplane.ledger.FeedWriter;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.NodeRecord;
 import dev.weft.controlplane.ledger.Verdict;
@@ -14,6 +13,8 @@ import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.Checkpoint;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
+import dev.weft.controlplane.ledger.plan.Limit;
+import dev.weft.controlplane.ledger.plan.Plan;
 import dev.weft.controlplane.nodeplane.delivery.GossipQueue;
 import dev.weft.controlplane.nodeplane.step.CoreClock;
 import dev.weft.controlplane.nodeplane.step.DropReason;
@@ -28,7 +29,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Adds local and remote entries to the ledger, and reports which nodes they affect. */
-public final class EntryIntake implements FeedWriter {
+public final class EntryIntake {
     /** The kinds of entries that may forbid traffic. */
     private static final Set<Integer> CLOSING_KINDS = Set.of(
             EventCodec.REVOKED,
@@ -39,7 +40,8 @@ public final class EntryIntake implements FeedWriter {
             EventCodec.RECOVERY_BEGUN,
             EventCodec.FORGOTTEN,
             EventCodec.TERMS_MET,
-            EventCodec.STATED);
+            EventCodec.STATED,
+            EventCodec.SUPERSEDING);
 
     private final CoreClock clock;
     private final Ledger ledger;
@@ -53,7 +55,7 @@ public final class EntryIntake implements FeedWriter {
     private long accepted;
     /** {@link Checkpoints#room} reads the whole feed, so it is asked again only when its last answer is used up. */
     private int checkpointRoom;
-    /** The same for {@link Checkpoints#requirePlace}. */
+    /** The same for {@link Limit#DECISIONS}. */
     private int freePlaces;
 
     /** Tracks missing entries that other entries build on. */
@@ -119,8 +121,22 @@ public final class EntryIntake implements FeedWriter {
     }
 
     /** Writes an entry to this node's feed and spreads it. */
-    @Override
     public Entry publish(Event event) {
+        Entry entry = append(event);
+        finish();
+        return entry;
+    }
+
+    /** Adds what a change of trust needs. Nothing reads the ledger before all of it is there. */
+    public void commit(Plan plan) {
+        plan.events().forEach(this::append);
+        Map<Entry, Verdict> refused = takeFound(plan.signed());
+        if (!refused.isEmpty()) {
+            throw new IllegalStateException("a recovery that passed its trial run was refused: " + refused);
+        }
+    }
+
+    private Entry append(Event event) {
         if (ledger.feeds().isTooFar(ownFeed.self(), ownFeed.nextSequence(clock.wallMillis()))) {
             // An earlier version wrote more entries without a checkpoint than are accepted now.
             writeCheckpoint();
@@ -128,9 +144,7 @@ public final class EntryIntake implements FeedWriter {
         if (Checkpoints.takesRoom(EventCodec.kind(event))) {
             takeCheckpointRoom();
         }
-        Entry entry = write(event);
-        finish();
-        return entry;
+        return write(event);
     }
 
     private void takeCheckpointRoom() {
@@ -144,10 +158,13 @@ public final class EntryIntake implements FeedWriter {
         freePlaces--;
     }
 
-    /** See {@link Checkpoints#requirePlace}. */
+    /** Refuses a further invite that this node's checkpoints might have no place for. */
     public void requirePlace() {
         if (freePlaces <= 0) {
-            freePlaces = Checkpoints.requirePlace(ledger, ownFeed.self(), clock.wallMillis());
+            freePlaces = Limit.DECISIONS.most(ledger.limits()) - Limit.DECISIONS.used(ledger, clock.wallMillis());
+        }
+        if (freePlaces <= 0) {
+            throw Limit.DECISIONS.refusal(ledger);
         }
     }
 
@@ -253,7 +270,7 @@ public final class EntryIntake implements FeedWriter {
             Entry entry, @Nullable NodeId sender, @Nullable InetSocketAddress from, List<Entry> appointments) {
         boolean knowsAuthor =
                 ledger.record(entry.author()).flatMap(NodeRecord::announced).isPresent();
-        Verdict verdict = ledger.offer(entry);
+        Verdict verdict = ledger.offer(entry, sender);
         if (sender != null) {
             needs.arrived(entry.author(), entry.sequence(), sender);
         }

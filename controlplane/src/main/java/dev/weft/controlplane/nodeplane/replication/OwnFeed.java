@@ -85,9 +85,13 @@ public final class OwnFeed {
         return base(wallMillis).map(base -> base.sequence() + 1).orElse(1L);
     }
 
+    /** Whether none of this node's entries has arrived from outside lately. The clock may have been set back. */
+    private boolean isSettled(long wallMillis) {
+        return Math.abs(wallMillis - cameFromOutsideAt) >= SETTLED_MILLIS;
+    }
+
     private Optional<Entry> base(long wallMillis) {
-        // The clock may have been set forward or back.
-        boolean settled = Math.abs(wallMillis - cameFromOutsideAt) >= SETTLED_MILLIS;
+        boolean settled = isSettled(wallMillis);
         Entry last = lastWritten;
         // An entry placed before the other run's checkpoint would not count.
         boolean goesOn = !settled
@@ -116,7 +120,7 @@ public final class OwnFeed {
         long sinceCheckpoint = nextSequence(wallMillis) - ledger.feeds().base(self);
         return !isHourFull
                 && sinceCheckpoint <= LedgerLimits.MAX_ENTRIES_SINCE_CHECKPOINT - RESERVED
-                && ledger.feeds().heldCount(self) < LedgerLimits.MAX_ENTRIES_PER_AUTHOR - RESERVED;
+                && ledger.feeds().heldCount(self) < ledger.limits().entriesPerAuthor() * 24L / 25;
     }
 
     /** How far the time of the next entry will be ahead of the clock. */

@@ -20,12 +20,20 @@ public final class Retention {
      */
     private static final int MAX_CHECKPOINT_ENTRIES = LedgerLimits.MAX_ENTRIES_SINCE_CHECKPOINT / 4;
 
+    /**
+     * The same until the node has once been in step with a member. It may have been restored from a backup, and its
+     * checkpoint would then release what its earlier run has signed since.
+     */
+    private static final int MAX_UNCONFIRMED_ENTRIES =
+            (LedgerLimits.MAX_ENTRIES_SINCE_CHECKPOINT - OwnFeed.RESERVED) * 9 / 10;
+
     private final NodeId self;
     private final CoreClock clock;
     private final RetentionConfig config;
     private final Ledger ledger;
     private final EntryIntake intake;
     private long nextAt = Long.MAX_VALUE;
+    private boolean isFeedConfirmed;
     /** The number of this node's last entry at the previous check. */
     private long seen;
 
@@ -42,6 +50,11 @@ public final class Retention {
         nextAt = clock.millis();
     }
 
+    /** Called once the node knows that it holds its whole feed, as far as anybody can tell it. */
+    public void feedConfirmed() {
+        isFeedConfirmed = true;
+    }
+
     public void stop() {
         nextAt = Long.MAX_VALUE;
     }
@@ -56,7 +69,9 @@ public final class Retention {
      */
     private boolean isCrowded() {
         long from = Math.max(seen, last());
-        return nextAt != Long.MAX_VALUE && ledger.feeds().headSequence(self) >= from + MAX_CHECKPOINT_ENTRIES;
+        return nextAt != Long.MAX_VALUE
+                && ledger.feeds().headSequence(self)
+                        >= from + (isFeedConfirmed ? MAX_CHECKPOINT_ENTRIES : MAX_UNCONFIRMED_ENTRIES);
     }
 
     /** If another machine has written with this node's key, the newest checkpoint may come from either. */
@@ -70,7 +85,7 @@ public final class Retention {
         }
         nextAt = now + config.periodMillis();
         long head = ledger.feeds().headSequence(self);
-        if (head >= last() + checkpointEntries()) {
+        if (head >= last() + (isFeedConfirmed ? checkpointEntries() : MAX_UNCONFIRMED_ENTRIES)) {
             intake.publishCheckpoint();
         }
         seen = head;

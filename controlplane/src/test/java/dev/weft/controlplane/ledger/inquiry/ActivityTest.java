@@ -19,6 +19,8 @@ import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.RulesText;
 import dev.weft.controlplane.ledger.inquiry.LedgerPage.Filter;
 import dev.weft.controlplane.ledger.inquiry.LedgerPage.Item;
+import dev.weft.controlplane.ledger.plan.FactPlan;
+import dev.weft.controlplane.ledger.trust.PublishedFacts;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.Ranges;
@@ -53,9 +55,9 @@ class ActivityTest extends LedgerStory {
     }
 
     private <T> void state(Author author, Topic<T> topic, String key, @Nullable T value) {
-        long version = ledger.facts().nextVersion(author.id, topic.name(), topic.byOwners(), key);
+        PublishedFacts.Slot slot = new PublishedFacts.Slot(topic.name(), key, topic.byOwners() ? null : author.id);
         Map<String, String> fields = value == null ? Map.of() : topic.writer().apply(value);
-        write(author, new Event.Stated(topic.name(), topic.byOwners(), key, version, new TreeMap<>(fields)));
+        FactPlan.replacing(slot, fields, ledger.facts().history(slot)).forEach(event -> write(author, event));
     }
 
     private void sign(Author author, String rules, long trialMillis) {

@@ -90,7 +90,7 @@ class TrustTest extends LedgerStory {
         revoke(emil, dora, 1);
         revoke(dora, founder, 1);
         assertThat(List.of(status(anna), status(dora), status(founder))).containsOnly(MemberStatus.ALIVE);
-        assertThat(ledger.mayRevoke(emil.id)).containsExactly(carl.id, anna.id, founder.id);
+        assertThat(ledger.rights().whoMay(Act.revoke(emil.id))).containsExactly(carl.id, anna.id, founder.id);
         assertReplaysInAnyOrder();
     }
 

@@ -200,7 +200,7 @@ public final class CoordinatorCore {
             changed(machine, Heard.ALIVE);
         }
         if (!report.own().isEmpty() && storeFailure.isEmpty()) {
-            receiver.take(report.own());
+            receiver.take(report.own(), machine.id);
         }
         updateSender.arrived(machine, report, now.millis());
         Notice notice = storeFailure.isEmpty() ? Notice.NONE : Notice.CANNOT_STORE;
@@ -298,7 +298,7 @@ public final class CoordinatorCore {
         }
     }
 
-    public void requireMachine(String token, Moment now) throws RefusedException {
+    public NodeId requireMachine(String token, Moment now) throws RefusedException {
         NodeId node = access.machineOf(token);
         registrationCheck.requireMember(node);
         Machine machine = machines.get(node);
@@ -310,6 +310,7 @@ public final class CoordinatorCore {
                     Reason.TOO_MANY,
                     "machine " + node.shortText() + " is sending too many requests: try again in a few seconds");
         }
+        return node;
     }
 
     /** Authorizes registered machines, and visitors that only preview what they would receive. */
@@ -341,14 +342,14 @@ public final class CoordinatorCore {
         return comparison.give(wanted);
     }
 
-    public Taken take(Entries given) throws RefusedException {
+    public Taken take(NodeId sender, Entries given) throws RefusedException {
         requireStore();
         if (given.entries().size() > Bodies.MAX_ENTRIES) {
             throw new RefusedException(
                     Reason.TOO_LARGE,
                     given.entries().size() + " entries: at most " + Bodies.MAX_ENTRIES + " are taken at a time");
         }
-        return receiver.take(given.entries());
+        return receiver.take(given.entries(), sender);
     }
 
     private void requireStore() throws RefusedException {

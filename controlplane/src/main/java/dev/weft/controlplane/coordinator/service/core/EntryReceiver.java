@@ -5,6 +5,7 @@ import dev.weft.controlplane.coordinator.protocol.Bodies.Taken;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.FeedSet;
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.Verdict;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Accepts entries into the ledger under the same rules as every machine: entries with an invalid signature or an
@@ -39,7 +41,7 @@ final class EntryReceiver {
     }
 
     /** Accepts the valid entries, regardless of their order. */
-    Taken take(List<byte[]> wires) {
+    Taken take(List<byte[]> wires, @Nullable NodeId sender) {
         Map<Entry, Verdict> early = new LinkedHashMap<>();
         List<Refused> refused = new ArrayList<>();
         int[] counts = new int[2];
@@ -55,7 +57,7 @@ final class EntryReceiver {
         do {
             // An entry may depend on one that comes later in the list.
             before = early.size();
-            early.replaceAll((entry, verdict) -> offer(entry, counts));
+            early.replaceAll((entry, verdict) -> offer(entry, sender, counts));
             early.values().removeIf(verdict -> verdict.isTaken() || verdict == Verdict.DUPLICATE);
         } while (early.size() < before && early.values().stream().anyMatch(Verdict::isEarly));
         early.forEach((entry, verdict) -> {
@@ -65,8 +67,8 @@ final class EntryReceiver {
         return new Taken(counts[0], counts[1], refused.subList(0, Math.min(refused.size(), MAX_NAMED)));
     }
 
-    private Verdict offer(Entry entry, int[] counts) {
-        Verdict verdict = ledger.offer(entry);
+    private Verdict offer(Entry entry, @Nullable NodeId sender, int[] counts) {
+        Verdict verdict = ledger.offer(entry, sender);
         if (verdict.isTaken()) {
             ledger.takeProofs().forEach(this::keep);
             keep(entry);

@@ -56,7 +56,7 @@ final class RegistrationCheck {
         if (ledger.record(node).isEmpty()
                 || (ledger.overruledBy(node).isPresent()
                         && ledger.recoveryKeys().exists())) {
-            receiver.take(request.entries());
+            receiver.take(request.entries(), node);
         }
         requireMember(node);
         return node;
@@ -66,7 +66,7 @@ final class RegistrationCheck {
     private Ledger shownBy(Register request) {
         Ledger shown = new Ledger(ledger.network(), crypto, new NodeId(0, 0));
         EntryReceiver aside = new EntryReceiver(shown, new EntryLog(), new Effects(), 0);
-        aside.take(request.entries());
+        aside.take(request.entries(), null);
         return shown;
     }
 

@@ -1,10 +1,10 @@
-package dev.weft.controlplane.ledger;
+package dev.weft.controlplane.ledger.trust;
 
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.ledger.PublishedRules.Text;
 import dev.weft.controlplane.ledger.event.RulesText;
+import dev.weft.controlplane.ledger.trust.PublishedRules.Text;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,16 +1,14 @@
-package dev.weft.controlplane.ledger;
+package dev.weft.controlplane.ledger.plan;
 
-import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Role;
-import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.event.Event;
-import dev.weft.controlplane.ledger.event.Event.AccessRules;
 import dev.weft.controlplane.ledger.event.Event.RoleSet;
-import dev.weft.controlplane.ledger.event.Event.Stated;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.RulesText;
+import dev.weft.controlplane.ledger.trust.PublishedFacts.Slot;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.rules.MemberNames;
 import java.util.ArrayList;
@@ -36,7 +34,7 @@ final class Restatements {
     private final Ledger then;
     private final MemberNames names;
 
-    /** @param then see {@link Draft#supposing} */
+    /** @param then a {@link Draft} with the change */
     Restatements(Ledger now, Ledger then) {
         this.now = now;
         this.then = then;
@@ -65,32 +63,16 @@ final class Restatements {
         return events;
     }
 
+    /** A demotion also upholds the member's statements that would return, or they could not be restored. */
     private RoleSet roleSet(NodeId member, Role role) {
-        RoleSet present = RolePlan.roleSet(now, member, role, then.rights().nextVersion(member));
-        if (role == Role.OWNER) {
-            return present;
-        }
-        List<Long> upheld = Stream.concat(present.upheld().stream(), supersededFacts(member))
-                .distinct()
-                .limit(RoleSet.MAX_UPHELD)
-                .sorted()
-                .toList();
-        return new RoleSet(member, role, present.version(), upheld);
-    }
-
-    /**
-     * The hashes of the member's statements that lose to a later one now, and would return. Its demotion has to uphold
-     * them, or they could not be restored.
-     */
-    private Stream<Long> supersededFacts(NodeId member) {
-        Set<Long> inForce = then.facts().mattering(member, Long.MAX_VALUE);
-        return then.feeds().counting(member).stream()
-                .filter(entry ->
-                        inForce.contains(entry.sequence()) && then.rights().isByOwner(entry))
-                .filter(entry -> EventCodec.decode(entry) instanceof Stated stated
-                        && stated.byOwners()
-                        && stated.version() + 1 < new Slot(stated.topic(), stated.key()).nextVersion(now))
-                .map(Entry::shortHash);
+        return RolePlan.roleSet(
+                now,
+                member,
+                role,
+                then.rights().history(member),
+                then.facts().restingOn(member).stream()
+                        .filter(entry -> entry.kind() == EventCodec.STATED)
+                        .toList());
     }
 
     /**
@@ -102,7 +84,9 @@ final class Restatements {
         SortedMap<String, List<Event>> events = new TreeMap<>();
         ownersFacts(then).forEach((slot, fields) -> {
             if (!fields.equals(present.get(slot))) {
-                events.put(word(slot), List.of(stated(slot, Map.of(), slot.nextVersion(then))));
+                events.put(
+                        word(slot),
+                        FactPlan.replacing(slot, Map.of(), then.facts().history(slot)));
             }
         });
         return events;
@@ -115,17 +99,13 @@ final class Restatements {
         return Stream.concat(present.keySet().stream(), later.keySet().stream())
                 .distinct()
                 .filter(slot -> !Objects.equals(present.get(slot), later.get(slot)))
-                .<Event>map(slot -> stated(
+                .flatMap(slot -> FactPlan.replacing(
                         slot,
                         present.getOrDefault(slot, Map.of()),
-                        Math.max(slot.nextVersion(now), slot.nextVersion(then))))
+                        now.facts().history(slot),
+                        then.facts().history(slot))
+                        .stream())
                 .toList();
-    }
-
-    private record Slot(String topic, String key) {
-        long nextVersion(Ledger ledger) {
-            return ledger.facts().nextVersion(ledger.self(), topic, true, key);
-        }
     }
 
     private static Map<Slot, Map<String, String>> ownersFacts(Ledger ledger) {
@@ -133,14 +113,10 @@ final class Restatements {
                 new TreeMap<>(Comparator.comparing(Slot::topic).thenComparing(Slot::key));
         ledger.view().facts().shelves().forEach((shelf, stated) -> {
             if (shelf.byOwners()) {
-                stated.forEach(fact -> facts.put(new Slot(shelf.topic(), fact.key()), fact.value()));
+                stated.forEach(fact -> facts.put(new Slot(shelf.topic(), fact.key(), null), fact.value()));
             }
         });
         return facts;
-    }
-
-    private static Stated stated(Slot slot, Map<String, String> fields, long version) {
-        return new Stated(slot.topic(), true, slot.key(), version, new TreeMap<>(fields));
     }
 
     private String word(Slot slot) {
@@ -155,7 +131,7 @@ final class Restatements {
     List<Event> lapsingRules() {
         List<String> lapsing = new ArrayList<>(networkRules(now));
         lapsing.removeAll(networkRules(then));
-        return beside(lapsing);
+        return RulesPlan.beside(then, lapsing);
     }
 
     /** The network's rules as they are, in place of any that would return. */
@@ -164,25 +140,11 @@ final class Restatements {
         if (Set.copyOf(present).equals(Set.copyOf(networkRules(then)))) {
             return List.of();
         }
-        String first = then.asNetworkRules(now.self(), present.isEmpty() ? "" : present.get(0));
-        List<Event> events = new ArrayList<>(parts(RulesText.replacing(first, then.rulesSinceFork(now.self()))));
-        events.addAll(beside(present.stream().skip(1).toList()));
+        String first = then.publishedRules().asNetworkRules(now.self(), present.isEmpty() ? "" : present.get(0));
+        List<Event> events = new ArrayList<>(
+                RulesPlan.parts(RulesText.replacing(first, then.publishedRules().sinceFork(now.self()))));
+        events.addAll(RulesPlan.beside(then, present.stream().skip(1).toList()));
         return events;
-    }
-
-    private List<Event> beside(List<String> texts) {
-        return texts.stream()
-                .<Event>flatMap(text -> parts(then.publishedRules().besideNetworkRules(now.self(), text)).stream())
-                .toList();
-    }
-
-    private static List<AccessRules> parts(String text) {
-        try {
-            return RulesText.split(text, 0);
-        } catch (IllegalArgumentException e) {
-            throw new ControlPlaneException(
-                    "the network's rules are too long to be signed again: apply shorter ones first", e);
-        }
     }
 
     /** Trials end by themselves, so they are not kept. */

@@ -1,4 +1,4 @@
-package dev.weft.controlplane.ledger;
+package dev.weft.controlplane.ledger.plan;
 
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Governance.Loss;
@@ -11,8 +11,12 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.identity.RecoveryPhrase;
+import dev.weft.controlplane.ledger.Ledger;
+import dev.weft.controlplane.ledger.NonVerifyingCrypto;
+import dev.weft.controlplane.ledger.Replay;
+import dev.weft.controlplane.ledger.Revocation;
+import dev.weft.controlplane.ledger.Verdict;
 import dev.weft.controlplane.ledger.event.Event;
-import dev.weft.controlplane.ledger.event.Event.RoleSet;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.trust.RecoveryKeys;
 import java.time.Instant;
@@ -51,6 +55,7 @@ public final class RecoveryPlan {
                 ledger.network(),
                 NonVerifyingCrypto.CRYPTO,
                 heir,
+                ledger.limits(),
                 ledger.feeds().held());
         if (known.signer() == null) {
             sign(known.beginning());
@@ -61,7 +66,7 @@ public final class RecoveryPlan {
             }
             Revocation.parts(loss.machine(), cut(ledger, loss)).forEach(this::sign);
         }
-        sign(new RoleSet(heir, Role.OWNER, trial.rights().nextVersion(heir), List.of()));
+        sign(RolePlan.roleSet(trial, heir, Role.OWNER));
         if (!trial.view().owners().contains(heir)) {
             throw new ControlPlaneException("this machine would still be out"
                     + trial.overruledBy(heir)
@@ -111,10 +116,5 @@ public final class RecoveryPlan {
 
     public List<Entry> entries() {
         return List.copyOf(entries);
-    }
-
-    /** A copy of the ledger with these entries. */
-    public Ledger outcome() {
-        return trial;
     }
 }

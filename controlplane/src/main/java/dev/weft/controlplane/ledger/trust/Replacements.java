@@ -1,7 +1,6 @@
-package dev.weft.controlplane.ledger;
+package dev.weft.controlplane.ledger.trust;
 
 import dev.weft.controlplane.Member;
-import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.JoinTerms;
@@ -9,6 +8,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.ledger.event.Event.TermsMet;
 import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.trust.Trust.Admitted;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * can sign an admission that seems to be earlier. The invites of version 0.3 name nobody, and have only that entry.
  */
 public final class Replacements {
-    private final Records records;
+    private final Trust trust;
     private final Map<NodeId, NodeId> successors = new HashMap<>();
     private final Map<NodeId, NodeId> predecessors = new HashMap<>();
 
@@ -38,45 +38,47 @@ public final class Replacements {
     private final Map<PublicKey32, NodeId> confirmed = new HashMap<>();
 
     /** The newcomers whose invite names a predecessor, each with that member, in the order of their admissions. */
-    private final Map<NodeRecord, NodeId> claims = new LinkedHashMap<>();
+    private final Map<Admitted, NodeId> claims = new LinkedHashMap<>();
 
     /**
      * Works out the replacements. A member is replaced once, and replaces one; the earliest entry decides.
      *
      * @param decisions the entries of owners that say so
-     * @param isOut whether a node is revoked, void or forgotten
+     * @param newcomers those whose invite names a predecessor
      */
-    Replacements(Collection<Entry> decisions, Records records, Predicate<NodeId> isOut) {
-        this.records = records;
+    Replacements(Collection<Entry> decisions, Collection<Admitted> newcomers, Trust trust) {
+        this.trust = trust;
+        Predicate<NodeId> isOut = node -> trust.overruledBy(node).isPresent();
         for (Entry entry : decisions.stream()
                 .sorted(Comparator.comparingLong(Entry::time).thenComparingLong(Entry::shortHash))
                 .toList()) {
             if (EventCodec.decode(entry) instanceof TermsMet met && met.replaces() != null) {
                 confirmed.putIfAbsent(met.inviteKey(), met.invitee());
-                if (records.of(met.replaces()).isPresent() && isOut.test(met.replaces())) {
+                if (trust.isListed(met.replaces()) && isOut.test(met.replaces())) {
                     link(met.replaces(), met.invitee());
                 }
             }
         }
-        records.all().stream()
-                .filter(record -> record.terms().predecessor().isPresent())
-                .sorted(Comparator.comparingLong(NodeRecord::admittedAt))
-                .forEach(record ->
-                        claims.put(record, record.terms().predecessor().orElseThrow()));
-        claims.forEach((record, old) -> {
+        newcomers.stream()
+                .sorted(Comparator.comparingLong(Admitted::time).thenComparing(Admitted::node))
+                .forEach(newcomer ->
+                        claims.put(newcomer, newcomer.terms().predecessor().orElseThrow()));
+        claims.forEach((newcomer, old) -> {
             if (isOut.test(old)
-                    && confirmed.getOrDefault(inviteKey(record), record.id()).equals(record.id())) {
-                link(old, record.id());
+                    && confirmed
+                            .getOrDefault(inviteKey(newcomer), newcomer.node())
+                            .equals(newcomer.node())) {
+                link(old, newcomer.node());
             }
         });
     }
 
-    private static PublicKey32 inviteKey(NodeRecord record) {
-        return Objects.requireNonNull(record.invite()).inviteKey();
+    private static PublicKey32 inviteKey(Admitted newcomer) {
+        return Objects.requireNonNull(newcomer.invite()).inviteKey();
     }
 
     private void link(NodeId old, NodeId heir) {
-        if (records.of(heir).isPresent()
+        if (trust.isListed(heir)
                 && !successors.containsKey(old)
                 && !predecessors.containsKey(heir)
                 && !follow(predecessors, old).equals(heir)) {
@@ -85,21 +87,21 @@ public final class Replacements {
         }
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return successors.isEmpty();
     }
 
     /** For each replaced member, the machine that now has its place. */
-    Map<NodeId, NodeId> successors() {
+    public Map<NodeId, NodeId> successors() {
         return ends(successors);
     }
 
     /** Like {@link #successors}, without the replacements of version 0.3: an upgrade must not open their routes. */
     Map<NodeId, NodeId> heirs() {
         Map<NodeId, NodeId> steps = new HashMap<>();
-        claims.forEach((record, old) -> {
-            if (hasPlace(record)) {
-                steps.put(old, record.id());
+        claims.forEach((newcomer, old) -> {
+            if (hasPlace(newcomer)) {
+                steps.put(old, newcomer.node());
             }
         });
         return ends(steps);
@@ -109,32 +111,31 @@ public final class Replacements {
         return steps.keySet().stream().collect(Collectors.toMap(old -> old, old -> follow(steps, old)));
     }
 
-    private boolean hasPlace(NodeRecord newcomer) {
-        return Objects.equals(predecessors.get(newcomer.id()), claims.get(newcomer));
+    private boolean hasPlace(Admitted newcomer) {
+        return Objects.equals(predecessors.get(newcomer.node()), claims.get(newcomer));
     }
 
     /** What an owner still has to sign for the newcomers that have their place. */
     public List<TermsMet> unconfirmed() {
         return claims.keySet().stream()
-                .filter(record -> hasPlace(record) && !confirmed.containsKey(inviteKey(record)))
-                .map(record -> new TermsMet(inviteKey(record), record.id(), claims.get(record)))
+                .filter(newcomer -> hasPlace(newcomer) && !confirmed.containsKey(inviteKey(newcomer)))
+                .map(newcomer -> new TermsMet(inviteKey(newcomer), newcomer.node(), claims.get(newcomer)))
                 .toList();
     }
 
     /** The newcomers that are neither in their place nor out, although an owner has given it to another machine. */
     public List<NodeId> outrun() {
         return waiting()
-                .filter(record -> confirmed.containsValue(successors.get(claims.get(record)))
+                .filter(newcomer -> confirmed.containsValue(successors.get(claims.get(newcomer)))
                         || !confirmed
-                                .getOrDefault(inviteKey(record), record.id())
-                                .equals(record.id()))
-                .map(NodeRecord::id)
+                                .getOrDefault(inviteKey(newcomer), newcomer.node())
+                                .equals(newcomer.node()))
+                .map(Admitted::node)
                 .toList();
     }
 
-    private Stream<NodeRecord> waiting() {
-        return claims.keySet().stream()
-                .filter(record -> !hasPlace(record) && !record.hasLeft() && record.status() != MemberStatus.REVOKED);
+    private Stream<Admitted> waiting() {
+        return claims.keySet().stream().filter(newcomer -> !hasPlace(newcomer) && trust.isMember(newcomer.node()));
     }
 
     private static NodeId follow(Map<NodeId, NodeId> steps, NodeId from) {
@@ -146,7 +147,7 @@ public final class Replacements {
     }
 
     /** The rules with the id of each replaced member exchanged for that of the machine now in its place. */
-    SignedRules inRules(SignedRules rules) {
+    public SignedRules inRules(SignedRules rules) {
         String text = inText(rules.text(), successors());
         return new SignedRules(
                 rules.author(), rules.entry(), rules.since(), rules.trialMillis(), text, rules.concurrent());
@@ -165,13 +166,13 @@ public final class Replacements {
      * The successor is bound by the rules that bound its predecessor. A newcomer whose place is not free is left out,
      * so it gets no tunnel.
      */
-    List<Member> inMembers(List<Member> members, NodeId self) {
+    public List<Member> inMembers(List<Member> members, NodeId self) {
         if (isEmpty() && claims.isEmpty()) {
             return members;
         }
         Map<NodeId, Member> byId = members.stream().collect(Collectors.toMap(Member::id, member -> member));
         Set<NodeId> waiting =
-                waiting().map(NodeRecord::id).filter(id -> !id.equals(self)).collect(Collectors.toSet());
+                waiting().map(Admitted::node).filter(id -> !id.equals(self)).collect(Collectors.toSet());
         return members.stream()
                 .filter(member -> !waiting.contains(member.id()))
                 .map(member -> {

@@ -1,9 +1,11 @@
-package dev.weft.controlplane.ledger;
+package dev.weft.controlplane.ledger.plan;
 
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.ledger.Ledger;
+import dev.weft.controlplane.ledger.NodeRecord;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.InviteIssued;
 import dev.weft.controlplane.ledger.event.Event.InviteTerms;
@@ -17,14 +19,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Finds the invites for owners and for replacements, and withdraws those whose terms can no longer be met. */
-public final class OwnerInvites {
+final class OwnerInvites {
     private OwnerInvites() {}
 
     /** An invite, and what its issuer will decide about the machine that joins with it. */
-    public record Promise(Invite invite, InviteTerms terms) {}
+    record Promise(Invite invite, InviteTerms terms) {}
 
     /** The issuer's promises that no entry of its own has kept yet, and that are not withdrawn. */
-    public static List<Promise> open(Ledger ledger, NodeId issuer) {
+    static List<Promise> open(Ledger ledger, NodeId issuer) {
         Map<PublicKey32, Invite> issued = new HashMap<>();
         Map<PublicKey32, Promise> open = new LinkedHashMap<>();
         for (Entry entry : ledger.feeds().counting(issuer)) {
@@ -53,7 +55,7 @@ public final class OwnerInvites {
     }
 
     /** Withdraws the unused invites for a member's place, since only one machine can have it. */
-    public static List<Event> withdrawalsFor(Ledger ledger, NodeId replaced) {
+    static List<Event> withdrawalsFor(Ledger ledger, NodeId replaced) {
         return withdrawals(
                 ledger,
                 ledger.records().stream()
@@ -70,7 +72,7 @@ public final class OwnerInvites {
     }
 
     /** The entries that withdraw an invite, and leave in those who have joined with it. */
-    public static List<InviteWithdrawn> withdrawal(Ledger ledger, PublicKey32 inviteKey) {
+    static List<InviteWithdrawn> withdrawal(Ledger ledger, PublicKey32 inviteKey) {
         return InviteWithdrawn.of(
                 inviteKey,
                 ledger.records().stream()

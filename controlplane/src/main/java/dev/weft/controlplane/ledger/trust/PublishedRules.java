@@ -1,4 +1,4 @@
-package dev.weft.controlplane.ledger;
+package dev.weft.controlplane.ledger.trust;
 
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.feed.Entry;
@@ -9,7 +9,6 @@ import dev.weft.controlplane.ledger.event.EntryTimes;
 import dev.weft.controlplane.ledger.event.Event.AccessRules;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.RulesText;
-import dev.weft.controlplane.ledger.trust.Trust;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -29,13 +28,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The access rules that members have signed, assembled from their parts. Depends only on the entries that count. A text
+ * The access rules that members have signed, assembled from their parts. Depends only on the entries in effect. A text
  * takes the feed position of its newest parts, so the text that an author signed last is the newest.
  * {@link RulesSuccession} says which texts it replaces.
  */
-final class PublishedRules {
+public final class PublishedRules {
     /** Expired trials are kept this long, for nodes that were offline during the trial. */
-    static final long TRIAL_KEPT_MILLIS = Duration.ofDays(1).toMillis();
+    public static final long TRIAL_KEPT_MILLIS = Duration.ofDays(1).toMillis();
 
     private static final long UNFINISHED_MILLIS = Duration.ofMinutes(1).toMillis();
 
@@ -71,30 +70,31 @@ final class PublishedRules {
     /** Identifies the parts of one text. */
     private record Key(long digest, int parts, long trialMillis) {}
 
-    PublishedRules(FeedSet feeds, Trust trust) {
+    public PublishedRules(FeedSet feeds, Trust trust) {
         this.feeds = feeds;
         this.trust = trust;
     }
 
     /** Called when an entry is accepted. */
-    void taken(Entry entry) {
+    public void taken(Entry entry) {
         if (entry.kind() == EventCodec.ACCESS_RULES) {
             authors.add(entry.author());
             known.remove(entry.author());
         } else if (entry.kind() == EventCodec.CHECKPOINT
                 || (authors.contains(entry.author())
-                        && feeds.forkedAt(entry.author()).isPresent())) {
+                        && (entry.sequence() < feeds.base(entry.author())
+                                || feeds.forkedAt(entry.author()).isPresent()))) {
             known.remove(entry.author());
         }
     }
 
     /** Called when the set of entries that count has changed. */
-    void rebuilt() {
+    public void rebuilt() {
         known.clear();
     }
 
     /** Ordered by author, then oldest first. */
-    List<SignedRules> all(EntryTimes times) {
+    public List<SignedRules> all(EntryTimes times) {
         List<SignedRules> all = new ArrayList<>();
         for (NodeId author : authors) {
             RulesSuccession own = of(author).own();
@@ -114,8 +114,8 @@ final class PublishedRules {
         return new NetworkRules(byOwner);
     }
 
-    /** See {@link Ledger#asNetworkRules}. */
-    String asNetworkRules(NodeId author, String text) {
+    /** The text with which this author replaces the network's rules. */
+    public String asNetworkRules(NodeId author, String text) {
         RulesText.Edition edition = networkRules().next(author);
         boolean isFounderAlone = isFounder(author)
                 && edition.version() == 1
@@ -124,7 +124,7 @@ final class PublishedRules {
     }
 
     /** See {@link RulesText#beside}. */
-    String besideNetworkRules(NodeId author, String text) {
+    public String besideNetworkRules(NodeId author, String text) {
         return RulesText.beside(text, networkRules().next(author).version());
     }
 
@@ -132,8 +132,8 @@ final class PublishedRules {
         return author.equals(trust.recoveryKeys().founder());
     }
 
-    /** See {@link Ledger#networkRulesBy}. */
-    Set<Long> networkRulesBy(NodeId author) {
+    /** The numbers of the author's entries that end a text of the network's rules. */
+    public Set<Long> networkRulesBy(NodeId author) {
         return standing(author, signed -> Stream.of(signed.network())).stream()
                 .map(text -> text.last().sequence())
                 .collect(Collectors.toSet());
@@ -147,8 +147,8 @@ final class PublishedRules {
                 : List.of();
     }
 
-    /** See {@link RulesSuccession#sinceFork}. */
-    List<Long> sinceFork(NodeId author) {
+    /** The digests of the rules that an author has signed since its feed forked; its next rules must name them. */
+    public List<Long> sinceFork(NodeId author) {
         return authors.contains(author)
                 ? of(author)
                         .both()
@@ -158,7 +158,7 @@ final class PublishedRules {
     }
 
     /** The author's rule entries that a checkpoint must keep. */
-    Set<Long> mattering(NodeId author, long wallMillis) {
+    public Set<Long> mattering(NodeId author, long wallMillis) {
         if (!authors.contains(author)) {
             return Set.of();
         }
@@ -180,15 +180,23 @@ final class PublishedRules {
     }
 
     private Signed of(NodeId author) {
-        return known.computeIfAbsent(author, this::read);
+        return known.computeIfAbsent(author, same -> read(author, feeds.inEffect(author)));
     }
 
-    private Signed read(NodeId author) {
+    /** The network's rules, apart from trials, that these entries of an owner hold; the newest last. */
+    public List<String> networkRulesIn(NodeId author, List<Entry> entries) {
+        return read(author, entries).network().standing().stream()
+                .filter(text -> text.trialMillis() == 0)
+                .map(Text::text)
+                .toList();
+    }
+
+    private Signed read(NodeId author, List<Entry> source) {
         Map<Key, @Nullable Entry[]> parts = new LinkedHashMap<>();
         int most = trust.joinedAsAdmin(author) || trust.rights().wasPromoted(author)
                 ? AccessRules.MAX_PARTS
                 : RulesText.MAX_OWN_PARTS;
-        for (Entry entry : feeds.counting(author)) {
+        for (Entry entry : source) {
             if (entry.kind() == EventCodec.ACCESS_RULES
                     && EventCodec.decode(entry) instanceof AccessRules rules
                     && rules.parts() <= most) {

@@ -1,12 +1,12 @@
-package dev.weft.controlplane.ledger;
+package dev.weft.controlplane.ledger.trust;
 
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.ledger.PublishedRules.Text;
 import dev.weft.controlplane.ledger.event.EntryTimes;
 import dev.weft.controlplane.ledger.event.RulesText;
 import dev.weft.controlplane.ledger.event.RulesText.Edition;
+import dev.weft.controlplane.ledger.trust.PublishedRules.Text;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;

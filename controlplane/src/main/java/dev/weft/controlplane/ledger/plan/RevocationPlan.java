@@ -1,4 +1,4 @@
-package dev.weft.controlplane.ledger;
+package dev.weft.controlplane.ledger.plan;
 
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Readmissions;
@@ -7,15 +7,19 @@ import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.ledger.Ledger;
+import dev.weft.controlplane.ledger.Revocation;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.Announced;
 import dev.weft.controlplane.ledger.event.Event.InviteIssued;
 import dev.weft.controlplane.ledger.event.Event.InviteWithdrawn;
+import dev.weft.controlplane.ledger.event.Event.Revoked;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.trust.Trust;
 import dev.weft.controlplane.ledger.trust.Trust.Fate;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +34,7 @@ import java.util.stream.Stream;
  * and those on other branches of a fork. The admin therefore signs again those that closed something, and does so
  * first: members accept a feed in order, so the copies are in force before the cut voids the originals.
  */
-public final class RevocationPlan {
+final class RevocationPlan {
     /** A node can always write this many entries, whatever it has written lately. */
     static final int MAX_ENTRIES = 1_000;
 
@@ -41,40 +45,49 @@ public final class RevocationPlan {
     private final Trust now;
     private final NodeId target;
     private final Cut end;
-    private final long wallMillis;
 
     /**
-     * Plans a revocation. The plan is valid until the ledger changes.
-     *
-     * @param last see {@link Revocation#upTo}
+     * Starts with the revocation alone. The order of entries does not matter, so those that precede it are added later.
      */
-    public RevocationPlan(Ledger ledger, NodeId target, long last, long wallMillis) {
-        this.wallMillis = wallMillis;
+    private final Draft draft;
+
+    private final Trust then;
+
+    /** A plan answers one question, and is valid until the ledger changes. */
+    RevocationPlan(Ledger ledger, NodeId target, Cut end, long wallMillis) {
         this.ledger = ledger;
         this.now = ledger.trust();
         this.target = target;
-        this.end = Revocation.cut(ledger, target, last);
-    }
-
-    /** Whether the cut would void the appointment from which that owner has the right to sign it. */
-    public boolean wouldDepose(NodeId owner) {
-        return now.rights().wasOwner(target)
-                && !now.supposing(Map.of(target, end)).rights().owners().contains(owner);
+        this.end = end;
+        this.draft = new Draft(ledger, wallMillis);
+        this.then = draft.ledger().trust();
+        draft.write(Revocation.parts(target, end));
+        if (ledger.rights().wasOwner(target)
+                && ledger.rights().removals() >= ledger.limits().removals()) {
+            throw new ControlPlaneException(
+                    "members follow at most " + ledger.limits().removals()
+                            + " demotions and revocations of owners, so nothing was signed: 'weft recover' can revoke "
+                            + nameOf(target));
+        } else if (then.fate(target).cut() > end.last() && then.nodes().contains(target)) {
+            throw new ControlPlaneException(
+                    "this cut would void the appointment that makes this machine an owner, so it"
+                            + " would have no effect: choose a later cut, run this on a more senior owner, or use 'weft recover'");
+        }
     }
 
     /** What would return if nothing but the revocation itself were signed. */
-    public Readmissions readmissions() {
-        Trust then = now.supposing(Map.of(target, end));
+    Readmissions readmissions() {
         Map<NodeId, String> members = new HashMap<>();
         for (NodeId node : now.overruled()) {
-            if (!then.fate(node).isCut() && held(node, EventCodec.LEFT).isEmpty()) {
+            if (then.nodes().contains(node)
+                    && !then.fate(node).isCut()
+                    && held(node, EventCodec.LEFT).isEmpty()) {
                 members.put(node, nameOf(node));
             }
         }
-        return new Readmissions(
-                members,
-                reopened(then).stream().map(Invite::name).collect(Collectors.toSet()),
-                closings(memberEvents(Set.of(), Set.of()), Set.of()).keySet());
+        Set<String> invites = reopened().stream().map(Invite::name).collect(Collectors.toSet());
+        memberEvents(Set.of(), Set.of());
+        return new Readmissions(members, invites, closings(Set.of()).keySet());
     }
 
     /**
@@ -82,30 +95,26 @@ public final class RevocationPlan {
      *
      * @param restored those of the {@link #readmissions} that may return
      */
-    public List<Event> events(Readmissions restored) {
+    List<Event> events(Readmissions restored) {
         List<Event> revocation = memberEvents(restored.members().keySet(), restored.invites());
         List<Event> events = new ArrayList<>(OwnerInvites.withdrawalsOf(ledger, target));
-        closings(revocation, restored.decisions()).values().forEach(events::addAll);
+        closings(restored.decisions()).values().forEach(events::addAll);
         requireRoom(events.size());
         events.addAll(revocation);
         return events;
     }
 
     /** The entries that keep closed what an owner has closed beyond its cut, by the word that would restore each. */
-    private Map<String, List<Event>> closings(List<Event> revocation, Set<String> restored) {
+    private Map<String, List<Event>> closings(Set<String> restored) {
         Map<String, List<Event>> closings = new LinkedHashMap<>();
         if (!now.rights().wasOwner(target)) {
             return closings;
         }
-        Restatements restatements = new Restatements(ledger, Draft.supposing(ledger, revocation, wallMillis));
+        Restatements restatements = new Restatements(ledger, draft.ledger());
         closings.putAll(restatements.roles((present, later) -> later.compareTo(present) > 0));
         closings.keySet().removeAll(restored);
-        if (!closings.isEmpty()) {
-            // The roles decide whose facts and rules count.
-            List<Event> events = Stream.concat(closings.values().stream().flatMap(List::stream), revocation.stream())
-                    .toList();
-            restatements = new Restatements(ledger, Draft.supposing(ledger, events, wallMillis));
-        }
+        // The roles decide whose facts and rules count.
+        closings.values().forEach(draft::write);
         closings.putAll(restatements.removals());
         closings.keySet().removeAll(restored);
         closings.put(
@@ -119,44 +128,54 @@ public final class RevocationPlan {
             String name = nameOf(target);
             throw new ControlPlaneException("this cut voids " + entries + " revocations and withdrawals, and at"
                     + " most " + MAX_ENTRIES + " can be signed again at once: revoke " + name + " without a cut first,"
-                    + " then move the cut back in steps ('weft ledger --author " + name + "')");
+                    + " then move the cut back in steps ('weft ledger --author " + name + "'), or use 'weft recover'");
         }
     }
 
     /** The revocation, after the entries that keep other members out and invites withdrawn. */
     private List<Event> memberEvents(Set<NodeId> members, Set<String> invites) {
-        Map<NodeId, Cut> cuts = new LinkedHashMap<>(Map.of(target, end));
-        Trust then = now.supposing(cuts);
-        for (List<NodeId> next = gainers(then, cuts, members); !next.isEmpty(); next = gainers(then, cuts, members)) {
-            next.forEach(node -> cuts.put(node, presentCut(node)));
-            then = now.supposing(cuts);
+        Set<NodeId> settled = new HashSet<>(members);
+        settled.add(target);
+        List<Event> revocations = new ArrayList<>();
+        for (List<NodeId> next = gainers(settled); !next.isEmpty(); next = gainers(settled)) {
+            settled.addAll(next);
+            List<Revoked> parts = again(next.stream());
+            revocations.addAll(parts);
+            requireRoom(revocations.size());
+            draft.write(parts);
         }
-        requireReturn(members, then);
+        requireReturn(members);
         List<Event> events = new ArrayList<>();
-        for (Invite invite : reopened(then)) {
+        for (Invite invite : reopened()) {
             if (!invites.contains(invite.name())) {
                 events.addAll(InviteWithdrawn.of(invite.inviteKey(), staying(invite, members)));
             }
         }
-        cuts.remove(target);
-        cuts.forEach((node, cut) -> events.addAll(Revocation.parts(node, cut)));
-        requireRoom(events.size());
-        precautions(then).forEach(node -> events.addAll(Revocation.parts(node, presentCut(node))));
+        requireRoom(events.size() + revocations.size());
+        List<Revoked> precautions = again(precautions());
+        draft.write(events);
+        events.addAll(revocations);
+        events.addAll(precautions);
         events.addAll(Revocation.parts(target, end));
         return events;
+    }
+
+    private List<Revoked> again(Stream<NodeId> revoked) {
+        return revoked.flatMap(node -> Revocation.parts(node, presentCut(node)).stream())
+                .toList();
     }
 
     /**
      * The topmost nodes of which more would count than now. Those below them have to wait for the next round, because
      * cutting an inviter may settle their case too.
      */
-    private List<NodeId> gainers(Trust then, Map<NodeId, Cut> cuts, Set<NodeId> restored) {
+    private List<NodeId> gainers(Set<NodeId> settled) {
         Set<NodeId> all = new TreeSet<>();
         for (NodeId node : now.overruled()) {
             Fate before = now.fate(node);
             Fate after = then.fate(node);
             boolean gains = after.cut() >= before.cut() && !after.visible().equals(before.visible());
-            if (gains && !cuts.containsKey(node) && !restored.contains(node)) {
+            if (gains && !settled.contains(node) && then.nodes().contains(node)) {
                 all.add(node);
             }
         }
@@ -169,7 +188,7 @@ public final class RevocationPlan {
      * The nodes that the target has revoked and that go out with it anyway. A member sees that they do only once it
      * holds every entry that the cut names.
      */
-    private Stream<NodeId> precautions(Trust then) {
+    private Stream<NodeId> precautions() {
         return now.overruled().stream()
                 .filter(node -> then.fate(node).isVoid() && !now.fate(node).isVoid())
                 .filter(node -> ledger.overruledBy(node)
@@ -183,7 +202,7 @@ public final class RevocationPlan {
         return now.fate(node).isVoid() ? Cut.at(1) : now.fate(node).visible();
     }
 
-    private void requireReturn(Set<NodeId> members, Trust then) {
+    private void requireReturn(Set<NodeId> members) {
         for (NodeId node : new TreeSet<>(members)) {
             if (then.fate(node).isCut()) {
                 Optional<NodeId> inviter = now.ancestors(node).stream()
@@ -198,7 +217,7 @@ public final class RevocationPlan {
         }
     }
 
-    private List<Invite> reopened(Trust then) {
+    private List<Invite> reopened() {
         Map<PublicKey32, Invite> found = new LinkedHashMap<>();
         for (NodeId issuer : now.nodes()) {
             if (then.fate(issuer).isVoid()) {

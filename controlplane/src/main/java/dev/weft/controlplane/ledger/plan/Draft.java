@@ -1,4 +1,4 @@
-package dev.weft.controlplane.ledger;
+package dev.weft.controlplane.ledger.plan;
 
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.feed.Entry;
@@ -7,43 +7,53 @@ import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.ledger.Ledger;
+import dev.weft.controlplane.ledger.NonVerifyingCrypto;
+import dev.weft.controlplane.ledger.Replay;
+import dev.weft.controlplane.ledger.Verdict;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.trust.Limits;
 import java.util.List;
 
 /** A copy of a ledger on which its node tries decisions. Nothing in it is really signed. */
-public final class Draft implements FeedWriter {
+final class Draft {
     private static final PrivateKey32 NO_KEY = PrivateKey32.fromBytes(new byte[PublicKey32.BYTES]);
 
     private final Ledger ledger;
     private final long wallMillis;
 
     /** @param held see {@link FeedSet#held} */
-    public Draft(NetworkId network, NodeId self, List<Entry> held, long wallMillis) {
-        this.ledger = Replay.ofHeld(network, NonVerifyingCrypto.CRYPTO, self, held);
+    Draft(NetworkId network, NodeId self, Limits limits, List<Entry> held, long wallMillis) {
+        this.ledger = Replay.ofHeld(network, NonVerifyingCrypto.CRYPTO, self, limits, held);
         this.wallMillis = wallMillis;
     }
 
-    /** A copy of the ledger, after its node has written these events. */
-    static Ledger supposing(Ledger ledger, List<Event> events, long wallMillis) {
-        Draft draft = new Draft(ledger.network(), ledger.self(), ledger.feeds().held(), wallMillis);
-        events.forEach(draft::publish);
-        return draft.ledger;
+    Draft(Ledger original, long wallMillis) {
+        this(
+                original.network(),
+                original.self(),
+                original.limits(),
+                original.feeds().held(),
+                wallMillis);
     }
 
-    public Ledger ledger() {
+    Ledger ledger() {
         return ledger;
     }
 
-    /** See {@link Checkpoints#requirePlace}. */
-    public void requirePlace() {
-        Checkpoints.requirePlace(ledger, ledger.self(), wallMillis);
+    void apply(Plan plan) {
+        plan.signed().forEach(this::offer);
+        write(plan.events());
     }
 
-    @Override
-    public Entry publish(Event event) {
+    void write(List<? extends Event> events) {
+        events.forEach(event -> offer(next(event)));
+    }
+
+    private Entry next(Event event) {
         Entry head = ledger.feeds().head(ledger.self()).orElseThrow();
-        Entry entry = Entry.sign(
+        return Entry.sign(
                 NonVerifyingCrypto.CRYPTO,
                 NO_KEY,
                 head.authorKey(),
@@ -52,11 +62,13 @@ public final class Draft implements FeedWriter {
                 HybridTime.next(head.time(), wallMillis),
                 EventCodec.kind(event),
                 EventCodec.encode(event));
+    }
+
+    private void offer(Entry entry) {
         Verdict verdict = ledger.offer(entry);
         if (!verdict.isTaken()) {
             throw new ControlPlaneException(
                     "the ledger would refuse this (" + verdict.word() + "): nothing was signed");
         }
-        return entry;
     }
 }

@@ -1,0 +1,82 @@
+package dev.weft.controlplane.ledger.inquiry;
+
+import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.Ledger;
+import dev.weft.controlplane.ledger.NodeRecord;
+import dev.weft.controlplane.ledger.event.EntryText;
+import dev.weft.controlplane.ledger.event.Event.Stated;
+import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.event.FactKind;
+import dev.weft.controlplane.ledger.trust.Act;
+import dev.weft.controlplane.ledger.trust.FactHistory;
+import dev.weft.controlplane.ledger.trust.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Tells owners where decisions that did not know of each other have met, and what came of it. */
+public final class Conflicts {
+    /** No command is needed if the stricter outcome is right, so a conflict is reported only for this long. */
+    public static final Duration REPORTED_FOR = Duration.ofDays(7);
+
+    private static final int MAX_REPORTED = 20;
+
+    private Conflicts() {}
+
+    /** A sentence for each recent conflict; none on a machine that is no owner. */
+    public static List<String> of(Ledger ledger, long wallMillis) {
+        if (!ledger.rights().may(ledger.self(), Act.GOVERN)) {
+            return List.of();
+        }
+        Instant since = Instant.ofEpochMilli(wallMillis).minus(REPORTED_FOR);
+        Predicate<Entry> isRecent = entry -> ledger.times().at(entry).isAfter(since);
+        Function<NodeId, String> names =
+                node -> ledger.record(node).map(NodeRecord::name).orElse(node.shortText());
+        Stream<String> roles = ledger.rights().conflicts().stream()
+                .filter(conflict -> isRecent.test(conflict.demotion().entry())
+                        || isRecent.test(conflict.promotion().entry()))
+                .map(conflict -> deed(conflict.demotion().entry(), names) + " while "
+                        + deed(conflict.promotion().entry(), names)
+                        + "; the lesser role holds, and 'weft role set' changes it");
+        Stream<String> facts = ledger.facts().histories().entrySet().stream()
+                .filter(each ->
+                        each.getKey().member() == null && each.getValue().isConflict())
+                .map(Map.Entry::getValue)
+                .filter(history ->
+                        history.heads().stream().map(Statement::entry).anyMatch(isRecent))
+                .map(history -> describe(history));
+        return Stream.concat(roles, facts).limit(MAX_REPORTED).toList();
+    }
+
+    private static String deed(Entry entry, Function<NodeId, String> names) {
+        return names.apply(entry.author()) + " " + new EntryText(names).of(EventCodec.decode(entry));
+    }
+
+    private static String describe(FactHistory history) {
+        Stated newest = history.heads().get(0).stated();
+        String key = history.key();
+        FactKind kind = FactKind.of(newest);
+        String subject = switch (kind) {
+            case GUEST -> "the guest " + key;
+            case NAME -> "the name " + key;
+            case APPROVAL -> "the approval of " + key.substring(key.indexOf(' ') + 1);
+            default -> "the fact " + newest.topic() + " " + key;
+        };
+        String outcome = history.fields().isEmpty()
+                ? "it is removed"
+                : "0".equals(history.fields().get("expires"))
+                        ? "its tags differed, so it is expired until you run: weft guest set " + key
+                                + " --tag TAG --expires TIME"
+                        : "the stricter of each setting holds";
+        return subject + " was changed twice, each time without knowledge of the other change: " + outcome
+                + ". See who did what: weft ledger "
+                + (kind == FactKind.GUEST || kind == FactKind.NAME
+                        ? "--about " + key
+                        : "--topic " + kind.topic().word());
+    }
+}

@@ -1,0 +1,280 @@
+package dev.weft.controlplane.ledger.plan;
+
+import dev.weft.controlplane.ControlPlaneException;
+import dev.weft.controlplane.Readmissions;
+import dev.weft.controlplane.Role;
+import dev.weft.controlplane.TrustChange;
+import dev.weft.controlplane.feed.Cut;
+import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.identity.Crypto;
+import dev.weft.controlplane.identity.Invite;
+import dev.weft.controlplane.identity.JoinTerms;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.ledger.Ledger;
+import dev.weft.controlplane.ledger.NodeRecord;
+import dev.weft.controlplane.ledger.Revocation;
+import dev.weft.controlplane.ledger.event.Event;
+import dev.weft.controlplane.ledger.event.Event.InviteIssued;
+import dev.weft.controlplane.ledger.event.Event.InviteWithdrawn;
+import dev.weft.controlplane.ledger.event.Event.RecoveryKey;
+import dev.weft.controlplane.ledger.event.Event.Revoked;
+import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.trust.Act;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+
+/**
+ * Turns a change of trust into the entries to sign, or refuses it with a {@link ControlPlaneException} that names the
+ * cause. It only reads the ledger.
+ */
+public final class Planner {
+    private final NodeId self;
+    private final Ledger ledger;
+    private final Crypto crypto;
+    private final long wallMillis;
+
+    public Planner(Ledger ledger, Crypto crypto, long wallMillis) {
+        this.self = ledger.self();
+        this.ledger = ledger;
+        this.crypto = crypto;
+        this.wallMillis = wallMillis;
+    }
+
+    /** Whether planning this may replay the ledger, which the thread that probes must leave to a {@link Rehearsal}. */
+    public static boolean replays(TrustChange change) {
+        return !(change instanceof TrustChange.State<?>
+                || change instanceof TrustChange.SignRules
+                || change instanceof TrustChange.Withdraw);
+    }
+
+    public Plan plan(TrustChange change) {
+        if (change instanceof TrustChange.Recover recovery) {
+            return new Plan(
+                    List.of(),
+                    new RecoveryPlan(ledger, crypto, recovery.phrase(), self, recovery.losses(), wallMillis).entries());
+        } else if (change instanceof TrustChange.Leave) {
+            return Plan.of(List.of(new Event.Left()));
+        }
+        List<? extends Event> events = decide(change);
+        Limit.requireEntries(ledger, events.size());
+        return Plan.of(events);
+    }
+
+    private List<? extends Event> decide(TrustChange change) {
+        if (change instanceof TrustChange.Revoke revocation) {
+            return revoke(revocation);
+        } else if (change instanceof TrustChange.Replace replacement) {
+            return vacate(replacement.revocation());
+        } else if (change instanceof TrustChange.SetRole set) {
+            return setRole(set.member(), set.role());
+        } else if (change instanceof TrustChange.Withdraw withdrawal) {
+            return withdraw(withdrawal.invite());
+        } else if (change instanceof TrustChange.SignRules rules) {
+            return RulesPlan.sign(ledger, rules);
+        } else if (change instanceof TrustChange.State<?> fact) {
+            return FactPlan.state(ledger, fact, wallMillis);
+        }
+        throw new IllegalArgumentException(
+                "there is no plan for " + change.getClass().getSimpleName());
+    }
+
+    private void requireOwner(String what) {
+        if (!ledger.rights().may(self, Act.GOVERN)) {
+            List<NodeId> owners = ledger.rights().owners();
+            throw new ControlPlaneException("only an owner can " + what + ": "
+                    + (owners.isEmpty() ? "none is left; 'weft recover' makes one" : names(owners)));
+        }
+    }
+
+    private NodeRecord known(NodeId node) {
+        return ledger.record(node)
+                .orElseThrow(() -> new ControlPlaneException("there is no node " + node + " in this network"));
+    }
+
+    private NodeRecord other(NodeId node) {
+        if (node.equals(self)) {
+            throw new ControlPlaneException("an owner cannot do that to itself: run this on another owner");
+        }
+        return known(node);
+    }
+
+    /** If the entry at the cut is not held here, the nearest earlier one is the cut. */
+    private List<Event> revoke(TrustChange.Revoke revocation) {
+        return revocation(revocation.member(), revocation.cut())
+                .map(plan -> plan.events(revocation.restored()))
+                .orElse(List.of());
+    }
+
+    /** What a revocation could restore. */
+    public Readmissions readmissions(NodeId target, OptionalLong cut) {
+        return revocation(target, cut).map(RevocationPlan::readmissions).orElse(Readmissions.NONE);
+    }
+
+    /** Empty if a revocation that is at least as strict is in force. */
+    private Optional<RevocationPlan> revocation(NodeId target, OptionalLong cut) {
+        NodeRecord record = known(target);
+        if (target.equals(self)) {
+            throw new ControlPlaneException("a node cannot revoke itself: use 'weft leave' to leave permanently");
+        }
+        if (!ledger.rights().may(self, Act.revoke(target))) {
+            List<NodeId> allowed = ledger.rights().whoMay(Act.revoke(target));
+            throw new ControlPlaneException(record.name()
+                    + (ledger.rights().wasOwner(target)
+                            ? " can only be revoked by an owner: "
+                            : " can only be revoked by an owner, or by whoever invited it, directly or indirectly: ")
+                    + (allowed.isEmpty()
+                            ? "there is no other; 'weft recover' can revoke it with the recovery phrase"
+                            : names(allowed)));
+        }
+        long head = ledger.feeds().headSequence(target);
+        long last = cut.orElse(head);
+        if (last < 1) {
+            throw new ControlPlaneException("the number of the last entry that counts must be at least 1, not " + last);
+        }
+        if (last > ledger.feeds().heldSequence(target)) {
+            // Anyone holding its keys could still write the entries in between.
+            throw new ControlPlaneException("the last entry of " + record.name() + " that is known here has the number "
+                    + head + ": a cut beyond it would let it write more");
+        }
+        Cut end = Revocation.cut(ledger, target, last);
+        Optional<Event> cause = ledger.overruledBy(target).map(EventCodec::decode);
+        boolean isMoreExact =
+                end.isExact() && cause.filter(Revoked.class::isInstance).isPresent() && !ledger.isCutExactly(target);
+        return cause.isPresent() && head <= last && !isMoreExact
+                ? Optional.empty()
+                : Optional.of(new RevocationPlan(ledger, target, end, wallMillis));
+    }
+
+    /** Frees a member's place for a successor. */
+    private List<Event> vacate(TrustChange.Revoke revocation) {
+        requireOwner("replace a member");
+        NodeId member = revocation.member();
+        String name = other(member).name();
+        if (ledger.view().successors().containsKey(member)) {
+            throw new ControlPlaneException(name + " has been replaced already");
+        }
+        List<Event> events = new ArrayList<>(revoke(revocation));
+        if (events.isEmpty()
+                && ledger.overruledBy(member)
+                        .filter(cause -> cause.author().equals(self))
+                        .isEmpty()) {
+            // Another's revocation may turn out to be void, and the member would return beside its successor.
+            events.addAll(Revocation.upTo(ledger, member, ledger.feeds().headSequence(member)));
+        }
+        events.addAll(OwnerInvites.withdrawalsFor(ledger, member));
+        return events.stream().distinct().toList();
+    }
+
+    private List<Event> setRole(NodeId target, Role role) {
+        requireOwner("set roles");
+        NodeRecord record = other(target);
+        if (!ledger.trust().isMember(target)) {
+            throw new ControlPlaneException(
+                    record.name() + " is no longer a member (" + record.status().word() + ")");
+        }
+        if (record.terms().isEphemeral() && role != Role.MEMBER) {
+            throw new ControlPlaneException(record.name() + " is ephemeral, so it can only be a plain member");
+        }
+        return ledger.view().member(target).map(ledger.view().owners()::roleOf).equals(Optional.of(role))
+                ? List.of()
+                : new RolePlan(ledger, record, role, wallMillis).events();
+    }
+
+    /** Gives a network that has no recovery key this one. */
+    public Plan recoveryKey(PublicKey32 key) {
+        if (ledger.recoveryKeys().exists()) {
+            throw new ControlPlaneException("this network has a recovery phrase already, and it cannot be exchanged:"
+                    + " otherwise a thief could do so too");
+        }
+        NodeId founder = ledger.founder().orElseThrow();
+        if (!founder.equals(self)) {
+            throw new ControlPlaneException(
+                    "only the founder, " + names(List.of(founder)) + ", can create the recovery phrase");
+        }
+        requireOwner("create the recovery phrase");
+        return Plan.of(List.of(new RecoveryKey(key)));
+    }
+
+    /** Refuses an invite that this node may not issue, or whose newcomer there would be no room for. */
+    public void requireInvite(JoinTerms terms) {
+        if (ledger.record(self).isEmpty()) {
+            throw new ControlPlaneException("this node has not joined yet, so it cannot invite");
+        } else if (!ledger.rights().may(self, Act.INVITE)) {
+            throw new ControlPlaneException("this node may not invite: it is not an admin. Ask one of: "
+                    + names(ledger.rights().whoMay(Act.INVITE)));
+        } else if (!ledger.rights().may(self, Act.invite(terms))) {
+            throw new ControlPlaneException(
+                    "only an owner can give tags, because they have rights under the network's rules");
+        }
+        Limit.MEMBERS.requireRoom(ledger, wallMillis);
+        Limit.ENTRIES.requireRoom(ledger, wallMillis);
+    }
+
+    /** The same for an invite whose newcomer has this role, or takes another member's place. */
+    public void requireInvite(Role role) {
+        requireOwner(role == Role.OWNER ? "invite an owner" : "replace a member");
+        requireInvite(JoinTerms.NONE);
+        if (role == Role.OWNER) {
+            Limit.OWNERS.requireRoom(ledger, wallMillis);
+            Limit.REMOVALS.requireRoom(ledger, wallMillis);
+        }
+    }
+
+    /**
+     * Members that joined with the invite stay.
+     *
+     * @param name see {@link Invite#name}; a prefix is enough
+     */
+    private List<InviteWithdrawn> withdraw(String name) {
+        Invite invite = find(name.toLowerCase(Locale.ROOT));
+        if (!mayWithdraw(invite)) {
+            throw new ControlPlaneException("this invite can only be withdrawn by " + names(List.of(invite.inviterId()))
+                    + ", who issued it, by whoever invited the issuer, or by an owner");
+        }
+        if (ledger.withdrawal(invite).isPresent()) {
+            throw new ControlPlaneException("this invite has already been withdrawn");
+        }
+        return OwnerInvites.withdrawal(ledger, invite.inviteKey());
+    }
+
+    private Invite find(String name) {
+        List<Invite> found = ledger.feeds().entries().stream()
+                .filter(this::isIssuedByAnAdmin)
+                .map(entry -> ((InviteIssued) EventCodec.decode(entry)).invite())
+                .filter(invite -> invite.name().startsWith(name))
+                .distinct()
+                .toList();
+        if (name.isEmpty() || found.isEmpty()) {
+            throw new ControlPlaneException("no invite is called '" + name + "'. See: weft invite list");
+        }
+        if (found.stream().map(Invite::inviteKey).distinct().count() > 1) {
+            throw new ControlPlaneException(
+                    found.size() + " invites begin with '" + name + "': use a longer prefix. See: weft invite list");
+        }
+        // Another admin may have signed one with the same key.
+        return found.stream().filter(this::mayWithdraw).findFirst().orElse(found.get(0));
+    }
+
+    private boolean mayWithdraw(Invite invite) {
+        return ledger.rights().may(self, Act.withdrawInviteOf(invite.inviterId()));
+    }
+
+    /** Any member can publish another member's invite, or one of its own with the same key. */
+    private boolean isIssuedByAnAdmin(Entry entry) {
+        return entry.kind() == EventCodec.INVITE_ISSUED
+                && EventCodec.decode(entry) instanceof InviteIssued issued
+                && issued.invite().inviterId().equals(entry.author())
+                && ledger.isIssuedWithRight(issued.invite());
+    }
+
+    private String names(List<NodeId> nodes) {
+        return nodes.stream()
+                .map(node -> ledger.record(node).map(NodeRecord::name).orElse(node.shortText()))
+                .collect(Collectors.joining(", "));
+    }
+}

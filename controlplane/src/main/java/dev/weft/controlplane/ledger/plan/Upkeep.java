@@ -1,0 +1,216 @@
+package dev.weft.controlplane.ledger.plan;
+
+import dev.weft.controlplane.Role;
+import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.feed.FeedSet;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.Ledger;
+import dev.weft.controlplane.ledger.NodeRecord;
+import dev.weft.controlplane.ledger.Revocation;
+import dev.weft.controlplane.ledger.event.Event;
+import dev.weft.controlplane.ledger.event.Event.RoleSet;
+import dev.weft.controlplane.ledger.event.Event.Stated;
+import dev.weft.controlplane.ledger.event.Event.TermsMet;
+import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.event.RulesText;
+import dev.weft.controlplane.ledger.trust.Act;
+import dev.weft.controlplane.ledger.trust.FactHistory;
+import dev.weft.controlplane.ledger.trust.PublishedFacts.Slot;
+import dev.weft.controlplane.ledger.trust.Replacements;
+import dev.weft.controlplane.ledger.trust.Statement;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Works out what an agent signs without being asked, so that earlier decisions keep their effect on every member. */
+public final class Upkeep {
+    private final NodeId self;
+    private final Ledger ledger;
+
+    /** This node's promises that it has not kept yet, and the last entry of its feed that they were read from. */
+    private List<OwnerInvites.Promise> promises = List.of();
+
+    private long promisesReadAt;
+
+    public Upkeep(Ledger ledger) {
+        this.self = ledger.self();
+        this.ledger = ledger;
+    }
+
+    /**
+     * What to sign next; ask again afterwards, until it is empty. Call this only once the node holds all that the
+     * members hold.
+     */
+    public List<Event> due(long wallMillis) {
+        List<Supplier<Stream<? extends Event>>> duties = new ArrayList<>(List.of(this::inheritedOffers));
+        if (ledger.rights().may(self, Act.GOVERN)) {
+            duties.addAll(List.of(() -> keptPromises(wallMillis), this::confirmedSuccessors, this::mergedRoles));
+        }
+        // Statements that are still arriving may only seem to be in conflict.
+        if (!ledger.feeds().isCatchingUp(self)
+                && ledger.rights().appointed().stream().noneMatch(ledger.feeds()::isCatchingUp)) {
+            duties.addAll(List.of(this::mergedFacts, this::lostFacts, this::lostRules));
+        }
+        return duties.stream()
+                .map(duty -> duty.get().map(Event.class::cast).toList())
+                .filter(events -> !events.isEmpty())
+                .findFirst()
+                .orElse(List.of());
+    }
+
+    /** An heir takes over the offers of its predecessor. */
+    private Stream<Event> inheritedOffers() {
+        return ledger.record(self).flatMap(own -> own.terms().predecessor()).isEmpty()
+                ? Stream.empty()
+                : ledger.facts().histories().entrySet().stream()
+                        .filter(each -> self.equals(each.getKey().member())
+                                && !each.getValue().fields().isEmpty()
+                                && !each.getValue().heads().get(0).author().equals(self))
+                        .flatMap(each ->
+                                FactPlan.replacing(
+                                        each.getKey(), each.getValue().fields(), each.getValue())
+                                        .stream());
+    }
+
+    /**
+     * Only the issuer makes a newcomer an owner. If another did, a thief's newcomer would stay when the thief is
+     * revoked. A role that an owner has set in the meantime stands.
+     */
+    private Stream<Event> keptPromises(long wallMillis) {
+        long head = ledger.feeds().headSequence(self);
+        if (ledger.feeds().range(self, promisesReadAt + 1, head).stream()
+                .anyMatch(entry -> entry.kind() == EventCodec.INVITE_TERMS || entry.kind() == EventCodec.TERMS_MET)) {
+            promises = OwnerInvites.open(ledger, self);
+        }
+        promisesReadAt = head;
+        for (OwnerInvites.Promise promise : promises) {
+            for (NodeRecord record : ledger.records()) {
+                if (promise.invite().equals(record.invite())
+                        && ledger.withdrawal(promise.invite()).isEmpty()) {
+                    NodeId node = record.id();
+                    Event met = new TermsMet(
+                            promise.terms().inviteKey(), node, promise.terms().replaces());
+                    boolean promotes = promise.terms().owner()
+                            && ledger.overruledBy(node).isEmpty()
+                            && ledger.view().member(node).isPresent()
+                            && ledger.rights().role(node).isEmpty()
+                            && Limit.OWNERS.hasRoom(ledger, wallMillis);
+                    return promotes ? Stream.of(met, RolePlan.roleSet(ledger, node, Role.OWNER)) : Stream.of(met);
+                }
+            }
+        }
+        return Stream.empty();
+    }
+
+    /** Any owner does this, since the issuer may be gone, and agents of version 0.3 wait for it. */
+    private Stream<Event> confirmedSuccessors() {
+        Replacements replacements = ledger.trust().replacements();
+        return Stream.concat(
+                replacements.unconfirmed().stream(),
+                replacements.outrun().stream()
+                        .filter(late -> !late.equals(self))
+                        .flatMap(late ->
+                                Revocation.upTo(ledger, late, ledger.feeds().headSequence(late)).stream()));
+    }
+
+    /**
+     * Older agents follow the highest version, so a party to a conflict repeats its outcome with a higher one. Other
+     * owners do not, or a thief's entries would outlast a recovery under their name.
+     */
+    private Stream<RoleSet> mergedRoles() {
+        return ledger.rights().conflicts().stream()
+                .filter(conflict -> conflict.dividesAgents()
+                        && Stream.of(conflict.demotion(), conflict.promotion())
+                                .anyMatch(change -> change.entry().author().equals(self))
+                        && ledger.rights().removals() < ledger.limits().removals())
+                .map(conflict -> conflict.demotion().set())
+                .filter(set -> !set.target().equals(self))
+                .map(set -> new RoleSet(
+                        set.target(),
+                        set.role(),
+                        ledger.rights().history(set.target()).nextVersion(),
+                        set.upheld()))
+                .filter(set -> set.version() < RoleSet.MAX_VERSION);
+    }
+
+    /** The same for facts. */
+    private Stream<Event> mergedFacts() {
+        return ledger.facts().histories().entrySet().stream()
+                .filter(each -> each.getValue().dividesAgents()
+                        && each.getValue().nextVersion() < Stated.MAX_VERSION
+                        && mayState(each.getKey())
+                        && each.getValue().heads().stream()
+                                .anyMatch(head -> head.author().equals(self)))
+                .flatMap(each -> FactPlan.merging(each.getKey(), each.getValue().fields(), each.getValue()).stream());
+    }
+
+    private boolean mayState(Slot slot) {
+        return slot.member() == null ? ledger.rights().may(self, Act.GOVERN) : self.equals(slot.member());
+    }
+
+    /**
+     * A machine that was restored from a backup signs under numbers that a checkpoint of its earlier run may have
+     * released. Such an entry is younger than that checkpoint, which therefore cannot have meant it.
+     */
+    private List<Entry> lost(int kind) {
+        FeedSet feeds = ledger.feeds();
+        return feeds.links(self).stream()
+                .limit(1)
+                .map(FeedSet.Link::checkpoint)
+                .flatMap(checkpoint -> feeds.range(self, 2, checkpoint.sequence()).stream()
+                        .filter(entry -> entry.kind() == kind && entry.time() > checkpoint.time()))
+                .toList();
+    }
+
+    /** Signs again what a lost statement closed. What it opened stays closed. */
+    private Stream<Event> lostFacts() {
+        Map<Slot, Statement> newest = new LinkedHashMap<>();
+        for (Entry entry : lost(EventCodec.STATED)) {
+            if (EventCodec.decode(entry) instanceof Stated stated) {
+                newest.put(ledger.facts().slot(self, stated), new Statement(entry, stated, Map.of()));
+            }
+        }
+        return newest.entrySet().stream()
+                .filter(each -> mayState(each.getKey()))
+                .flatMap(each -> {
+                    FactHistory history = ledger.facts().history(each.getKey());
+                    Statement lost = each.getValue();
+                    boolean isSettled = history.fields().isEmpty()
+                            || history.statements().stream()
+                                    .anyMatch(other -> other.author().equals(self)
+                                            && other.entry().time()
+                                                    >= lost.entry().time());
+                    return isSettled
+                            ? Stream.empty()
+                            : FactPlan.merging(
+                                    each.getKey(),
+                                    history.stricter(
+                                            history.fields(), lost.stated().fields()),
+                                    history)
+                                    .stream();
+                });
+    }
+
+    /** Lost rules apply beside those of the earlier run, as they do on two branches that both count. */
+    private Stream<Event> lostRules() {
+        List<Entry> lost = lost(EventCodec.ACCESS_RULES);
+        if (lost.isEmpty()
+                || ledger.feeds().counting(self).stream()
+                        .anyMatch(entry -> entry.kind() == EventCodec.ACCESS_RULES
+                                && entry.time() >= lost.get(lost.size() - 1).time()
+                                && !lost.contains(entry))
+                || !ledger.rights().may(self, Act.GOVERN)) {
+            return Stream.empty();
+        }
+        return RulesPlan.beside(
+                ledger,
+                ledger.publishedRules().networkRulesIn(self, lost).stream()
+                        .map(RulesText::withoutPlace)
+                        .filter(text -> !text.isEmpty())
+                        .toList())
+                .stream();
+    }
+}

@@ -1,0 +1,38 @@
+package dev.weft.controlplane.ledger.trust;
+
+import dev.weft.controlplane.ledger.event.Event;
+import dev.weft.controlplane.ledger.event.LedgerLimits;
+
+/**
+ * The limits that bear on authority. All members must use the same, so only tests choose others than {@link #DEFAULT}.
+ *
+ * @param members in any state
+ * @param owners present and former ones; the most junior appointments beyond this have no effect
+ * @param removals revocations and demotions of owners; beyond this, only those of the recovery key have an effect
+ * @param upheld the decisions that one demotion can leave in force
+ * @param checkpointPlaces the entries that one checkpoint names, at least 4
+ * @param keptDecisions of one author; must be below what a chain of checkpoints can name
+ * @see LedgerLimits
+ */
+public record Limits(
+        int members,
+        int owners,
+        int removals,
+        int upheld,
+        int ownFacts,
+        int ownersFacts,
+        int checkpointPlaces,
+        int keptDecisions,
+        int entriesPerAuthor) {
+
+    public static final Limits DEFAULT = new Limits(
+            LedgerLimits.MAX_MEMBERS,
+            256,
+            256,
+            Event.RoleSet.MAX_UPHELD,
+            LedgerLimits.MAX_OWN_FACTS,
+            LedgerLimits.MAX_OWNERS_FACTS,
+            Event.Checkpoint.MAX_KEPT,
+            LedgerLimits.MAX_KEPT_DECISIONS,
+            LedgerLimits.MAX_ENTRIES_PER_AUTHOR);
+}

@@ -1,0 +1,44 @@
+package dev.weft.controlplane.ledger.trust;
+
+import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.event.Event.Stated;
+import dev.weft.controlplane.ledger.event.Event.Superseding;
+import java.util.Comparator;
+import java.util.Map;
+
+/**
+ * An entry that states a fact or removes it.
+ *
+ * @param namings the entries of its author that say what it replaces
+ */
+public record Statement(Entry entry, Stated stated, Map<Entry, Superseding> namings) {
+    /** The order by which agents before version 0.5 judge: the greatest is in force. */
+    static final Comparator<Statement> ORDER = Comparator.comparingLong(
+                    (Statement statement) -> statement.stated().version())
+            .thenComparing(statement -> statement.stated().isRemoval())
+            .thenComparingLong(statement -> statement.entry().time())
+            .thenComparingLong(statement -> statement.entry().shortHash());
+
+    public NodeId author() {
+        return entry.author();
+    }
+
+    /** Whether an agent before version 0.5 wrote it. It names nothing, and replaces all that precede it. */
+    boolean isByOlderAgent() {
+        return stated.version() % Stated.VERSION_STEP != 0;
+    }
+
+    boolean isMerge() {
+        return namings.values().stream().anyMatch(Superseding::isMerge);
+    }
+
+    boolean replaces(Statement other) {
+        return isByOlderAgent()
+                ? ORDER.compare(this, other) > 0
+                : !entry.equals(other.entry)
+                        && stated.version() >= other.stated.version()
+                        && namings.values().stream()
+                                .anyMatch(naming -> naming.replaced().contains(other.entry.shortHash()));
+    }
+}
