@@ -1,5 +1,7 @@
 package dev.weft.controlplane.ledger.plan;
 
+import dev.weft.controlplane.feed.FeedSet;
+import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Role;
@@ -86,6 +88,7 @@ public final class RolePlan {
     private static List<Long> toUphold(Ledger ledger, NodeId member, Role role) {
         Set<Long> rules = ledger.publishedRules().networkRulesBy(member);
         Set<Entry> facts = ledger.facts().restingOn(member);
+        Map<PublicKey32, List<NodeId>> issuers = issuers(ledger.feeds());
         List<Long> upheld = new ArrayList<>();
         for (Entry entry : ledger.feeds().counting(member)) {
             Event event = EventCodec.decode(entry);
@@ -98,7 +101,7 @@ public final class RolePlan {
                         && ledger.rights().permits(invite)) {
                     upheld.add(Rights.hashOf(invite));
                 }
-            } else if (isAdminsDecision(ledger, entry, event)
+            } else if (isAdminsDecision(ledger.rights(), entry, event, issuers)
                     ? role == Role.MEMBER
                     : ledger.rights().isByOwner(entry)
                             && (event instanceof Event.Decision
@@ -114,15 +117,26 @@ public final class RolePlan {
     }
 
     /** Whether the entry is in force, and would be if its author were no more than an admin. */
-    private static boolean isAdminsDecision(Ledger ledger, Entry entry, Event event) {
+    private static boolean isAdminsDecision(Rights rights, Entry entry, Event event, Map<PublicKey32, List<NodeId>> issuers) {
         if (event instanceof Revoked revoked) {
-            return ledger.rights().permitsAsAdmin(entry, Act.revoke(revoked.target()));
+            return rights.permitsAsAdmin(entry, Act.revoke(revoked.target()));
         }
         return event instanceof InviteWithdrawn withdrawn
-                && ledger.feeds().authors().stream()
-                        .filter(issuer -> ledger.rights().permitsAsAdmin(entry, Act.withdrawInviteOf(issuer)))
-                        .flatMap(issuer -> ledger.feeds().counting(issuer).stream())
-                        .anyMatch(other -> Trust.isIssueOf(other, withdrawn.inviteKey()));
+                && issuers.getOrDefault(withdrawn.inviteKey(), List.of()).stream()
+                        .anyMatch(issuer -> rights.permitsAsAdmin(entry, Act.withdrawInviteOf(issuer)));
+    }
+
+    /** Those who have published an invite with each key. */
+    private static Map<PublicKey32, List<NodeId>> issuers(FeedSet feeds) {
+        Map<PublicKey32, List<NodeId>> issuers = new HashMap<>();
+        for (NodeId author : feeds.authors()) {
+            for (Entry entry : feeds.counting(author)) {
+                if (entry.kind() == EventCodec.INVITE_ISSUED && EventCodec.decode(entry) instanceof InviteIssued issued) {
+                    issuers.computeIfAbsent(issued.invite().inviteKey(), key -> new ArrayList<>()).add(author);
+                }
+            }
+        }
+        return issuers;
     }
 
     /** The events to sign, in this order. */

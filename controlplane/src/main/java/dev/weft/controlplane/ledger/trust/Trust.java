@@ -557,8 +557,7 @@ public final class Trust {
                 || !feeds.isWhole(inviter, cut);
     }
 
-    /** Whether the entry publishes an invite with this key. */
-    public static boolean isIssueOf(Entry entry, PublicKey32 inviteKey) {
+    private static boolean isIssueOf(Entry entry, PublicKey32 inviteKey) {
         return entry.kind() == EventCodec.INVITE_ISSUED
                 && EventCodec.decode(entry) instanceof InviteIssued issued
                 && issued.invite().inviteKey().equals(inviteKey);
