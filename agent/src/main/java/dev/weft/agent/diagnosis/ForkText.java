@@ -16,7 +16,10 @@ public final class ForkText {
                 + count(times.size())
                 + " entries number " + entry + " (" + String.join(", ", times) + "): its state was "
                 + "cloned or restored from an old backup.";
-        if (isRevoked) {
+        if (isRevoked && isForkedOut && isSelf) {
+            // The others may have refused the last fork, and the finding about its membership has the remedy.
+            return what;
+        } else if (isRevoked) {
             return what
                     + (isForkedOut
                             ? " Its feed has forked too often, so it is out, and so is every machine that joined through it."

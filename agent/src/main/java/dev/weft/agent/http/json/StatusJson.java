@@ -72,6 +72,7 @@ public record StatusJson(
                                         fork.name(),
                                         fork.self(),
                                         fork.status().equals("revoked"),
+                                        false,
                                         fork.entry(),
                                         fork.times()))))
                 .filter(finding -> !finding.evidence().isEmpty())

@@ -1,14 +1,14 @@
 package dev.weft.controlplane.ledger.plan;
 
-import dev.weft.controlplane.feed.FeedSet;
-import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.NodeRecord;
 import dev.weft.controlplane.ledger.event.Event;
@@ -21,7 +21,6 @@ import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.trust.Act;
 import dev.weft.controlplane.ledger.trust.Rights;
 import dev.weft.controlplane.ledger.trust.RoleHistory;
-import dev.weft.controlplane.ledger.trust.Trust;
 import dev.weft.controlplane.rules.MemberNames;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -117,7 +116,8 @@ public final class RolePlan {
     }
 
     /** Whether the entry is in force, and would be if its author were no more than an admin. */
-    private static boolean isAdminsDecision(Rights rights, Entry entry, Event event, Map<PublicKey32, List<NodeId>> issuers) {
+    private static boolean isAdminsDecision(
+            Rights rights, Entry entry, Event event, Map<PublicKey32, List<NodeId>> issuers) {
         if (event instanceof Revoked revoked) {
             return rights.permitsAsAdmin(entry, Act.revoke(revoked.target()));
         }
@@ -131,8 +131,10 @@ public final class RolePlan {
         Map<PublicKey32, List<NodeId>> issuers = new HashMap<>();
         for (NodeId author : feeds.authors()) {
             for (Entry entry : feeds.counting(author)) {
-                if (entry.kind() == EventCodec.INVITE_ISSUED && EventCodec.decode(entry) instanceof InviteIssued issued) {
-                    issuers.computeIfAbsent(issued.invite().inviteKey(), key -> new ArrayList<>()).add(author);
+                if (entry.kind() == EventCodec.INVITE_ISSUED
+                        && EventCodec.decode(entry) instanceof InviteIssued issued) {
+                    issuers.computeIfAbsent(issued.invite().inviteKey(), key -> new ArrayList<>())
+                            .add(author);
                 }
             }
         }

@@ -679,6 +679,7 @@ public final class NodeCore {
             if (phase == Phase.RECOVERING && startup != null && verdict.isEarly() && entry.hasValidSignature(crypto)) {
                 if (verdict == Verdict.DETACHED) {
                     startup.contradicted();
+                    sealed.startSession(Math.max(ownHead(), entry.sequence()) + 1);
                 }
                 startup.proven(entry.sequence(), clock.millis());
             } else if (phase == Phase.RUNNING && entry.hasValidSignature(crypto)) {

@@ -14,8 +14,8 @@ import java.util.Set;
  *
  * <p>Once the node sees one of its own entries that it lacks, it waits as long as a peer keeps presenting it: writing
  * would fork the feed, and that peer can supply the earlier entries. When no peer presents it any more, they may be
- * unobtainable. If the feed has already forked, the node does not wait, since it cannot get the conflicting entries
- * until it is allowed to request them.
+ * unobtainable. The answers to introductions cannot supply the other branches of a forked feed, so the node then begins
+ * its session early and requests them. Otherwise every further restore would add a fork.
  */
 public final class Startup {
     public static final int ENOUGH_ANSWERS = 3;
@@ -73,7 +73,10 @@ public final class Startup {
         provenAt = now;
     }
 
-    /** Records that an entry of this node's feed contradicts a local one, so writing cannot make things worse. */
+    /**
+     * Records that an entry of this node's feed contradicts a local one, so that no answer may ever bring those before
+     * it.
+     */
     public void contradicted() {
         forked = true;
     }
@@ -83,7 +86,7 @@ public final class Startup {
         if (proving) {
             return false;
         }
-        patient = highestReported > ownHead && !forked;
+        patient = highestReported > ownHead;
         if (patient) {
             return now >= patientDeadline;
         }

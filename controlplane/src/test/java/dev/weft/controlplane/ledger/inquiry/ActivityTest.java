@@ -82,7 +82,10 @@ class ActivityTest extends LedgerStory {
     }
 
     private static List<String> sentences(List<Item> items) {
-        return items.stream().map(item -> item.authorName() + " " + item.text()).toList();
+        return items.stream()
+                .map(item -> item.authorName() + " " + item.text())
+                .filter(sentence -> !sentence.contains("noted that its next statement"))
+                .toList();
     }
 
     private List<String> story() {

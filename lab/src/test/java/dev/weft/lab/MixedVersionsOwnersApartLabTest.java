@@ -1,0 +1,76 @@
+package dev.weft.lab;
+
+import static dev.weft.lab.Office.DEVICE;
+import static dev.weft.lab.Office.OWNER;
+import static dev.weft.lab.Office.ROUTER;
+import static dev.weft.lab.Office.SERVER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.controlplane.EarlierVersion;
+import dev.weft.lab.process.Launcher;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * The owners node1 and node2 decide while they cannot hear each other. The phone's gateway, node3, runs version 0.4.
+ */
+@Tag("lab")
+@Timeout(300)
+class MixedVersionsOwnersApartLabTest {
+    /** @param oldOwner the owner that runs version 0.4 too; 0 for neither */
+    @ParameterizedTest
+    @ValueSource(ints = {0, OWNER, ROUTER})
+    void aRemovedPhoneAndADemotedAdminStayThatWayAfterTheHeal(int oldOwner, @TempDir Path scratch) throws IOException {
+        Launcher old = new Launcher(EarlierVersion.weft("0.4"));
+        try (Office office = new Office("apart", scratch, old)) {
+            if (oldOwner != 0) {
+                office.network.stop(oldOwner);
+                office.network.runFromNowOn(old);
+                office.network.start(oldOwner);
+                office.network.runFromNowOn(Launcher.find());
+            }
+            office.type(OWNER, "weft role set node2 owner");
+            office.type(OWNER, "weft role set node3 admin");
+            office.connectDevice("weft guest add phone --via node3", SERVER);
+            office.awaitReach(DEVICE, office.address(SERVER));
+            office.settle();
+
+            office.network.lab.changeFaults(
+                    faults -> faults.withGroups(List.of(List.of(OWNER, SERVER, DEVICE), List.of(ROUTER))));
+            office.type(ROUTER, "weft guest set phone --expires 30d");
+            office.type(ROUTER, "weft guest set phone --expires 60d");
+            office.type(ROUTER, "weft role set node3 member");
+            office.type(ROUTER, "weft role set node3 admin");
+            office.type(OWNER, "weft revoke phone");
+            office.type(OWNER, "weft role set node3 member");
+            office.awaitClosed(DEVICE, office.address(SERVER));
+            office.network.heal();
+            office.network.await(OWNER, "all are alive", () -> office.network.mesh.allAlive(Office.MEMBERS));
+            office.settle();
+
+            for (int node : Office.MEMBERS) {
+                assertThat(office.list(node, "guests"))
+                        .as("guests on node%d", node)
+                        .isEmpty();
+                assertThat(office.list(node, "members"))
+                        .filteredOn(member -> member.path("name").asText().equals("node3"))
+                        .extracting(member -> member.path("role").asText())
+                        .as("role on node%d", node)
+                        .containsExactly("member");
+            }
+            assertThat(office.network.mesh.pings(DEVICE, office.address(SERVER)))
+                    .isFalse();
+            if (oldOwner != ROUTER) {
+                Eventually.holds(() -> assertThat(
+                                office.attempt(ROUTER, "weft status").output().replaceAll("\\s+", " "))
+                        .contains("the guest phone was changed twice", "the lesser role holds"));
+            }
+        }
+    }
+}
