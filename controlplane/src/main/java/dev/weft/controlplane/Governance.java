@@ -46,6 +46,11 @@ public interface Governance {
         return unsupported();
     }
 
+    /** Signs the entries that a {@link #preview} of this change tries. For a leave, use {@link ControlPlane#leave}. */
+    default CompletableFuture<View> sign(TrustChange change) {
+        return unsupported();
+    }
+
     /** Like {@link ControlPlane#revoke}, but can also restore what an owner has removed after the cut. */
     default CompletableFuture<View> revoke(TrustChange.Revoke revocation) {
         return unsupported();

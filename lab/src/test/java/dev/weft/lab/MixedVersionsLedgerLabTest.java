@@ -15,7 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each released version decides all that it can. Today's then reads that ledger, and finds the same in force. */
+/** Each released version decides all that it can. Today's then reads that ledger, and finds the same in force.
+ * Version 0.1 had only members, which {@link MixedVersionsLabTest} compares. */
 @Tag("lab")
 @Timeout(300)
 class MixedVersionsLedgerLabTest {
@@ -27,14 +28,14 @@ class MixedVersionsLedgerLabTest {
             "routes", List.of("range", "approvedBy"));
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 4})
+    @ValueSource(ints = {2, 3, 4})
     void storedLedgerKeepsItsMeaning(int minor, @TempDir Path scratch) {
         try (LivingNetwork network =
                 new LivingNetwork("ledgers", 4, scratch, new Launcher(EarlierVersion.weft("0." + minor)))) {
             decide(network, minor);
             List<String> lists = minor >= 3
                     ? List.copyOf(COMPARED.keySet())
-                    : minor == 2 ? List.of("members", "rules") : List.of("members");
+                    : List.of("members", "rules");
             Map<String, JsonNode> before = read(network, lists);
             List.of(1, 2, 3, 4).forEach(network::powerOff);
 
@@ -72,10 +73,8 @@ class MixedVersionsLedgerLabTest {
         network.install(3, 2, false);
         network.install(4, 2, false);
         network.weft(2, "revoke", "node4", "--yes");
-        if (minor >= 2) {
             network.weft(1, "rules", "apply", network.file("deny node3 to node1"));
             network.weft(1, "rules", "apply", network.file("deny node3 to node2 port 7001"));
-        }
         if (minor >= 3) {
             network.weft(1, "role", "set", "node2", "owner");
             network.weft(1, "role", "set", "node3", "admin");
@@ -83,7 +82,7 @@ class MixedVersionsLedgerLabTest {
             network.weft(1, "role", "set", "node3", "admin");
             network.weft(1, "name", "add", "nas", "192.168.1.20");
             network.weft(1, "name", "add", "printer", "192.168.1.21");
-            network.weft(1, "route", "offer", "192.168.1.0/24");
+            network.weft(1, "route", "add", "192.168.1.0/24");
             network.weft(1, "guest", "add", "phone", "--endpoint", "198.18.0.1", "--output", "-");
             awaitSameLedger(network);
             network.weft(2, "name", "remove", "nas");

@@ -65,7 +65,7 @@ final class NameRoutes {
     private void state(Context context, TrustChange.State<NamedHost> fact) throws IOException {
         Answers.json(
                 context,
-                list(Routes.await(agent.controlPlane().governance().state(fact.topic(), fact.key(), fact.value()))));
+                list(Routes.await(agent.controlPlane().governance().sign(fact))));
     }
 
     private NamesJson list(View view) {

@@ -59,16 +59,6 @@ final class RulesPreviewRoutes {
         List<String> notes = new ArrayList<>(check.notes());
         check.open().forEach(member -> notes.add(member + " stays open, as its agent is older"));
         check.cut().forEach(connection -> notes.add("an open connection would end: " + connection));
-        Snapshot snapshot = agent.controlPlane().snapshot();
-        boolean onlyOwn = Boolean.TRUE.equals(request.own());
-        NodeId author = !onlyOwn && snapshot.view().owners().contains(snapshot.self())
-                ? Objects.requireNonNullElse(snapshot.view().owners().founder(), snapshot.self())
-                : snapshot.self();
-        String signed = SignedText.write(
-                agent.rules().rulebook(snapshot).parse(text, author, snapshot.view()), snapshot.view());
-        return DryRun.of(
-                agent,
-                List.of(new TrustChange.SignRules(signed, trialSeconds == null ? 0 : trialSeconds * 1_000, onlyOwn)),
-                notes);
+        return DryRun.of(agent, List.of(agent.rules().toSign(request, agent.controlPlane().snapshot())), notes);
     }
 }

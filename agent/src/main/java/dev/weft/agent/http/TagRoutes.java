@@ -84,11 +84,7 @@ final class TagRoutes {
     /** One at a time, since each request signs an edited copy of the rules. */
     private synchronized void set(TagsRequestJson request) {
         for (TrustChange change : plan(agent, request).changes()) {
-            if (change instanceof TrustChange.SignRules rules) {
-                Routes.await(agent.controlPlane().signRules(rules.text(), 0));
-            } else {
-                Statements.sign(agent.controlPlane(), List.of(change));
-            }
+            Routes.await(agent.controlPlane().governance().sign(change));
         }
         agent.routing().catchUp();
     }

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Writes facts into the ledger. */
+/** Writes facts and rules into the ledger. */
 public final class Statements {
     private static final long SIGN_WITHIN_SECONDS = 15;
 
@@ -21,29 +21,17 @@ public final class Statements {
      * @param value null to withdraw the fact
      */
     public static <T> void state(ControlPlane controlPlane, Topic<T> topic, String key, @Nullable T value) {
-        await(controlPlane.governance().state(topic, key, value));
+        sign(controlPlane, List.of(new TrustChange.State<>(topic, key, value)));
     }
 
-    /** Signs facts and rules one after the other, and returns once all are stored. */
+    /** Signs the changes one after the other, and returns once all are stored. */
     public static void sign(ControlPlane controlPlane, List<TrustChange> changes) {
-        for (TrustChange change : changes) {
-            if (change instanceof TrustChange.SignRules rules) {
-                await(
-                        rules.onlyOwn()
-                                ? controlPlane.governance().signOwnRules(rules.text(), rules.trialMillis())
-                                : controlPlane.signRules(rules.text(), rules.trialMillis()));
-            } else {
-                state(controlPlane, (TrustChange.State<?>) change);
-            }
-        }
+        changes.forEach(change -> await(controlPlane.governance().sign(change)));
     }
 
-    private static <T> void state(ControlPlane controlPlane, TrustChange.State<T> fact) {
-        state(controlPlane, fact.topic(), fact.key(), fact.value());
-    }
 
     /** Returns once the entry is stored, or throws what has kept it from being signed. */
-    public static void await(CompletableFuture<?> signed) {
+    private static void await(CompletableFuture<?> signed) {
         try {
             signed.orTimeout(SIGN_WITHIN_SECONDS, TimeUnit.SECONDS).join();
         } catch (CompletionException e) {

@@ -1,5 +1,10 @@
 package dev.weft.agent.rules;
 
+import java.util.Objects;
+import dev.weft.controlplane.rules.RuleException;
+import dev.weft.controlplane.rules.RuleFile;
+import dev.weft.controlplane.rules.SignedText;
+import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.rules.Protocol;
 import dev.weft.controlplane.rules.Rulebook;
@@ -18,6 +23,19 @@ public interface RulesControl {
 
     /** Reports what the rules would change, without signing them. */
     RulesCheckJson check(RulesRequestJson request);
+
+    /** What {@link #apply} signs, and a preview tries. */
+    default TrustChange.SignRules toSign(RulesRequestJson request, Snapshot snapshot) {
+        boolean onlyOwn = SignedRulesControl.isOnlyOwn(request);
+        try {
+            RuleFile file = rulebook(snapshot)
+                    .parse(Objects.requireNonNullElse(request.text(), ""), SignedRulesControl.author(snapshot, onlyOwn), snapshot.view());
+            return new TrustChange.SignRules(
+                    SignedText.write(file, snapshot.view()), Objects.requireNonNullElse(request.trialSeconds(), 0L) * 1_000, onlyOwn);
+        } catch (RuleException e) {
+            throw new IllegalArgumentException(e.in(Objects.requireNonNullElse(request.file(), "rules")), e);
+        }
+    }
 
     /** Signs the rules, replacing those that this machine signed earlier. */
     RulesJson apply(RulesRequestJson request);

@@ -1,5 +1,6 @@
 package dev.weft.agent.rules;
 
+import dev.weft.controlplane.TrustChange;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Health;
 import dev.weft.agent.os.machine.Connection;
@@ -143,13 +144,13 @@ public final class SignedRulesControl implements RulesControl {
     }
 
     /** Under whose id this machine's rules stand: an owner's are the network's, which stand under the founder's. */
-    private static NodeId author(Snapshot snapshot, boolean onlyOwn) {
+    static NodeId author(Snapshot snapshot, boolean onlyOwn) {
         Owners owners = snapshot.view().owners();
         NodeId founder = owners.founder();
         return founder != null && !onlyOwn && owners.contains(snapshot.self()) ? founder : snapshot.self();
     }
 
-    private static boolean isOnlyOwn(RulesRequestJson request) {
+    static boolean isOnlyOwn(RulesRequestJson request) {
         return Boolean.TRUE.equals(request.own());
     }
 
@@ -199,7 +200,7 @@ public final class SignedRulesControl implements RulesControl {
         Rulebook now = access.rulebook(snapshot);
         // Judged in the form that others would read.
         AuthorRules draft = new AuthorRules(
-                author(snapshot, isOnlyOwn(request)), RuleFile.parseSigned(textToSign(request, snapshot)), null);
+                author(snapshot, isOnlyOwn(request)), RuleFile.parseSigned(toSign(request, snapshot).text()), null);
         Rulebook then = now.with(draft);
         Incoming own = then.into(snapshot.self());
         MemberNames names = new MemberNames(view);
@@ -226,32 +227,13 @@ public final class SignedRulesControl implements RulesControl {
                 List.of());
     }
 
-    private String textToSign(RulesRequestJson request, Snapshot snapshot) {
-        try {
-            String text = Objects.requireNonNullElse(request.text(), "");
-            return SignedText.write(
-                    access.rulebook(snapshot).parse(text, author(snapshot, isOnlyOwn(request)), snapshot.view()),
-                    snapshot.view());
-        } catch (RuleException e) {
-            throw new IllegalArgumentException(e.in(Objects.requireNonNullElse(request.file(), "rules")), e);
-        }
-    }
 
     @Override
     public RulesJson apply(RulesRequestJson request) {
-        sign(
-                textToSign(request, controlPlane.snapshot()),
-                request.trialSeconds() == null ? 0 : request.trialSeconds(),
-                isOnlyOwn(request));
+        Statements.sign(controlPlane, List.of(toSign(request, controlPlane.snapshot())));
         return state();
     }
 
-    private void sign(String text, long trialSeconds, boolean onlyOwn) {
-        Statements.await(
-                onlyOwn
-                        ? controlPlane.governance().signOwnRules(text, trialSeconds * 1_000)
-                        : controlPlane.signRules(text, trialSeconds * 1_000));
-    }
 
     @Override
     public RulesJson keep() {
@@ -265,7 +247,7 @@ public final class SignedRulesControl implements RulesControl {
                 .orElseThrow(
                         () -> new ControlPlaneException("no rules of this machine are on trial now; a trial that is"
                                 + " over leaves nothing: apply them again"));
-        sign(SignedText.write(trial.file(), snapshot.view()), 0, !trial.author().equals(author(snapshot, false)));
+        Statements.sign(controlPlane, List.of(new TrustChange.SignRules(SignedText.write(trial.file(), snapshot.view()), 0, !trial.author().equals(author(snapshot, false)))));
         return state();
     }
 

@@ -143,6 +143,17 @@ public final class FakeControlPlane implements ControlPlane {
         }
 
         @Override
+        public CompletableFuture<View> sign(TrustChange change) {
+            return change instanceof TrustChange.SignRules rules
+                    ? rules.onlyOwn() ? signOwnRules(rules.text(), 0) : decide(followed -> followed.signRules(rules.text()))
+                    : state((TrustChange.State<?>) change);
+        }
+
+        private <T> CompletableFuture<View> state(TrustChange.State<T> fact) {
+            return state(fact.topic(), fact.key(), fact.value());
+        }
+
+        @Override
         public CompletableFuture<View> revoke(TrustChange.Revoke revocation) {
             Readmissions some = revocation.restored();
             return FakeControlPlane.this
