@@ -18,6 +18,10 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +49,7 @@ final class EventLoop {
     private static final long STATUS_ALONE_MILLIS = 3_000;
 
     private static final long STOP_MILLIS = 5_000;
+    private static final long IDLE_ANSWERS_MILLIS = 60_000;
 
     private final UdpSockets sockets;
     private final NodeCore core;
@@ -58,6 +63,14 @@ final class EventLoop {
     private final AtomicLong submitted = new AtomicLong();
     private final UdpSockets.Receiver receiver = new CoreReceiver();
     private final Thread thread;
+
+    /**
+     * Completes the futures of commands, in order. What a caller chains to a future runs on the thread that completes
+     * it, which therefore must not be the one that probes.
+     */
+    private final Executor answers = new ThreadPoolExecutor(
+            0, 1, IDLE_ANSWERS_MILLIS, TimeUnit.MILLISECONDS, new LinkedBlockingQueue<>(), EventLoop::answeringThread);
+
     private volatile boolean stopping;
     private long statusFrom;
     private boolean statusNews;
@@ -87,6 +100,12 @@ final class EventLoop {
         this.thread = new Thread(this::run, "weft-nodeplane");
     }
 
+    private static Thread answeringThread(Runnable work) {
+        Thread answering = new Thread(work, "weft-answers");
+        answering.setDaemon(true);
+        return answering;
+    }
+
     static EventLoop bind(InetSocketAddress listen, NodeCore core, FeedStore store, Publisher publisher) {
         return new EventLoop(UdpSockets.bind(listen), core, store, publisher);
     }
@@ -113,6 +132,7 @@ final class EventLoop {
         long number = submitted.incrementAndGet();
         unanswered.put(number, result);
         boolean accepted = !stopping
+                && unanswered.size() <= MAX_COMMANDS
                 && commands.offer(() -> {
                     try {
                         Moment now = SystemTime.now();
@@ -124,17 +144,15 @@ final class EventLoop {
                         if (step.viewChanged()) {
                             publish();
                         }
-                        result.complete(value);
+                        answer(number, () -> result.complete(value));
                     } catch (ControlPlaneException | IllegalArgumentException e) {
-                        result.completeExceptionally(e);
+                        answer(number, () -> result.completeExceptionally(e));
                     } catch (StoreException e) {
-                        result.completeExceptionally(e);
+                        answer(number, () -> result.completeExceptionally(e));
                         throw e;
                     } catch (RuntimeException e) {
                         guard.failed("command", e);
-                        result.completeExceptionally(e);
-                    } finally {
-                        unanswered.remove(number);
+                        answer(number, () -> result.completeExceptionally(e));
                     }
                 });
         if (!accepted) {
@@ -143,6 +161,14 @@ final class EventLoop {
         }
         sockets.wakeUp();
         return result;
+    }
+
+    /** A command counts towards {@link #MAX_COMMANDS} until its answer is delivered, which bounds their queue. */
+    private void answer(long number, Runnable completion) {
+        answers.execute(() -> {
+            unanswered.remove(number);
+            completion.run();
+        });
     }
 
     /** Completes when a leaving node has told the others. */
@@ -206,7 +232,8 @@ final class EventLoop {
     private void failUnanswered(String failure) {
         ControlPlaneException ended = new ControlPlaneException(
                 failure.isEmpty() ? "the control plane was stopped" : "the control plane has failed: " + failure);
-        unanswered.values().forEach(result -> result.completeExceptionally(ended));
+        // The answers that are on their way come first.
+        answers.execute(() -> unanswered.values().forEach(result -> result.completeExceptionally(ended)));
         gone.completeExceptionally(ended);
     }
 

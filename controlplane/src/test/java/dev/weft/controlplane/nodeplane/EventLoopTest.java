@@ -26,6 +26,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -136,6 +137,23 @@ class EventLoopTest {
                     .isEqualTo("well");
             await(() -> running.failures() == 3);
             assertThat(running.loop.failure()).isNotDone();
+        }
+    }
+
+    @Test
+    void whatACallerChainsToAnAnswerDoesNotRunOnTheProbingThread() throws Exception {
+        try (Running running = start(() -> null)) {
+            for (boolean fails : List.of(false, true)) {
+                CompletableFuture<Void> chained = new CompletableFuture<>();
+                CompletableFuture<String> thread = running.loop
+                        .submit(now -> {
+                            chained.join();
+                            return fails ? Integer.parseInt("refused") : 0;
+                        })
+                        .handle((value, failure) -> Thread.currentThread().getName());
+                chained.complete(null);
+                assertThat(thread.get(5, TimeUnit.SECONDS)).isNotEqualTo("weft-nodeplane");
+            }
         }
     }
 
