@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The point at which a feed ends. With only a number, anyone holding the author's key could write different entries up
@@ -96,12 +97,8 @@ public record Cut(long last, long hash, long first, List<Long> older) {
                 .orElse(null);
         Set<Entry> named = new HashSet<>(held.getOrDefault(1L, List.of()));
         while (at != null && at.sequence() > first) {
-            Entry next = at;
-            named.add(next);
-            at = held.getOrDefault(next.sequence() - 1, List.of()).stream()
-                    .filter(next::follows)
-                    .findFirst()
-                    .orElse(null);
+            named.add(at);
+            at = before(at, held);
         }
         if (at == null) {
             return Optional.empty();
@@ -114,5 +111,14 @@ public record Cut(long last, long hash, long first, List<Long> older) {
                         .filter(entry -> missing.remove(entry.shortHash()))
                         .forEach(named::add));
         return missing.isEmpty() ? Optional.of(named) : Optional.empty();
+    }
+
+    private static @Nullable Entry before(Entry entry, NavigableMap<Long, List<Entry>> held) {
+        for (Entry earlier : held.getOrDefault(entry.sequence() - 1, List.of())) {
+            if (entry.follows(earlier)) {
+                return earlier;
+            }
+        }
+        return null;
     }
 }

@@ -50,6 +50,7 @@ public final class Entry {
     private final int payloadLength;
     private final int bodyLength;
     private final byte[] hash;
+    private final long shortHash;
 
     /** Set before a store hands the entry out, and never after. */
     private boolean isVouchedFor;
@@ -67,6 +68,7 @@ public final class Entry {
         this.payloadLength = payloadLength;
         this.bodyLength = parts.body.length;
         this.hash = Hashes.sha256(wire);
+        this.shortHash = ByteBuffer.wrap(hash).getLong();
     }
 
     /**
@@ -173,7 +175,7 @@ public final class Entry {
 
     /** The first 8 bytes of the hash. */
     public long shortHash() {
-        return ByteBuffer.wrap(hash).getLong();
+        return shortHash;
     }
 
     /** Whether this entry names {@code other} as its predecessor. */

@@ -1,7 +1,6 @@
 package dev.weft.controlplane.feed;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -132,6 +131,11 @@ final class Extent {
         return isLatest ? new Extent(held, rules, cut, named, base, links, last) : this;
     }
 
+    /** The same extent for a copy of the held entries. */
+    Extent over(NavigableMap<Long, List<Entry>> copy, FeedRules itsRules) {
+        return new Extent(copy, itsRules, cut, named, base, links, latest);
+    }
+
     /** The number of the newest checkpoint; 1 when there is none. */
     long base() {
         return base == null ? 1 : base.sequence();
@@ -241,10 +245,7 @@ final class Extent {
     }
 
     List<Entry> counting() {
-        return held.headMap(cut.last(), true).values().stream()
-                .flatMap(Collection::stream)
-                .filter(this::counts)
-                .toList();
+        return Feed.select(held.headMap(cut.last(), true), this::counts);
     }
 
     /**

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All locally held entries of one author. They almost always form one chain. If the author's state was cloned or rolled
@@ -51,6 +52,11 @@ final class Feed {
     private long size;
     private long digest;
 
+    /** The cut that {@link #mayCount} has tried last; null after any change. */
+    private @Nullable Trial trial;
+
+    private record Trial(Cut cut, Optional<Set<Entry>> named) {}
+
     /** Where an entry would go. */
     enum Placement {
         HELD,
@@ -73,6 +79,24 @@ final class Feed {
     Feed(FeedRules rules) {
         this.rules = rules;
         this.extent = Extent.of(held, rules, end);
+    }
+
+    /** A copy that shares nothing that can change. */
+    Feed copy(FeedRules itsRules) {
+        Feed copy = new Feed(itsRules);
+        copy.held.putAll(held);
+        copy.extent = extent.over(copy.held, itsRules);
+        copy.end = end;
+        copy.cut = cut;
+        copy.closed = closed;
+        copy.branches = branches;
+        copy.size = size;
+        copy.digest = digest;
+        if (extent.isTooFar(heldSequence())) {
+            // Its rules may reach further.
+            copy.recount();
+        }
+        return copy;
     }
 
     Placement placementOf(Entry entry) {
@@ -122,11 +146,7 @@ final class Feed {
                 && !(end.isExact() && entry.sequence() == cut)
                 && !extent.isTooFar(entry)
                 && rules.keeps(entry).isEmpty();
-        List<Entry> same = new ArrayList<>(at(entry.sequence()));
-        same.add(entry);
-        same.sort(ORDER);
-        held.put(entry.sequence(), List.copyOf(same));
-        size++;
+        put(entry);
         if (simple) {
             Optional<Entry> overtaken = extent.latest();
             extent = extent.with(entry);
@@ -135,8 +155,29 @@ final class Feed {
                     .filter(latest -> !extent.counts(latest))
                     .map(Entry::shortHash)
                     .orElse(0L);
-        } else if (!extent.isTooFar(entry) || same.size() > 1) {
+        } else if (!extent.isTooFar(entry) || at(entry.sequence()).size() > 1) {
             recount();
+        }
+    }
+
+    /** The same for many entries, of which it works out only once which count. */
+    void addAll(Collection<Entry> entries) {
+        entries.forEach(this::put);
+        recount();
+    }
+
+    private void put(Entry entry) {
+        trial = null;
+        List<Entry> others = held.putIfAbsent(entry.sequence(), List.of(entry));
+        if (others == null) {
+            size++;
+        } else if (!others.contains(entry)) {
+            held.put(
+                    entry.sequence(),
+                    Stream.concat(others.stream(), Stream.of(entry))
+                            .sorted(ORDER)
+                            .toList());
+            size++;
         }
     }
 
@@ -179,6 +220,7 @@ final class Feed {
             }
         });
         size -= gone.size();
+        trial = null;
         return !gone.isEmpty();
     }
 
@@ -215,7 +257,9 @@ final class Feed {
     }
 
     Branches branches(long upTo) {
-        return Branches.of(held.headMap(upTo, true).values());
+        return size == held.size()
+                ? Branches.NONE
+                : Branches.of(held.headMap(upTo, true).values());
     }
 
     /** The same up to the cut, if these entries were held too. */
@@ -230,6 +274,7 @@ final class Feed {
         end = newEnd;
         cut = newEnd.last();
         closed = close;
+        trial = null;
         recount();
     }
 
@@ -265,7 +310,7 @@ final class Feed {
 
     /** All held entries, visible or not, in {@link #ORDER}. */
     List<Entry> held() {
-        return held.values().stream().flatMap(Collection::stream).toList();
+        return select(held, entry -> true);
     }
 
     /** @param namesAll whether to name every entry that matters, since the checkpoint that kept them may be gone */
@@ -310,10 +355,22 @@ final class Feed {
         long last = Math.min(to, cut);
         return from > last
                 ? List.of()
-                : held.subMap(from, true, last, true).values().stream()
-                        .flatMap(Collection::stream)
-                        .filter(entry -> closed ? isProofOfClosure(entry) : !isSettled() || extent.counts(entry))
-                        .toList();
+                : select(
+                        held.subMap(from, true, last, true),
+                        entry -> closed ? isProofOfClosure(entry) : !isSettled() || extent.counts(entry));
+    }
+
+    /** Every pass over a ledger comes through here, and a stream of streams takes several times as long. */
+    static List<Entry> select(Map<Long, List<Entry>> byNumber, Predicate<Entry> wanted) {
+        List<Entry> selected = new ArrayList<>();
+        for (List<Entry> same : byNumber.values()) {
+            for (int i = 0; i < same.size(); i++) {
+                if (wanted.test(same.get(i))) {
+                    selected.add(same.get(i));
+                }
+            }
+        }
+        return Collections.unmodifiableList(selected);
     }
 
     /** Includes the newest checkpoint: a node with only the first entry could not use proofs far past it. */
@@ -369,9 +426,15 @@ final class Feed {
      * tries, so it avoids computing their extents, which decodes the feed.
      */
     boolean mayCount(Entry entry, Cut withCut) {
-        return withCut.equals(end)
-                ? extent.mayCount(entry)
-                : withCut.named(held).map(named -> named.contains(entry)).orElse(entry.sequence() <= withCut.last());
+        if (withCut.equals(end)) {
+            return extent.mayCount(entry);
+        }
+        Trial known = trial;
+        if (known == null || !known.cut().equals(withCut)) {
+            known = new Trial(withCut, withCut.named(held));
+            trial = known;
+        }
+        return known.named().map(named -> named.contains(entry)).orElse(entry.sequence() <= withCut.last());
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.weft.controlplane.feed;
 
 import dev.weft.controlplane.identity.NodeId;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -57,6 +58,21 @@ public final class FeedSet {
         this.rules = rules;
     }
 
+    /**
+     * A copy with the same cuts, which another thread may use.
+     *
+     * @param itsRules must weigh the entries as this set's rules do
+     */
+    public FeedSet copy(FeedRules itsRules) {
+        FeedSet copy = new FeedSet(itsRules);
+        feeds.forEach((author, feed) -> copy.feeds.put(author, feed.copy(itsRules)));
+        hidden.forEach((author, feed) -> copy.hidden.put(author, feed.copy(itsRules)));
+        byFirstKind.forEach((kind, authors) -> copy.byFirstKind.put(kind, new TreeSet<>(authors)));
+        copy.feeds.forEach((author, feed) -> copy.digests.change(author, 0, feed.digest()));
+        copy.entryCount = entryCount;
+        return copy;
+    }
+
     /** Classifies the entry without changing anything or verifying its signature. */
     public EntryFit check(Entry entry) {
         Feed feed = held(entry.author());
@@ -106,6 +122,11 @@ public final class FeedSet {
         if (entry.sequence() == 1) {
             byFirstKind.computeIfAbsent(entry.kind(), kind -> new TreeSet<>()).add(entry.author());
         }
+    }
+
+    /** The same for many entries of one author, none of which is its first. */
+    public void restoreAll(NodeId author, Collection<Entry> entries) {
+        change(author, feed -> feed.addAll(entries));
     }
 
     /**
@@ -408,16 +429,16 @@ public final class FeedSet {
 
     /** Every visible entry, author by author. */
     public List<Entry> entries() {
-        return feeds.values().stream()
-                .flatMap(feed -> feed.range(1, Long.MAX_VALUE).stream())
-                .toList();
+        List<Entry> all = new ArrayList<>();
+        feeds.values().forEach(feed -> all.addAll(feed.range(1, Long.MAX_VALUE)));
+        return Collections.unmodifiableList(all);
     }
 
     /** Every held entry, visible or not. */
     public List<Entry> held() {
-        return Stream.concat(feeds.values().stream(), hidden.values().stream())
-                .flatMap(feed -> feed.held().stream())
-                .toList();
+        List<Entry> all = new ArrayList<>();
+        Stream.concat(feeds.values().stream(), hidden.values().stream()).forEach(feed -> all.addAll(feed.held()));
+        return Collections.unmodifiableList(all);
     }
 
     /** Like {@link #exactCut}, but among the wanted ones of all held entries, whatever the present cut. */

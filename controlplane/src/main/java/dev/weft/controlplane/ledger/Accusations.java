@@ -9,6 +9,7 @@ import dev.weft.controlplane.ledger.event.Event.Incarnation;
 import java.util.Comparator;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -92,9 +93,9 @@ public final class Accusations {
         byAccuser.values().removeIf(TreeMap::isEmpty);
     }
 
-    /** Drops all accusations by one accuser. */
-    void forget(NodeId accuser) {
-        boolean unused = byAccuser.remove(accuser) != null;
+    /** Drops all accusations by these accusers. */
+    void forget(Set<NodeId> accusers) {
+        byAccuser.keySet().removeIf(accusers::contains);
     }
 
     boolean isEmpty() {

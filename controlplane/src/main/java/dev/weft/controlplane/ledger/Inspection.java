@@ -67,6 +67,27 @@ final class Inspection {
         };
     }
 
+    /**
+     * The verdict on a first entry that a ledger has held. It has to lead back to the genesis, but may be void: that is
+     * for {@link Trust} to say once all entries are loaded.
+     */
+    Verdict ofHeldFirst(Entry entry) {
+        if (feeds.check(entry) != EntryFit.NEXT || !(EventCodec.decode(entry) instanceof Admission admission)) {
+            return of(entry);
+        }
+        Invite invite = admission.invite();
+        if (!isVouchedFor(entry)
+                && invite.network().equals(network)
+                && !trust.nodes().contains(invite.inviterId())) {
+            return Verdict.UNKNOWN_INVITER;
+        }
+        return entry.hasValidSignature(crypto) ? inspectProof(entry, admission) : Verdict.BAD_SIGNATURE;
+    }
+
+    private boolean isVouchedFor(Entry admission) {
+        return admission.author().equals(self) || trust.rights().wasOwner(admission.author());
+    }
+
     /** Whether the entry is a checkpoint that allows its author's history to be pruned. */
     private boolean makesRoom(Entry entry) {
         return isCheckpoint(entry) && !trust.fate(entry.author()).isCut();
@@ -98,7 +119,7 @@ final class Inspection {
     }
 
     private Verdict inspectRecovery(Entry entry, RecoveryBegun begun) {
-        if (records.founder().isEmpty()) {
+        if (trust.recoveryKeys().founder() == null) {
             return Verdict.GAP;
         }
         return !trust.nodes().contains(entry.author()) && trust.recoveryKeys().mayBegin(entry, begun, crypto)
@@ -133,8 +154,7 @@ final class Inspection {
     private Verdict inspectAdmission(Entry entry, Admission admission) {
         Invite invite = admission.invite();
         NodeRecord inviter = records.of(invite.inviterId()).orElse(null);
-        boolean isVouchedFor = entry.author().equals(self) || trust.rights().wasOwner(entry.author());
-        if (!isVouchedFor && invite.network().equals(network)) {
+        if (!isVouchedFor(entry) && invite.network().equals(network)) {
             if (inviter == null) {
                 return trust.fate(invite.inviterId()).isVoid() ? Verdict.INVITER_REVOKED : Verdict.UNKNOWN_INVITER;
             }

@@ -30,11 +30,16 @@ import dev.weft.controlplane.ledger.trust.Trust;
 import dev.weft.controlplane.ledger.trust.UncountedEntries;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -84,10 +89,14 @@ public final class Ledger {
 
     /** @param reach see {@link FeedRules#reach}; unbounded for entries whose nearby checkpoint may be gone */
     Ledger(NetworkId network, Crypto crypto, NodeId self, Limits limits, long reach) {
+        this(network, crypto, self, limits, reach, new FeedSet());
+    }
+
+    private Ledger(NetworkId network, Crypto crypto, NodeId self, Limits limits, long reach, FeedSet original) {
         this.network = network;
         this.self = self;
         this.crypto = crypto;
-        this.feeds = new FeedSet(new LastingEntries(reach, this::wasPromoted));
+        this.feeds = original.copy(new LastingEntries(reach, this::wasPromoted));
         this.trust = new Trust(self, feeds, limits, this::hasLeft);
         this.records = new Records(self, feeds, trust);
         this.additions = new RebuildPolicy(feeds, records);
@@ -159,25 +168,108 @@ public final class Ledger {
         return forged.isPresent() ? List.of() : others;
     }
 
-    /** Restores previously held entries of known authors, whether or not they fit into the feed now. */
-    void restore(Collection<Entry> entries) {
-        boolean any = false;
+    /** Takes entries of known authors, whether or not they fit into the feed now. */
+    private void restore(Collection<Entry> entries) {
+        List<Entry> missing = entries.stream().filter(this::mayRestore).toList();
+        if (!missing.isEmpty()) {
+            missing.forEach(entry -> hold(entry, EventCodec.decode(entry)));
+            settleFeeds();
+            rebuild();
+            dropForgotten();
+        }
+    }
+
+    private boolean mayRestore(Entry entry) {
+        return feeds.first(entry.author()).isPresent()
+                && !feeds.holds(entry)
+                && !recoveryKeys().isRival(entry)
+                && entry.hasValidSignature(crypto);
+    }
+
+    /**
+     * Fills this empty ledger with entries that a ledger has held. What counts is settled once they are all here, so a
+     * void admission is held too, and is there if a recovery makes it count again.
+     *
+     * @return the entries that are not taken, each with the reason
+     */
+    Map<Entry, Verdict> load(Collection<Entry> entries) {
+        Map<Entry, Verdict> open = new LinkedHashMap<>();
+        List<Entry> later = new ArrayList<>(entries);
+        later.stream().filter(entry -> entry.sequence() == 1).forEach(entry -> open.put(entry, Verdict.GAP));
+        later.removeIf(entry -> entry.sequence() == 1);
+        // A further round is needed only for an owner whose inviter is not held.
+        while (loadFirsts(open)) {
+            later = loadLater(later);
+            settleFeeds();
+        }
+        dropForgotten();
+        rebuild();
+        later.forEach(entry -> open.put(entry, inspection.of(entry)));
+        open.values().removeIf(Verdict.DUPLICATE::equals);
+        return open;
+    }
+
+    /** Takes the first entries that lead back to the genesis, and returns whether there were any. */
+    private boolean loadFirsts(Map<Entry, Verdict> open) {
+        int atStart = open.size();
+        int before;
+        do {
+            before = open.size();
+            for (Map.Entry<Entry, Verdict> first : open.entrySet()) {
+                first.setValue(inspection.ofHeldFirst(first.getKey()));
+                if (first.getValue().isTaken()) {
+                    hold(first.getKey(), EventCodec.decode(first.getKey()));
+                }
+            }
+            open.values().removeIf(Verdict::isTaken);
+        } while (open.size() < before);
+        return open.size() < atStart;
+    }
+
+    /** Returns those that it cannot take. */
+    private List<Entry> loadLater(List<Entry> entries) {
+        List<Entry> left = new ArrayList<>();
+        Map<NodeId, List<Entry>> routine = new HashMap<>();
         for (Entry entry : entries) {
-            boolean isKnown = feeds.first(entry.author()).isPresent();
-            if (isKnown && !feeds.holds(entry) && !recoveryKeys().isRival(entry) && entry.hasValidSignature(crypto)) {
-                feeds.restore(entry);
-                publishedRules.taken(entry);
-                facts.taken(entry);
-                trust.taken(entry, EventCodec.decode(entry));
-                any = true;
+            if (!mayRestore(entry)) {
+                left.add(entry);
+            } else if (ROUTINE_KINDS.contains(entry.kind())) {
+                routine.computeIfAbsent(entry.author(), author -> new ArrayList<>())
+                        .add(entry);
+            } else {
+                hold(entry, EventCodec.decode(entry));
             }
         }
-        if (any) {
-            decisions++;
-            settle();
-            rebuild();
-            view = null;
+        // Most entries are such, and they bear on trust only if they fork a feed.
+        routine.forEach((author, some) -> {
+            feeds.restoreAll(author, some);
+            if (feeds.forks(author) > 0) {
+                some.forEach(entry -> trust.taken(entry, EventCodec.decode(entry)));
+            }
+        });
+        return left;
+    }
+
+    /**
+     * Puts the entry into its feed, and leaves the fates and the records as they are.
+     *
+     * @return whether fates may have changed
+     */
+    private boolean hold(Entry entry, Event event) {
+        boolean isLast = entry.sequence() > feeds.heldSequence(entry.author());
+        decisions += ROUTINE_KINDS.contains(entry.kind()) && isLast ? 0 : 1;
+        view = null;
+        feeds.restore(entry);
+        return note(entry, event);
+    }
+
+    private boolean note(Entry entry, Event event) {
+        publishedRules.taken(entry);
+        facts.taken(entry);
+        if (entry.sequence() == 1 && !(event instanceof Event.RecoveryBegun)) {
+            trust.admitted(entry, event instanceof Admission admission ? admission.invite() : null);
         }
+        return trust.taken(entry, event);
     }
 
     private void add(Entry entry) {
@@ -186,29 +278,32 @@ public final class Ledger {
         boolean letsGo = entry.kind() == EventCodec.CHECKPOINT;
         List<Entry> before = letsGo ? feeds.counting(author) : List.of();
         boolean wasSettled = feeds.isSettled(author);
-        decisions += ROUTINE_KINDS.contains(entry.kind()) && isLast ? 0 : 1;
-        feeds.add(entry);
-        publishedRules.taken(entry);
-        facts.taken(entry);
         Event event = EventCodec.decode(entry);
+        boolean isUnsettled = hold(entry, event);
         // Entries that counted only while those named by the cut were missing no longer count.
         boolean takesBack = feeds.isSettled(author) != wasSettled || additions.isTooLate(entry);
-        if (entry.sequence() == 1 && !(event instanceof Event.RecoveryBegun)) {
-            trust.admitted(entry, event instanceof Admission admission ? admission.invite() : null);
-        }
-        boolean unsettled = trust.taken(entry, event);
-        boolean isSettled = unsettled && settle();
-        view = null;
-        if (isSettled) {
-            return;
-        }
         if (takesBack || !(isLast || additions.isJoin(entry, event))) {
             // The entry arrived out of order, or retracts something.
-            rebuild();
+            reconsider(author);
         } else if (letsGo) {
-            additions.affectedBy(entry, before).ifPresentOrElse(accused -> reread(author, accused), this::rebuild);
+            additions
+                    .affectedBy(entry, before)
+                    .ifPresentOrElse(accused -> reread(author, accused), () -> reconsider(author));
         } else {
             records.apply(entry, event);
+        }
+        if (isUnsettled) {
+            settle();
+        }
+    }
+
+    /** Called when anything about the author may have changed, but no fate. */
+    private void reconsider(NodeId author) {
+        if (records.canRereadAlone(author)) {
+            records.rereadAlone(Set.of(author));
+            changed(Set.of(author));
+        } else {
+            rebuild();
         }
     }
 
@@ -224,6 +319,11 @@ public final class Ledger {
     /** A counter that advances whenever the state changes beyond what the newly accepted entries are about. */
     public long rebuilds() {
         return rebuilds + outages().changes();
+    }
+
+    /** How many entries the records have read so far: a measure of cost that needs no clock. */
+    long reads() {
+        return records.reads();
     }
 
     /** A counter that advances whenever an entry may have changed what is in force. */
@@ -310,19 +410,42 @@ public final class Ledger {
     }
 
     /**
+     * Works out which authors count, and brings the records up to date. Nearly always somebody goes out or gets another
+     * role, which needs no rebuild.
+     */
+    private void settle() {
+        Set<NodeId> wereOut = trust.overruled();
+        Set<NodeId> changed = settleFeeds();
+        Map<Boolean, Set<NodeId>> byOut =
+                changed.stream().collect(Collectors.partitioningBy(records::canRereadAlone, Collectors.toSet()));
+        Set<NodeId> others = byOut.getOrDefault(false, Set.of());
+        if (others.stream()
+                .anyMatch(node -> wereOut.contains(node) || trust.fate(node).isCut())) {
+            rebuild();
+        } else if (!changed.isEmpty()) {
+            others.forEach(records::rereadRole);
+            records.rereadAlone(byOut.getOrDefault(true, Set.of()));
+            changed(changed);
+        }
+        dropForgotten();
+    }
+
+    /**
      * Works out which authors count, and up to which entry.
      *
-     * @return whether anything changed, in which case everything was rebuilt
+     * @return the nodes whose fate or role has changed
      */
-    private boolean settle() {
+    private Set<NodeId> settleFeeds() {
         Set<NodeId> changed = trust.settle();
         for (NodeId node : changed) {
             Trust.Fate fate = trust.fate(node);
             feeds.limit(node, fate.visible(), fate.isClosed());
         }
-        if (!changed.isEmpty()) {
-            rebuild();
-        }
+        return changed;
+    }
+
+    /** Drops the void feeds that need not be held. */
+    private void dropForgotten() {
         for (NodeId node : trust.dropForgotten()) {
             droppedFeeds.addWhole(node);
             feeds.forget(node);
@@ -333,13 +456,18 @@ public final class Ledger {
             publishedRules.rebuilt();
             facts.rebuilt();
         }
-        return !changed.isEmpty();
     }
 
     private void rebuild() {
-        rebuilds++;
         records.rebuild();
         publishedRules.rebuilt();
+        changed(Set.of());
+    }
+
+    private void changed(Set<NodeId> nodes) {
+        rebuilds++;
+        view = null;
+        publishedRules.changed(nodes);
         facts.rebuilt();
     }
 
@@ -362,6 +490,40 @@ public final class Ledger {
     public LedgerCopy copy() {
         List<Entry> entries = feeds.entries();
         return new LedgerCopy(self, view(), entries, outcasts(), UncountedEntries.of(trust, feeds, entries));
+    }
+
+    /**
+     * Supplies ledgers that hold exactly what this one holds now, and check no signatures. Only the feeds are copied
+     * here; the rest is worked out by the supplier, which another thread may call.
+     */
+    public Supplier<Ledger> twins() {
+        Set<NodeId> promoted = trust.nodes().stream().filter(this::wasPromoted).collect(Collectors.toSet());
+        FeedSet present = feeds.copy(new LastingEntries(Long.MAX_VALUE, promoted::contains));
+        Limits limits = limits();
+        return () -> {
+            Ledger twin = new Ledger(network, NonVerifyingCrypto.CRYPTO, self, limits, Long.MAX_VALUE, present);
+            twin.readFeeds();
+            return twin;
+        };
+    }
+
+    /** Works out everything from feeds that are cut already. */
+    private void readFeeds() {
+        List<Entry> held = feeds.held();
+        // The genesis comes first, since it says who may name the recovery key.
+        held.stream()
+                .filter(entry -> entry.sequence() == 1)
+                .sorted(Comparator.comparingInt(Entry::kind))
+                .forEach(entry -> note(entry, EventCodec.decode(entry)));
+        Set<NodeId> forked =
+                trust.nodes().stream().filter(node -> feeds.forks(node) > 0).collect(Collectors.toSet());
+        for (Entry entry : held) {
+            if (entry.sequence() > 1 && (!ROUTINE_KINDS.contains(entry.kind()) || forked.contains(entry.author()))) {
+                note(entry, EventCodec.decode(entry));
+            }
+        }
+        trust.settle();
+        rebuild();
     }
 
     /** The network this ledger belongs to. */

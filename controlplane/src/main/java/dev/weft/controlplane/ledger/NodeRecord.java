@@ -27,6 +27,7 @@ import java.net.Inet4Address;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -70,12 +71,12 @@ public final class NodeRecord {
         this.invite = invite;
         this.admittedAt = admission.time();
         this.newestSelf = admission;
-        this.isAdmin = invite == null || invite.admin();
     }
 
-    void setRole(Role role) {
+    /** @param role empty if its invite decides */
+    void setRole(Optional<Role> role) {
         shown = null;
-        isAdmin = role != Role.MEMBER;
+        isAdmin = role.map(given -> given != Role.MEMBER).orElse(invite == null || invite.admin());
     }
 
     void applySelf(Entry entry, Event event) {
@@ -104,8 +105,14 @@ public final class NodeRecord {
         revocation = by;
     }
 
+    /** Whether accusations against the incarnation with this number can still change the node's state. */
+    boolean heedsAccusationsOf(long sequence) {
+        return revocation == null && sequence >= newestSelf.sequence();
+    }
+
     void applyAccusation(Entry entry, Accusation accusation) {
-        if (!entry.author().equals(id)) {
+        if (heedsAccusationsOf(accusation.target().sequence())
+                && !entry.author().equals(id)) {
             shown = null;
             Accusations accusations = accusation instanceof Dead ? verdicts : suspicions;
             accusations.add(new Charge(entry, accusation), newestSelf.sequence());
@@ -134,10 +141,12 @@ public final class NodeRecord {
         return outage != null && cause().equals(outage);
     }
 
-    void forgetAccusationsBy(NodeId accuser) {
-        shown = null;
-        suspicions.forget(accuser);
-        verdicts.forget(accuser);
+    void forgetAccusationsBy(Set<NodeId> accusers) {
+        if (!suspicions.isEmpty() || !verdicts.isEmpty()) {
+            shown = null;
+            suspicions.forget(accusers);
+            verdicts.forget(accusers);
+        }
     }
 
     /** Called when any author has corrected the times of its entries. */

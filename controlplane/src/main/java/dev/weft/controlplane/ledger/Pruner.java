@@ -85,10 +85,10 @@ final class Pruner {
 
     private void drop(long retentionMillis) {
         for (NodeId author : List.copyOf(feeds.authors())) {
-            drop(
-                    author,
-                    Checkpoints.newestOld(feeds, author, wallMillis - retentionMillis, latestMillis)
-                            .orElse(null));
+            if (!trust.fate(author).isCut()) {
+                Checkpoints.newestOld(feeds, author, wallMillis - retentionMillis, latestMillis)
+                        .ifPresent(base -> drop(author, base));
+            }
         }
     }
 

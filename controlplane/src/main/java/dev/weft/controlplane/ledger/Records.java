@@ -1,6 +1,7 @@
 package dev.weft.controlplane.ledger;
 
 import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.MeshAddresses.Claim;
@@ -19,6 +20,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -43,6 +45,7 @@ final class Records {
     private final Outages outages;
     private @Nullable Genesis genesis;
     private @Nullable NodeId founder;
+    private long reads;
 
     Records(NodeId self, FeedSet feeds, Trust trust) {
         this.outages = new Outages(self, byId);
@@ -58,18 +61,98 @@ final class Records {
         times.clear();
         accusedStrangers.clear();
         outages.clear();
-        for (NodeId author : feeds.authors()) {
-            feeds.first(author).ifPresent(first -> admit(first, EventCodec.decode(first)));
+        read(feeds.authors());
+        outages.apply();
+    }
+
+    /**
+     * Whether {@link #rereadAlone} is enough for this node. It is if the node is revoked or void, because accusations
+     * against it no longer matter, and the rest of its record comes from its own feed. Two rare things are left to a
+     * rebuild: taking back a correction of its clock, and emptying a full list of strangers.
+     */
+    boolean canRereadAlone(NodeId node) {
+        return trust.overruledBy(node).isPresent()
+                && times.aheadMillis(node) == 0
+                && accusedStrangers.size() < MAX_ACCUSED_STRANGERS;
+    }
+
+    /** Takes back all that these nodes have contributed, and applies what still counts of their feeds. */
+    void rereadAlone(Set<NodeId> nodes) {
+        for (NodeId node : nodes) {
+            NodeRecord record = byId.remove(node);
+            Invite invite = record == null ? null : record.invite();
+            if (invite != null) {
+                usesByInvite.computeIfPresent(invite.inviteKey(), (key, uses) -> uses == 1 ? null : uses - 1);
+            }
+            outages.forget(node);
         }
-        for (NodeId author : feeds.authors()) {
-            for (Entry entry : feeds.counting(author)) {
-                if (entry.sequence() > 1 && entry.kind() != EventCodec.OUTAGE) {
+        seniority.forget(nodes);
+        byId.values().forEach(record -> record.forgetAccusationsBy(nodes));
+        nodes.stream().filter(node -> feeds.size(node) == 0).forEach(this::noteStranger);
+        read(nodes);
+        outages.apply();
+    }
+
+    void rereadRole(NodeId node) {
+        of(node).ifPresent(record -> record.setRole(trust.rights().role(node)));
+    }
+
+    /** Applies these authors' feeds. What they say about themselves comes first, since it outdates most accusations. */
+    private void read(Collection<NodeId> authors) {
+        List<List<Entry>> all = authors.stream()
+                .map(feeds::counting)
+                .filter(feed -> !feed.isEmpty())
+                .toList();
+        all.forEach(this::readSelf);
+        for (List<Entry> feed : all) {
+            for (Entry entry : feed) {
+                if (entry.sequence() > 1 && isAboutOthers(entry)) {
                     apply(entry, EventCodec.decode(entry));
+                } else if (entry.kind() == EventCodec.OUTAGE
+                        && EventCodec.decode(entry) instanceof Event.Outage outage) {
+                    outages.add(entry, outage);
                 }
             }
         }
-        feeds.authors().forEach(this::readOutages);
-        outages.apply();
+    }
+
+    /** Applies the first entry, the first leave, and the newest announcement before that. */
+    private void readSelf(List<Entry> feed) {
+        apply(feed.get(0), EventCodec.decode(feed.get(0)));
+        int leave = 1;
+        while (leave < feed.size() && !isOfKind(feed.get(leave), EventCodec.LEFT)) {
+            leave++;
+        }
+        int announcement = leave - 1;
+        while (announcement > 0 && !isOfKind(feed.get(announcement), EventCodec.ANNOUNCED)) {
+            announcement--;
+        }
+        for (int index : List.of(announcement, leave)) {
+            if (index > 0 && index < feed.size()) {
+                apply(feed.get(index), EventCodec.decode(feed.get(index)));
+            }
+        }
+    }
+
+    private static boolean isOfKind(Entry entry, int kind) {
+        return entry.kind() == kind && !(EventCodec.decode(entry) instanceof Event.Unknown);
+    }
+
+    /** Whether it is an invite, a correction of times, or an accusation that may still matter. */
+    private boolean isAboutOthers(Entry entry) {
+        return entry.kind() == EventCodec.INVITE_ISSUED
+                || entry.kind() == EventCodec.CLOCK_WAS_AHEAD
+                || Accused.in(entry).filter(this::isOpen).isPresent();
+    }
+
+    private boolean isOpen(EntryRef accused) {
+        NodeRecord record = byId.get(accused.author());
+        return record == null || record.heedsAccusationsOf(accused.sequence());
+    }
+
+    /** How many entries have been applied so far. */
+    long reads() {
+        return reads;
     }
 
     /** Called when a checkpoint may have changed which of the author's outages count. */
@@ -98,6 +181,7 @@ final class Records {
 
     /** Applies one entry, which must not retract anything. */
     void apply(Entry entry, Event event) {
+        reads++;
         if (entry.sequence() == 1) {
             admit(entry, event);
         } else if (event instanceof AboutSelf && !(event instanceof Genesis) && !(event instanceof Admission)) {
@@ -123,8 +207,8 @@ final class Records {
      * @param accused the nodes that the changed entries are about
      */
     void reread(NodeId author, Set<NodeId> accused) {
-        accused.forEach(node -> of(node).ifPresent(record -> record.forgetAccusationsBy(author)));
-        feeds.first(author).map(Entry::authorKey).ifPresent(seniority::forget);
+        accused.forEach(node -> of(node).ifPresent(record -> record.forgetAccusationsBy(Set.of(author))));
+        seniority.forget(Set.of(author));
         for (Entry entry : feeds.counting(author)) {
             Event event = EventCodec.decode(entry);
             if (event instanceof InviteIssued
@@ -151,13 +235,15 @@ final class Records {
         } else {
             throw new IllegalStateException("inspected as an admission");
         }
-        trust.rights().role(entry.author()).ifPresent(record::setRole);
+        record.setRole(trust.rights().role(entry.author()));
         Entry revocation = trust.fate(entry.author()).cause();
         if (revocation != null) {
             record.revoke(revocation);
         }
         byId.put(entry.author(), record);
-        if (accusedStrangers.remove(entry.author()) || accusedStrangers.size() >= MAX_ACCUSED_STRANGERS) {
+        boolean mayBeAccused =
+                accusedStrangers.remove(entry.author()) || accusedStrangers.size() >= MAX_ACCUSED_STRANGERS;
+        if (mayBeAccused && revocation == null) {
             findAccusations(record);
         }
     }
@@ -165,8 +251,10 @@ final class Records {
     private void findAccusations(NodeRecord record) {
         for (NodeId author : feeds.authors()) {
             for (Entry entry : feeds.counting(author)) {
-                if (EventCodec.decode(entry) instanceof Accusation accusation
-                        && accusation.target().node().equals(record.id())) {
+                if (Accused.in(entry)
+                                .filter(life -> life.author().equals(record.id()))
+                                .isPresent()
+                        && EventCodec.decode(entry) instanceof Accusation accusation) {
                     record.applyAccusation(entry, accusation);
                 }
             }
@@ -178,8 +266,14 @@ final class Records {
         NodeRecord record = byId.get(target);
         if (record != null) {
             record.applyAccusation(entry, accusation);
-        } else if (accusedStrangers.size() < MAX_ACCUSED_STRANGERS) {
-            accusedStrangers.add(target);
+        } else {
+            noteStranger(target);
+        }
+    }
+
+    private void noteStranger(NodeId node) {
+        if (accusedStrangers.size() < MAX_ACCUSED_STRANGERS) {
+            accusedStrangers.add(node);
         }
     }
 

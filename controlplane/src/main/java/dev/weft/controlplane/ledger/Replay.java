@@ -49,20 +49,8 @@ public final class Replay {
      * @return the rejected entries, each with the reason
      */
     public static Map<Entry, Verdict> fill(Ledger ledger, Collection<Entry> entries) {
-        Map<Entry, Verdict> open = new LinkedHashMap<>();
-        entries.forEach(entry -> open.put(entry, Verdict.GAP));
         ledger.droppedFeeds().expect(entries.stream().map(Entry::author).collect(Collectors.toSet()));
-        // Admissions first, so that those that a revocation voids are still held if a recovery voids the revocation.
-        Map<Entry, Verdict> admissions = new LinkedHashMap<>();
-        entries.stream().filter(entry -> entry.sequence() == 1).forEach(entry -> admissions.put(entry, Verdict.GAP));
-        offerAll(ledger, admissions);
-        long before = -1;
-        while (ledger.feeds().entryCount() != before) {
-            before = ledger.feeds().entryCount();
-            offerAll(ledger, open);
-            // The predecessors or siblings of these entries are gone or no longer count.
-            ledger.restore(open.keySet());
-        }
+        Map<Entry, Verdict> open = ledger.load(entries);
         Set<NodeId> forgotten = ledger.droppedFeeds().nodes();
         entries.stream()
                 .filter(entry -> forgotten.contains(entry.author()))

@@ -8,6 +8,7 @@ import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.ledger.event.Event.InviteIssued;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Determines a member's effective join time, which decides who holds which address. The time of an admission is only
@@ -21,9 +22,9 @@ final class Seniority {
     private final Map<Key, Long> issuedAt = new HashMap<>();
 
     /** Includes the inviter, because any member can publish another's invite, or one with the same key. */
-    private record Key(PublicKey32 inviter, PublicKey32 inviteKey) {
+    private record Key(NodeId inviter, PublicKey32 inviteKey) {
         static Key of(Invite invite) {
-            return new Key(invite.inviter(), invite.inviteKey());
+            return new Key(invite.inviterId(), invite.inviteKey());
         }
     }
 
@@ -31,8 +32,8 @@ final class Seniority {
         issuedAt.clear();
     }
 
-    void forget(PublicKey32 inviter) {
-        issuedAt.keySet().removeIf(key -> key.inviter().equals(inviter));
+    void forget(Set<NodeId> inviters) {
+        issuedAt.keySet().removeIf(key -> inviters.contains(key.inviter()));
     }
 
     /** If several entries issue the same invite, the earliest counts. */

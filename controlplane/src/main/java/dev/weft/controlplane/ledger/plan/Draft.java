@@ -3,18 +3,15 @@ package dev.weft.controlplane.ledger.plan;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.HybridTime;
-import dev.weft.controlplane.identity.NetworkId;
-import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.NonVerifyingCrypto;
-import dev.weft.controlplane.ledger.Replay;
 import dev.weft.controlplane.ledger.Verdict;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.EventCodec;
-import dev.weft.controlplane.ledger.trust.Limits;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** A copy of a ledger on which its node tries decisions. Nothing in it is really signed. */
 final class Draft {
@@ -23,19 +20,14 @@ final class Draft {
     private final Ledger ledger;
     private final long wallMillis;
 
-    /** @param held see {@link FeedSet#held} */
-    Draft(NetworkId network, NodeId self, Limits limits, List<Entry> held, long wallMillis) {
-        this.ledger = Replay.ofHeld(network, NonVerifyingCrypto.CRYPTO, self, limits, held);
+    /** @param twins see {@link Ledger#twins} */
+    Draft(Supplier<Ledger> twins, long wallMillis) {
+        this.ledger = twins.get();
         this.wallMillis = wallMillis;
     }
 
     Draft(Ledger original, long wallMillis) {
-        this(
-                original.network(),
-                original.self(),
-                original.limits(),
-                original.feeds().held(),
-                wallMillis);
+        this(original.twins(), wallMillis);
     }
 
     Ledger ledger() {

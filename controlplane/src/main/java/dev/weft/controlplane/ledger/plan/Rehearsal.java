@@ -3,12 +3,8 @@ package dev.weft.controlplane.ledger.plan;
 import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.TrustChange;
-import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.Crypto;
-import dev.weft.controlplane.identity.NetworkId;
-import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
-import dev.weft.controlplane.ledger.trust.Limits;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -22,11 +18,8 @@ public final class Rehearsal {
     private final long wallMillis;
 
     public Rehearsal(Ledger ledger, Crypto crypto, long wallMillis) {
-        NetworkId network = ledger.network();
-        NodeId self = ledger.self();
-        Limits limits = ledger.limits();
-        List<Entry> held = ledger.feeds().held();
-        this.drafts = () -> new Draft(network, self, limits, held, wallMillis);
+        Supplier<Ledger> twins = ledger.twins();
+        this.drafts = () -> new Draft(twins, wallMillis);
         this.crypto = crypto;
         this.wallMillis = wallMillis;
     }

@@ -49,6 +49,9 @@ final class Ownership {
     private final RecoveryKeys recovery = new RecoveryKeys();
     private final Map<NodeId, SortedSet<RoleChange>> changes = new HashMap<>();
 
+    /** Those whom anybody has tried to make an owner. Revoking any other node but the founder changes no role. */
+    private final Set<NodeId> nominated = new HashSet<>();
+
     /** The last settlement; null once an entry may have outdated it. */
     private @Nullable Appointments settled;
 
@@ -62,7 +65,12 @@ final class Ownership {
     void taken(Entry entry, Event event) {
         recovery.taken(entry, event);
         boolean isNewcomer = event instanceof Event.Admission && !isAdmittedTwice.test(entry.author());
-        if ((entry.sequence() == 1 && !isNewcomer) || event instanceof RoleSet || event instanceof Event.Revoked) {
+        if (event instanceof RoleSet set && set.role() == Role.OWNER) {
+            nominated.add(set.target());
+        }
+        boolean mayRemove = event instanceof Event.Revoked revoked
+                && (nominated.contains(revoked.target()) || revoked.target().equals(recovery.founder()));
+        if ((entry.sequence() == 1 && !isNewcomer) || event instanceof RoleSet || mayRemove) {
             settled = null;
         }
         if (event instanceof RoleSet set && !set.target().equals(entry.author())) {
@@ -99,6 +107,10 @@ final class Ownership {
 
     boolean isContradicted(NodeId node, long upTo) {
         return isAdmittedTwice.test(node) || feeds.isFullOfForks(node, upTo);
+    }
+
+    boolean isOutdated() {
+        return settled == null || !feeds.stillHold();
     }
 
     /** Every admission and every entry of a revoked member asks for this, and almost none changes the answer. */

@@ -93,6 +93,11 @@ public final class PublishedRules {
         known.clear();
     }
 
+    /** Called when these authors' roles have changed, or which of their entries count. */
+    public void changed(Set<NodeId> changed) {
+        known.keySet().removeAll(changed);
+    }
+
     /** Ordered by author, then oldest first. */
     public List<SignedRules> all(EntryTimes times) {
         List<SignedRules> all = new ArrayList<>();

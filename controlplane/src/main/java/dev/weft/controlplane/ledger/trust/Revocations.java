@@ -4,7 +4,6 @@ import dev.weft.controlplane.feed.Cut;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event.Revoked;
-import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.trust.Trust.Fate;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,6 +11,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,14 +24,15 @@ final class Revocations {
     static final Comparator<Fate> STRICTEST = Comparator.comparingLong(Fate::cut)
             .thenComparing(fate -> !fate.end().isExact());
 
-    private final Map<NodeId, List<Entry>> byTarget = new HashMap<>();
+    private final Map<NodeId, Map<Entry, Revoked>> byTarget = new HashMap<>();
     private final Map<NodeId, SortedSet<NodeId>> targetsByAuthor = new HashMap<>();
 
     /** What the parts of one revocation have in common. Single-part revocations are not grouped. */
     private record Group(NodeId author, Cut chain, int parts) {}
 
     void add(Entry entry, Revoked revoked) {
-        byTarget.computeIfAbsent(revoked.target(), node -> new ArrayList<>()).add(entry);
+        byTarget.computeIfAbsent(revoked.target(), node -> new LinkedHashMap<>())
+                .put(entry, revoked);
         targetsByAuthor
                 .computeIfAbsent(entry.author(), author -> new TreeSet<>())
                 .add(revoked.target());
@@ -45,7 +46,8 @@ final class Revocations {
     void forget(NodeId author) {
         targetsByAuthor.remove(author);
         byTarget.values()
-                .forEach(entries -> entries.removeIf(entry -> entry.author().equals(author)));
+                .forEach(entries ->
+                        entries.keySet().removeIf(entry -> entry.author().equals(author)));
     }
 
     /**
@@ -56,11 +58,13 @@ final class Revocations {
     Fate against(NodeId target, Predicate<Entry> counts) {
         List<Fate> fates = new ArrayList<>();
         Map<Group, Map<Entry, Revoked>> groups = new HashMap<>();
-        for (Entry entry : byTarget.getOrDefault(target, List.of())) {
+        for (Map.Entry<Entry, Revoked> each :
+                byTarget.getOrDefault(target, Map.of()).entrySet()) {
+            Entry entry = each.getKey();
             if (!counts.test(entry)) {
                 continue;
             }
-            Revoked revoked = (Revoked) EventCodec.decode(entry);
+            Revoked revoked = each.getValue();
             fates.add(Fate.cutAt(revoked.alone(), entry));
             if (revoked.parts() > 1) {
                 Cut end = revoked.end();

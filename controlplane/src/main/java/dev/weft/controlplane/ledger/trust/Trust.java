@@ -69,6 +69,12 @@ public final class Trust {
 
     private Map<NodeId, Fate> fates = new HashMap<>();
     private boolean active;
+    private long judgements;
+
+    /** A cache for {@link #wasIssuedBefore}, emptied whenever an entry arrives or fates are settled. */
+    private final Map<CutFeed, Predicate<PublicKey32>> issued = new HashMap<>();
+
+    private record CutFeed(NodeId author, Cut cut) {}
 
     /** How a node joined. */
     record Admitted(
@@ -247,6 +253,7 @@ public final class Trust {
      * @return whether fates may have changed, so that {@link #settle} is due
      */
     public boolean taken(Entry entry, Event event) {
+        issued.clear();
         ownership.taken(entry, event);
         if (event instanceof Event.Genesis && entry.sequence() == 1) {
             appointments = ownership.settle();
@@ -271,12 +278,27 @@ public final class Trust {
             return true;
         }
         boolean overrules = event instanceof Revoked || event instanceof InviteWithdrawn;
-        if (overrules && !children.getOrDefault(entry.author(), Set.of()).isEmpty()) {
+        boolean isInviter = !children.getOrDefault(entry.author(), Set.of()).isEmpty();
+        if (overrules && isInviter) {
             // Only inviters are ancestors, so such entries from other nodes that are no owners cost nothing.
             return true;
         }
         active |= feeds.isFullOfForks(entry.author());
-        return active && (entry.sequence() == 1 || fate(entry.author()).isCut() || feeds.isFullOfForks(entry.author()));
+        return active
+                && (entry.sequence() == 1
+                        || feeds.isFullOfForks(entry.author())
+                        || (fate(entry.author()).isCut() && mayChangeOthers(entry.author(), isInviter)));
+    }
+
+    /**
+     * Whether a further entry of a cut feed can change a fate. Only inviters and owners decide about others, and an
+     * exact cut goes by its number until all that it names is held.
+     */
+    private boolean mayChangeOthers(NodeId author, boolean isInviter) {
+        boolean isIncomplete = fate(author).end().isExact() && !feeds.isSettled(author);
+        return appointments.deciders().contains(author)
+                ? !isIncomplete || ownership.isOutdated()
+                : isInviter && !isIncomplete;
     }
 
     /** A newcomer gets hundreds of lists that concern nobody whom it holds, and settles nothing for those. */
@@ -349,6 +371,11 @@ public final class Trust {
         return admitted != null && admitted.terms().isEphemeral();
     }
 
+    /** How many fates have been worked out so far. */
+    public long judgements() {
+        return judgements;
+    }
+
     public Fate fate(NodeId node) {
         return fates.getOrDefault(node, Fate.MEMBER);
     }
@@ -400,6 +427,7 @@ public final class Trust {
     public Set<NodeId> settle() {
         Appointments before = appointments;
         appointments = ownership.settle();
+        issued.clear();
         settleTombstones();
         Map<NodeId, Fate> settled = new HashMap<>();
         inviteUses.invalidateLastUses();
@@ -427,6 +455,7 @@ public final class Trust {
         Deque<NodeId> open = new ArrayDeque<>(List.of(root));
         while (!open.isEmpty()) {
             NodeId node = open.poll();
+            judgements++;
             Admitted admitted = tree.get(node);
             Fate fate = appointments.wasAppointed(node)
                     ? appointments.fate(node)
@@ -552,15 +581,21 @@ public final class Trust {
      * determined until that feed is complete here.
      */
     private boolean wasIssuedBefore(Invite invite, Cut cut) {
-        NodeId inviter = invite.inviterId();
-        return feeds.counting(inviter, cut).stream().anyMatch(entry -> isIssueOf(entry, invite.inviteKey()))
-                || !feeds.isWhole(inviter, cut);
+        return issued.computeIfAbsent(new CutFeed(invite.inviterId(), cut), this::issuedIn)
+                .test(invite.inviteKey());
     }
 
-    private static boolean isIssueOf(Entry entry, PublicKey32 inviteKey) {
-        return entry.kind() == EventCodec.INVITE_ISSUED
-                && EventCodec.decode(entry) instanceof InviteIssued issued
-                && issued.invite().inviteKey().equals(inviteKey);
+    private Predicate<PublicKey32> issuedIn(CutFeed feed) {
+        if (!feeds.isWhole(feed.author(), feed.cut())) {
+            return key -> true;
+        }
+        Set<PublicKey32> keys = new HashSet<>();
+        for (Entry entry : feeds.counting(feed.author(), feed.cut())) {
+            if (entry.kind() == EventCodec.INVITE_ISSUED && EventCodec.decode(entry) instanceof InviteIssued issue) {
+                keys.add(issue.invite().inviteKey());
+            }
+        }
+        return keys::contains;
     }
 
     private Optional<Entry> withdrawalAgainst(NodeId node, Invite invite, Map<NodeId, Fate> above) {
@@ -617,7 +652,7 @@ public final class Trust {
         return event instanceof Revoked revoked
                 && revoked.target().equals(invite.inviterId())
                 && mayOverrule.test(invite.inviterId())
-                && !wasIssuedBefore(invite, revoked.alone());
+                && !issuedIn(new CutFeed(invite.inviterId(), revoked.alone())).test(invite.inviteKey());
     }
 
     /** Whether {@code ancestor} invited the node, directly or indirectly. */
