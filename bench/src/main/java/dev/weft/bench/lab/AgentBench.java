@@ -171,7 +171,7 @@ final class AgentBench extends MeshBench {
     }
 
     /** Starts the agent, and returns how long it took by its own account. */
-    private static double secondsUntilReady(Lab lab, int number) {
+    static double secondsUntilReady(Lab lab, int number) {
         Path file = lab.folder().node(lab.node(number).name()).agentLog();
         GrowingLog log = new GrowingLog(file);
         log.newLines();
