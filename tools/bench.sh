@@ -11,6 +11,8 @@ Usage: ./run bench NAME [OPTION…]
                   how soon commands have answered; beside wg show and Java's own hello
   agent [--parts start,rest,ledger,join] [--nodes 10] [--runs 5] [--settle 180] [--json FILE]
                   how fast an agent starts, also with a long ledger; memory and CPU at rest; a newcomer's first ping
+  history [--runs 5] [--weft FILE] [--json FILE]
+                  an agent with five years of history, and with a tenth: start, previews, revocations, scrapes, a newcomer
   chat [--nodes 3,10] [--runs 3] [--json FILE]
                   the chat over a real mesh: messages a second, latency beside a TCP echo, recovery, memory
   membership [--nodes 3,10] [--runs 5] [--serf-profile matched] [--json FILE]
@@ -60,6 +62,7 @@ bench() {
         strain) class=dev.weft.bench.fleet.StrainBench ;;
         reconcile) class=dev.weft.bench.reconcile.ReconcileBench ;;
         agent) class=dev.weft.bench.lab.AgentBench ;;
+        history) class=dev.weft.bench.lab.HistoryBench ;;
         chat) class=dev.weft.bench.lab.ChatBench ;;
         rules) class=dev.weft.bench.lab.RulesBench ;;
         matrix) class=dev.weft.bench.reach.MatrixBench ;;

@@ -4,6 +4,7 @@ import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A point-in-time copy of a node's ledger that can be inspected later, on another thread.
@@ -14,17 +15,28 @@ import java.util.Map;
  * @param outcasts nodes that appear in no view because their invite no longer counts, each with the entry that voided
  *     it
  * @param uncounted what the ledger holds without following it
+ * @param invites the published invites, oldest first; null if they have to be worked out from the entries
  */
 public record LedgerCopy(
-        NodeId self, View view, List<Entry> entries, Map<NodeId, Entry> outcasts, Uncounted uncounted) {
+        NodeId self,
+        View view,
+        List<Entry> entries,
+        Map<NodeId, Entry> outcasts,
+        Uncounted uncounted,
+        @Nullable List<IssuedInvite> invites) {
     public LedgerCopy {
         entries = List.copyOf(entries);
         outcasts = Map.copyOf(outcasts);
     }
 
-    /** A copy that does not say which entries do not count. */
+    /** The constructor of version 0.4. */
+    public LedgerCopy(NodeId self, View view, List<Entry> entries, Map<NodeId, Entry> outcasts, Uncounted uncounted) {
+        this(self, view, entries, outcasts, uncounted, null);
+    }
+
+    /** A copy that does not say which entries do not count, nor what has become of the invites. */
     public LedgerCopy(NodeId self, View view, List<Entry> entries, Map<NodeId, Entry> outcasts) {
-        this(self, view, entries, outcasts, Uncounted.NONE);
+        this(self, view, entries, outcasts, Uncounted.NONE, null);
     }
 
     /** Returns the node's name, or its short id if it is not a member. */

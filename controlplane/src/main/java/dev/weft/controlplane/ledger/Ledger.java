@@ -489,7 +489,13 @@ public final class Ledger {
     /** A copy for another thread. */
     public LedgerCopy copy() {
         List<Entry> entries = feeds.entries();
-        return new LedgerCopy(self, view(), entries, outcasts(), UncountedEntries.of(trust, feeds, entries));
+        return new LedgerCopy(
+                self,
+                view(),
+                entries,
+                outcasts(),
+                UncountedEntries.of(trust, feeds, entries),
+                IssuedInvites.of(this, entries));
     }
 
     /**

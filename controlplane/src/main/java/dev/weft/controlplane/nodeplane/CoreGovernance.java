@@ -1,5 +1,6 @@
 package dev.weft.controlplane.nodeplane;
 
+import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.Role;
@@ -63,7 +64,7 @@ final class CoreGovernance implements Governance {
     }
 
     /** Completes with the plan once it is stored. */
-    CompletableFuture<Plan> sign(TrustChange change) {
+    CompletableFuture<Plan> commit(TrustChange change) {
         return inTurn(() -> Planner.replays(change)
                 ? plan(change)
                         .thenCompose(plan -> loop.submit(now -> {
@@ -73,8 +74,12 @@ final class CoreGovernance implements Governance {
                 : loop.submit(now -> core.sign(change, now)));
     }
 
-    private CompletableFuture<View> decide(TrustChange change) {
-        return sign(change).thenCompose(plan -> loop.submit(now -> core.ledgerView()));
+    @Override
+    public CompletableFuture<View> sign(TrustChange change) {
+        if (change instanceof TrustChange.Leave) {
+            return CompletableFuture.failedFuture(new ControlPlaneException("a leave also ends the node: use leave()"));
+        }
+        return commit(change).thenCompose(plan -> loop.submit(now -> core.ledgerView()));
     }
 
     CompletableFuture<Readmissions> readmissions(NodeId node, OptionalLong cut) {
@@ -90,22 +95,22 @@ final class CoreGovernance implements Governance {
 
     @Override
     public CompletableFuture<View> setRole(NodeId member, Role role) {
-        return decide(new TrustChange.SetRole(member, role));
+        return sign(new TrustChange.SetRole(member, role));
     }
 
     @Override
     public CompletableFuture<View> revoke(TrustChange.Revoke revocation) {
-        return decide(revocation);
+        return sign(revocation);
     }
 
     @Override
     public CompletableFuture<View> signOwnRules(String text, long trialMillis) {
-        return decide(new TrustChange.SignRules(text, trialMillis, true));
+        return sign(new TrustChange.SignRules(text, trialMillis, true));
     }
 
     @Override
     public <T> CompletableFuture<View> state(Topic<T> topic, String key, @Nullable T value) {
-        return decide(new TrustChange.State<>(topic, key, value));
+        return sign(new TrustChange.State<>(topic, key, value));
     }
 
     @Override
@@ -114,7 +119,7 @@ final class CoreGovernance implements Governance {
         return dryRun
                 ? preview(List.of(recovery))
                         .thenApply(preview -> preview.after().view())
-                : decide(recovery);
+                : sign(recovery);
     }
 
     @Override

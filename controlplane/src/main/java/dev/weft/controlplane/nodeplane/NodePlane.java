@@ -363,7 +363,7 @@ public final class NodePlane implements ControlPlane {
 
     @Override
     public CompletableFuture<Integer> withdrawInvite(String name) {
-        return governance.sign(new TrustChange.Withdraw(name)).thenApply(Plan::staying);
+        return governance.commit(new TrustChange.Withdraw(name)).thenApply(Plan::staying);
     }
 
     @Override

@@ -1,24 +1,16 @@
 package dev.weft.controlplane.ledger.inquiry;
 
+import dev.weft.controlplane.IssuedInvite;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Role;
-import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.identity.PublicKey32;
-import dev.weft.controlplane.ledger.Ledger;
-import dev.weft.controlplane.ledger.NodeRecord;
 import dev.weft.controlplane.ledger.NonVerifyingCrypto;
 import dev.weft.controlplane.ledger.event.Event.InviteIssued;
-import dev.weft.controlplane.ledger.event.Event.InviteTerms;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import java.time.Instant;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Lists all invites that members have published. */
@@ -80,69 +72,32 @@ public final class Invites {
      * @param now decides which of them have expired
      */
     public static List<Item> of(LedgerCopy copy, Instant now) {
-        Ledger ledger = NonVerifyingCrypto.ledger(copy);
-        Map<PublicKey32, List<NodeId>> joined = joined(ledger);
-        Map<List<Object>, InviteTerms> terms = new HashMap<>();
-        for (Entry entry : ledger.feeds().entries()) {
-            if (entry.kind() == EventCodec.INVITE_TERMS
-                    && EventCodec.decode(entry) instanceof InviteTerms stated
-                    && ledger.rights().wasOwner(entry.author())) {
-                terms.put(List.of(entry.author(), stated.inviteKey()), stated);
-            }
-        }
-        Set<Invite> seen = new HashSet<>();
-        return ledger.feeds().entries().stream()
-                .filter(entry -> entry.kind() == EventCodec.INVITE_ISSUED)
-                .sorted(ledger.times().order())
-                .filter(entry -> isOwn(entry) && seen.add(inviteOf(entry)))
-                .map(entry -> {
-                    Invite invite = inviteOf(entry);
-                    List<NodeId> members = joined.getOrDefault(invite.inviteKey(), List.of());
-                    InviteTerms stated = terms.getOrDefault(
-                            List.of(entry.author(), invite.inviteKey()),
-                            new InviteTerms(invite.inviteKey(), false, null));
-                    return new Item(
-                            invite,
-                            ledger.times().at(entry),
-                            copy.nameOf(entry.author()),
-                            members,
-                            state(ledger, invite, now),
-                            stated.owner(),
-                            invite.terms().predecessor().orElse(stated.replaces()));
-                })
-                .toList();
+        List<IssuedInvite> invites = copy.invites();
+        return invites == null
+                ? of(NonVerifyingCrypto.ledger(copy).copy(), now)
+                : invites.stream().map(issued -> item(issued, copy, now)).toList();
     }
 
-    private static Map<PublicKey32, List<NodeId>> joined(Ledger ledger) {
-        Map<PublicKey32, List<NodeId>> joined = new HashMap<>();
-        for (NodeRecord record : ledger.records()) {
-            Invite invite = record.invite();
-            if (invite != null) {
-                joined.computeIfAbsent(invite.inviteKey(), key -> new java.util.ArrayList<>())
-                        .add(record.id());
-            }
-        }
-        return joined;
+    private static Item item(IssuedInvite issued, LedgerCopy copy, Instant now) {
+        Invite invite = ((InviteIssued) EventCodec.decode(issued.entry())).invite();
+        return new Item(
+                invite,
+                issued.issuedAt(),
+                copy.nameOf(issued.entry().author()),
+                issued.joined(),
+                state(issued, invite, now),
+                issued.makesOwner(),
+                issued.replaces());
     }
 
-    /** Needed because any member can publish another member's invite. */
-    private static boolean isOwn(Entry entry) {
-        return EventCodec.decode(entry) instanceof InviteIssued issued
-                && issued.invite().inviterId().equals(entry.author());
-    }
-
-    private static Invite inviteOf(Entry entry) {
-        return ((InviteIssued) EventCodec.decode(entry)).invite();
-    }
-
-    private static State state(Ledger ledger, Invite invite, Instant now) {
-        if (!ledger.isIssuedWithRight(invite)) {
+    private static State state(IssuedInvite issued, Invite invite, Instant now) {
+        if (!issued.hasRight()) {
             return State.VOID;
         }
-        if (ledger.withdrawal(invite).isPresent()) {
+        if (issued.isWithdrawn()) {
             return State.WITHDRAWN;
         }
-        if (ledger.usesOf(invite) >= invite.uses()) {
+        if (issued.isUsedUp()) {
             return State.USED_UP;
         }
         return invite.expiresAtMillis() < now.toEpochMilli() ? State.EXPIRED : State.OPEN;

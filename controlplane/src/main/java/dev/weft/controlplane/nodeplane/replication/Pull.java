@@ -422,10 +422,13 @@ public final class Pull {
             }
             return done;
         });
+        // An admission is refused until its inviter's promotion is here, and would crowd that out of every response.
+        boolean finishesBegun = helper.targets.keySet().stream().anyMatch(author -> feeds.rank(author) > 0);
         List<Range> ranges = new ArrayList<>();
         for (boolean first : new boolean[] {true, false}) {
             helper.targets.forEach((author, target) -> {
-                if (target.first == first && ranges.size() < Want.MAX_RANGES) {
+                boolean waits = finishesBegun && !target.first && feeds.rank(author) == 0;
+                if (target.first == first && !waits && ranges.size() < Want.MAX_RANGES) {
                     target.asked = true;
                     target.stateWhenAsked = stateOf(author);
                     target.after = sweeps(author, target) ? target.sweptTo : start(author, target);
