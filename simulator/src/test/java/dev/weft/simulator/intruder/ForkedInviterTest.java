@@ -33,6 +33,11 @@ class ForkedInviterTest extends BadInput {
             core.receive(seal(new Gossip(0), anna.author.announce("bad")), anna.address, now());
             core.takeStep();
         }
+        assertThat(core.ledger().overruledBy(anna.author.id))
+                .as("the last fork is refused from its author")
+                .isEmpty();
+        core.takeFound(List.of(anna.author.head()), now());
+        core.takeStep();
         assertThat(core.ledger().feeds().isFullOfForks(anna.author.id)).isTrue();
         assertThat(core.ledger().overruledBy(anna.author.id)).isPresent();
     }
