@@ -12,11 +12,14 @@ public record RoleChange(Entry entry, RoleSet set) {
             .thenComparing(change -> change.set().role(), Comparator.reverseOrder())
             .thenComparingLong(change -> change.entry().shortHash());
 
-    /** Whether this change replaces that one. A promotion replaces only what its signer knew. */
-    boolean replaces(RoleChange other) {
-        return set.version() > other.set.version()
-                && (set.role().compareTo(other.set.role()) <= 0
-                        || set.version() % RoleSet.VERSION_STEP != 0
-                        || set.upheld().contains(other.entry.shortHash()));
+    /** Whether an agent before version 0.5 signed it. It names nothing, and replaces all with a lower version. */
+    boolean isByOlderAgent() {
+        return set.version() % RoleSet.VERSION_STEP != 0;
+    }
+
+    /** Whether this change replaces that demotion, which it does only if its signer knew of it. */
+    boolean replaces(RoleChange demotion) {
+        return set.version() > demotion.set.version()
+                && (isByOlderAgent() || set.upheld().contains(demotion.entry.shortHash()));
     }
 }

@@ -2,21 +2,28 @@ package dev.weft.controlplane.ledger.trust;
 
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.ledger.event.Event.RoleSet;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The changes of one member's role. Of those that no other replaces, the one to the least role holds. */
 public final class RoleHistory {
-    /** How many changes to a lesser role a promotion names. Earlier promotions have named the older ones. */
+    /** How many of the latest demotions a promotion names again, in case what has replaced them becomes void. */
     private static final int MAX_NAMED = 8;
 
     private final NavigableSet<RoleChange> changes = new TreeSet<>(RoleChange.PRECEDENCE.reversed());
-
-    private Optional<RoleChange> demotion = Optional.empty();
-    private boolean isDemotionKnown;
+    /** The changes to an admin or a plain member that nothing replaces; first the one that holds. */
+    private final NavigableSet<RoleChange> standing = new TreeSet<>(
+            Comparator.comparing((RoleChange change) -> change.set().role())
+                    .thenComparing(RoleChange.PRECEDENCE.reversed()));
+    /** Those that stand or once did, by their hashes, since settling the owners adds thousands of changes. */
+    private final Map<Long, RoleChange> byHash = new HashMap<>();
 
     /**
      * A demotion that prevails over a promotion that did not know of it.
@@ -26,27 +33,22 @@ public final class RoleHistory {
     public record Conflict(RoleChange demotion, RoleChange promotion, boolean dividesAgents) {}
 
     void add(RoleChange change) {
-        isDemotionKnown &= !changes.add(change);
+        changes.add(change);
+        (change.isByOlderAgent()
+                        ? List.copyOf(standing).stream()
+                        : change.set().upheld().stream().map(byHash::get))
+                .filter(other -> other != null && change.replaces(other))
+                .forEach(standing::remove);
+        if (change.set().role() != Role.OWNER
+                && changes.headSet(change, false).stream().noneMatch(later -> later.replaces(change))) {
+            standing.add(change);
+            byHash.put(change.entry().shortHash(), change);
+        }
     }
 
     /** The change to an admin or a plain member that holds; empty if the member is an owner. */
     Optional<RoleChange> demotion() {
-        if (!isDemotionKnown) {
-            isDemotionKnown = true;
-            demotion = standing(Role.MEMBER).or(() -> standing(Role.ADMIN));
-        }
-        return demotion;
-    }
-
-    /** A later change to the same role replaces the earlier ones, so only those of one version can stand. */
-    private Optional<RoleChange> standing(Role role) {
-        int version = latest(role::equals).map(change -> change.set().version()).orElse(0);
-        return changes.stream()
-                .filter(change -> change.set().role() == role && change.set().version() == version)
-                .filter(change -> changes.stream()
-                        .takeWhile(other -> other.set().version() > version)
-                        .noneMatch(other -> other.replaces(change)))
-                .findFirst();
+        return standing.isEmpty() ? Optional.empty() : Optional.of(standing.first());
     }
 
     Optional<RoleChange> latest(Predicate<Role> wanted) {
@@ -55,22 +57,19 @@ public final class RoleHistory {
                 .findFirst();
     }
 
-    /** Whether the change is later than all of these, and replaces the demotion that holds. */
+    /** Whether the change is later than all of these, and replaces every demotion that stands. */
     boolean isSupersededBy(RoleChange change) {
-        return change.set().version() > version() && demotion().stream().allMatch(change::replaces);
+        return change.set().version() > version() && standing.stream().allMatch(change::replaces);
     }
 
     Optional<Conflict> conflict() {
         return demotion().flatMap(holding -> {
             Role role = holding.set().role();
             return latest(other -> other.compareTo(role) > 0)
-                    .flatMap(promotion -> changes.tailSet(promotion, false).stream()
-                            .filter(change -> change.set().role() == role)
+                    .flatMap(promotion -> standing.stream()
+                            .filter(change -> change.set().role() == role
+                                    && change.set().version() <= promotion.set().version())
                             .findFirst()
-                            .filter(earlier -> !promotion.replaces(earlier))
-                            .or(() -> Optional.of(holding)
-                                    .filter(same -> same.set().version()
-                                            == promotion.set().version()))
                             .map(unknown -> new Conflict(
                                     unknown, promotion, changes.first().set().role() != role)));
         });
@@ -85,12 +84,15 @@ public final class RoleHistory {
         return Math.min(RoleSet.MAX_VERSION, (version() / RoleSet.VERSION_STEP + 1) * RoleSet.VERSION_STEP);
     }
 
-    /** The hashes that a change to this role has to name. */
+    /** The hashes that a change to this role has to name: all lesser ones that stand, and the latest of the others. */
     public List<Long> toName(Role role) {
-        return changes.stream()
-                .filter(change -> change.set().role().compareTo(role) < 0)
-                .limit(MAX_NAMED)
+        Predicate<RoleChange> isLesser = change -> change.set().role().compareTo(role) < 0;
+        return Stream.concat(
+                        standing.stream().filter(isLesser),
+                        changes.stream().filter(isLesser).limit(MAX_NAMED))
                 .map(change -> change.entry().shortHash())
+                .distinct()
+                .limit(RoleSet.MAX_UPHELD)
                 .toList();
     }
 }
