@@ -199,8 +199,8 @@ public final class Rights {
     }
 
     /**
-     * Whether the entry may prevail over the revocation of its author, although it lies beyond the cut: two owners have
-     * removed each other, and this is the senior's side.
+     * Whether the entry may prevail over the revocation of its author, although it lies beyond the cut: a senior owner
+     * removes the junior that has revoked it, or an owner on whom that junior's appointment may rest.
      */
     public boolean isAnswer(Entry entry) {
         Entry cause = wasOwner(entry.author()) ? trust.fate(entry.author()).cause() : null;
@@ -208,8 +208,8 @@ public final class Rights {
             return false;
         }
         Event event = EventCodec.decode(entry);
-        return (event instanceof Revoked revoked && isSenior(entry.author(), revoked.target()))
-                || (event instanceof RoleSet set && set.role() != Role.OWNER && isSenior(entry.author(), set.target()));
+        return (event instanceof Revoked revoked && wasOwner(revoked.target()))
+                || (event instanceof RoleSet set && set.role() != Role.OWNER && wasOwner(set.target()));
     }
 
     private boolean isSenior(NodeId owner, NodeId other) {
