@@ -74,7 +74,12 @@ public final class RulesText {
 
     /** Makes the text one of the network's that applies beside all earlier ones. */
     public static String beside(String text, int version) {
-        return withEdition(text + "\n" + BESIDE, new Edition(version, Set.of()));
+        return withEdition(besideOwn(text), new Edition(version, Set.of()));
+    }
+
+    /** Once it has an {@link Edition}, the text replaces only what that names. */
+    public static String besideOwn(String text) {
+        return text + "\n" + BESIDE;
     }
 
     /** Whether {@link #beside} made the text. */

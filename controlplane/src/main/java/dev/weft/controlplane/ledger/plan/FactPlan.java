@@ -10,6 +10,7 @@ import dev.weft.controlplane.ledger.event.Event.Superseding;
 import dev.weft.controlplane.ledger.trust.Act;
 import dev.weft.controlplane.ledger.trust.FactHistory;
 import dev.weft.controlplane.ledger.trust.PublishedFacts.Slot;
+import dev.weft.controlplane.ledger.trust.Statement;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -49,22 +50,31 @@ public final class FactPlan {
 
     /** The entries that replace all statements of these histories, whatever the signer's right. */
     public static List<Event> replacing(Slot slot, Map<String, String> fields, FactHistory... histories) {
-        return events(slot, fields, false, List.of(histories));
+        return events(slot, fields, false, List.of(histories), List.of());
     }
 
-    /** The same for the outcome of a conflict, which owners go on seeing as one. */
-    static List<Event> merging(Slot slot, Map<String, String> fields, FactHistory history) {
-        return events(slot, fields, true, List.of(history));
+    /**
+     * The same for the outcome of a conflict, which owners go on seeing as one.
+     *
+     * @param released a party to the conflict that no longer counts, and may be the only one
+     */
+    static List<Event> merging(Slot slot, Map<String, String> fields, FactHistory history, Statement... released) {
+        return events(slot, fields, true, List.of(history), List.of(released));
     }
 
     private static List<Event> events(
-            Slot slot, Map<String, String> fields, boolean isMerge, List<FactHistory> histories) {
+            Slot slot,
+            Map<String, String> fields,
+            boolean isMerge,
+            List<FactHistory> histories,
+            List<Statement> released) {
         long version =
                 histories.stream().mapToLong(FactHistory::nextVersion).max().orElseThrow();
         Stated stated = new Stated(slot.topic(), slot.member() == null, slot.key(), version, new TreeMap<>(fields));
         // The oldest are those that checkpoints keep. Naming them lets the statements in between be released.
         List<Long> replaced = Stream.concat(
-                        histories.stream().flatMap(history -> history.heads().stream()),
+                        Stream.concat(
+                                histories.stream().flatMap(history -> history.heads().stream()), released.stream()),
                         histories.stream()
                                 .flatMap(history -> history.statements().stream())
                                 .sorted(Comparator.comparingLong(

@@ -8,6 +8,7 @@ import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.NodeRecord;
 import dev.weft.controlplane.ledger.Revocation;
 import dev.weft.controlplane.ledger.event.Event;
+import dev.weft.controlplane.ledger.event.Event.AccessRules;
 import dev.weft.controlplane.ledger.event.Event.RoleSet;
 import dev.weft.controlplane.ledger.event.Event.Stated;
 import dev.weft.controlplane.ledger.event.Event.TermsMet;
@@ -22,7 +23,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Works out what an agent signs without being asked, so that earlier decisions keep their effect on every member. */
@@ -52,7 +55,9 @@ public final class Upkeep {
         // Statements that are still arriving may only seem to be in conflict.
         if (!ledger.feeds().isCatchingUp(self)
                 && ledger.rights().appointed().stream().noneMatch(ledger.feeds()::isCatchingUp)) {
-            duties.addAll(List.of(this::mergedFacts, this::lostFacts, this::lostRules));
+            // Any other duty may write a checkpoint, after which nothing tells which entries were lost.
+            duties.add(0, () -> Stream.concat(lostFacts(), lostRules()));
+            duties.add(this::mergedFacts);
         }
         return duties.stream()
                 .map(duty -> duty.get().map(Event.class::cast).toList())
@@ -165,7 +170,7 @@ public final class Upkeep {
                 .toList();
     }
 
-    /** Signs again what a lost statement closed. What it opened stays closed. */
+    /** Signs again what a lost statement closed. What it opened stays closed, which owners see as a conflict. */
     private Stream<Event> lostFacts() {
         Map<Slot, Statement> newest = new LinkedHashMap<>();
         for (Entry entry : lost(EventCodec.STATED)) {
@@ -178,7 +183,10 @@ public final class Upkeep {
                 .flatMap(each -> {
                     FactHistory history = ledger.facts().history(each.getKey());
                     Statement lost = each.getValue();
-                    boolean isSettled = history.fields().isEmpty()
+                    boolean isRemoved = history.fields().isEmpty();
+                    boolean isSettled = (isRemoved
+                                    && (lost.stated().isRemoval()
+                                            || !lost.stated().byOwners()))
                             || history.statements().stream()
                                     .anyMatch(other -> other.author().equals(self)
                                             && other.entry().time()
@@ -187,9 +195,13 @@ public final class Upkeep {
                             ? Stream.empty()
                             : FactPlan.merging(
                                     each.getKey(),
-                                    history.stricter(
-                                            history.fields(), lost.stated().fields()),
-                                    history)
+                                    isRemoved
+                                            ? Map.of()
+                                            : history.stricter(
+                                                    history.fields(),
+                                                    lost.stated().fields()),
+                                    history,
+                                    lost)
                                     .stream();
                 });
     }
@@ -201,16 +213,38 @@ public final class Upkeep {
                 || ledger.feeds().counting(self).stream()
                         .anyMatch(entry -> entry.kind() == EventCodec.ACCESS_RULES
                                 && entry.time() >= lost.get(lost.size() - 1).time()
-                                && !lost.contains(entry))
-                || !ledger.rights().may(self, Act.GOVERN)) {
+                                && !lost.contains(entry))) {
             return Stream.empty();
         }
-        return RulesPlan.beside(
-                ledger,
-                ledger.publishedRules().networkRulesIn(self, lost).stream()
-                        .map(RulesText::withoutPlace)
-                        .filter(text -> !text.isEmpty())
-                        .toList())
-                .stream();
+        List<String> network =
+                ledger.rights().may(self, Act.GOVERN) ? ledger.publishedRules().networkRulesIn(self, lost) : List.of();
+        return Stream.concat(
+                RulesPlan.beside(
+                        ledger,
+                        network.stream()
+                                .map(RulesText::withoutPlace)
+                                .filter(text -> !text.isEmpty())
+                                .toList())
+                        .stream(),
+                newestOwnRules(lost).stream()
+                        .flatMap(text -> RulesPlan.parts(RulesText.besideOwn(text) + "\n").stream()));
+    }
+
+    /** The last permanent text among these entries that is for this node and those below it. The founder has none. */
+    private Optional<String> newestOwnRules(List<Entry> entries) {
+        List<AccessRules> parts = entries.stream()
+                .flatMap(entry ->
+                        EventCodec.decode(entry) instanceof AccessRules part ? Stream.of(part) : Stream.empty())
+                .filter(part -> part.trialMillis() == 0)
+                .toList();
+        return IntStream.range(0, parts.size())
+                .filter(at -> parts.get(at).part() == 1 && at + parts.get(at).parts() <= parts.size())
+                .mapToObj(at ->
+                        RulesText.join(parts.subList(at, at + parts.get(at).parts())))
+                .flatMap(Optional::stream)
+                .filter(text ->
+                        RulesText.edition(text).isEmpty() && !ledger.founder().equals(Optional.of(self)))
+                .reduce((earlier, later) -> later)
+                .map(RulesText::withoutPlace);
     }
 }

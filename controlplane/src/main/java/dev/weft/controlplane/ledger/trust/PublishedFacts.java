@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -180,8 +181,12 @@ public final class PublishedFacts {
         // A link of a chain cannot take back what it names, and neither side of a fork is ever released.
         Set<Long> lasting = new HashSet<>(feeds.kept(author));
         feeds.contradictions(author).forEach(entry -> lasting.add(entry.sequence()));
+        // A checkpoint names numbers, so it keeps a replaced statement along with its peer on another branch.
+
+        Predicate<Entry> lasts = entry -> lasting.contains(entry.sequence())
+                || feeds.range(author, entry.sequence(), entry.sequence()).size() > 1;
         return histories().values().stream()
-                .flatMap(history -> history.restingOn(author, entry -> lasting.contains(entry.sequence())).stream())
+                .flatMap(history -> history.restingOn(author, lasts).stream())
                 .collect(Collectors.toSet());
     }
 

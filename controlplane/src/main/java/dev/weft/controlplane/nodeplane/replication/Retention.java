@@ -69,9 +69,15 @@ public final class Retention {
      */
     private boolean isCrowded() {
         long from = Math.max(seen, last());
+        long written = ledger.feeds().headSequence(self) - from;
         return nextAt != Long.MAX_VALUE
-                && ledger.feeds().headSequence(self)
-                        >= from + (isFeedConfirmed ? MAX_CHECKPOINT_ENTRIES : MAX_UNCONFIRMED_ENTRIES);
+                && written >= MAX_CHECKPOINT_ENTRIES
+                && (written >= MAX_UNCONFIRMED_ENTRIES || holdsWholeFeed());
+    }
+
+    /** Entries of an earlier run can arrive at any time, and their newest checkpoint comes first. */
+    private boolean holdsWholeFeed() {
+        return isFeedConfirmed && !ledger.feeds().isCatchingUp(self);
     }
 
     /** If another machine has written with this node's key, the newest checkpoint may come from either. */
@@ -85,7 +91,7 @@ public final class Retention {
         }
         nextAt = now + config.periodMillis();
         long head = ledger.feeds().headSequence(self);
-        if (head >= last() + (isFeedConfirmed ? checkpointEntries() : MAX_UNCONFIRMED_ENTRIES)) {
+        if (head >= last() + (holdsWholeFeed() ? checkpointEntries() : MAX_UNCONFIRMED_ENTRIES)) {
             intake.publishCheckpoint();
         }
         seen = head;
