@@ -18,14 +18,16 @@ import dev.weft.controlplane.ledger.Revocation;
 import dev.weft.controlplane.ledger.Verdict;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.trust.Act;
 import dev.weft.controlplane.ledger.trust.RecoveryKeys;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Writes the entries with which the recovery key revokes machines and makes a new owner. Changes no ledger. */
 public final class RecoveryPlan {
-    private final Ledger trial;
+    private Ledger trial;
     private final Crypto crypto;
     private final PrivateKey32 key;
     private final PublicKey32 publicKey;
@@ -51,22 +53,26 @@ public final class RecoveryPlan {
                             : "this machine knows no recovery key for its network; the founder can create one:"
                                     + " weft recover --new-phrase");
         }
-        this.trial = Replay.ofHeld(
-                ledger.network(),
-                NonVerifyingCrypto.CRYPTO,
-                heir,
-                ledger.limits(),
-                ledger.feeds().held());
-        if (known.signer() == null) {
-            sign(known.beginning());
-        }
+        List<Event> revocations = new ArrayList<>();
         for (Loss loss : losses) {
             if (loss.machine().equals(heir)) {
                 throw new ControlPlaneException("this machine cannot be both lost and the new owner");
             }
-            Revocation.parts(loss.machine(), cut(ledger, loss)).forEach(this::sign);
+            revocations.addAll(Revocation.parts(loss.machine(), cut(ledger, loss)));
         }
-        sign(RolePlan.roleSet(trial, heir, Role.OWNER));
+        trial = copy(ledger, heir);
+        signAll(known, revocations);
+        Event appointment = RolePlan.roleSet(trial, heir, Role.OWNER);
+        if (ledger.rights().may(heir, Act.GOVERN)) {
+            // A cut may void the heir's present appointment, and what it has closed would be open until the new one.
+            trial = copy(ledger, heir);
+            entries.clear();
+            signAll(
+                    known,
+                    Stream.concat(Stream.of(appointment), revocations.stream()).toList());
+        } else {
+            sign(appointment);
+        }
         if (!trial.view().owners().contains(heir)) {
             throw new ControlPlaneException("this machine would still be out"
                     + trial.overruledBy(heir)
@@ -76,6 +82,22 @@ public final class RecoveryPlan {
                             .orElse("")
                     + ": nothing was signed");
         }
+    }
+
+    private static Ledger copy(Ledger ledger, NodeId heir) {
+        return Replay.ofHeld(
+                ledger.network(),
+                NonVerifyingCrypto.CRYPTO,
+                heir,
+                ledger.limits(),
+                ledger.feeds().held());
+    }
+
+    private void signAll(RecoveryKeys known, List<Event> events) {
+        if (known.signer() == null) {
+            sign(known.beginning());
+        }
+        events.forEach(this::sign);
     }
 
     /** Chooses among all held entries, since a thief may have hidden them by a revocation or by forks. */

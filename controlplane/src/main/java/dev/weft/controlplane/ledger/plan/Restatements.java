@@ -89,6 +89,14 @@ final class Restatements {
                         FactPlan.replacing(slot, Map.of(), then.facts().history(slot)));
             }
         });
+        // Where replaced statements would meet again, their authors may release one, and the other would return.
+        then.facts().histories().forEach((slot, history) -> {
+            if (slot.member() == null
+                    && history.heads().size() > 1
+                    && !now.facts().history(slot).heads().containsAll(history.heads())) {
+                events.putIfAbsent(word(slot), FactPlan.replacing(slot, history.fields(), history));
+            }
+        });
         return events;
     }
 
@@ -140,10 +148,15 @@ final class Restatements {
         if (Set.copyOf(present).equals(Set.copyOf(networkRules(then)))) {
             return List.of();
         }
-        String first = then.publishedRules().asNetworkRules(now.self(), present.isEmpty() ? "" : present.get(0));
-        List<Event> events = new ArrayList<>(
-                RulesPlan.parts(RulesText.replacing(first, then.publishedRules().sinceFork(now.self()))));
-        events.addAll(RulesPlan.beside(then, present.stream().skip(1).toList()));
+        if (present.size() <= 1) {
+            String text = then.publishedRules().asNetworkRules(now.self(), present.isEmpty() ? "" : present.get(0));
+            return List.copyOf(RulesPlan.parts(
+                    RulesText.replacing(text, then.publishedRules().sinceFork(now.self()))));
+        }
+        // Several texts apply together, so the originals are replaced only by the last of the copies.
+        List<Event> events = new ArrayList<>(RulesPlan.beside(then, present.subList(1, present.size())));
+        events.addAll(
+                RulesPlan.parts(then.publishedRules().asNetworkRules(now.self(), RulesText.besideOwn(present.get(0)))));
         return events;
     }
 

@@ -18,6 +18,7 @@ import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.trust.Trust;
 import dev.weft.controlplane.ledger.trust.Trust.Fate;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -68,11 +69,26 @@ final class RevocationPlan {
                     "members follow at most " + ledger.limits().removals()
                             + " demotions and revocations of owners, so nothing was signed: 'weft recover' can revoke "
                             + nameOf(target));
-        } else if (then.fate(target).cut() > end.last() && then.nodes().contains(target)) {
+        } else if (!isCutOn(then) || !holdsForNewcomers(wallMillis)) {
             throw new ControlPlaneException(
                     "this cut would void the appointment that makes this machine an owner, so it"
                             + " would have no effect: choose a later cut, run this on a more senior owner, or use 'weft recover'");
         }
+    }
+
+    private boolean isCutOn(Trust trust) {
+        return trust.fate(target).cut() <= end.last() || !trust.nodes().contains(target);
+    }
+
+    /** Nobody passes on the appointments beyond a cut, so the revocation must not depend on them. */
+    private boolean holdsForNewcomers(long wallMillis) {
+        if (then.rights().changes().containsAll(now.rights().changes())) {
+            return true;
+        }
+        List<Entry> passedOn = draft.ledger().feeds().entries();
+        return isCutOn(new Draft(ledger.network(), ledger.self(), ledger.limits(), passedOn, wallMillis)
+                .ledger()
+                .trust());
     }
 
     /** What would return if nothing but the revocation itself were signed. */
@@ -98,7 +114,11 @@ final class RevocationPlan {
     List<Event> events(Readmissions restored) {
         List<Event> revocation = memberEvents(restored.members().keySet(), restored.invites());
         List<Event> events = new ArrayList<>(OwnerInvites.withdrawalsOf(ledger, target));
-        closings(restored.decisions()).values().forEach(events::addAll);
+        // A demotion may uphold a statement that would return, so it follows the removal of that statement.
+        closings(restored.decisions()).values().stream()
+                .flatMap(List::stream)
+                .sorted(Comparator.comparing(Event.RoleSet.class::isInstance))
+                .forEachOrdered(events::add);
         requireRoom(events.size());
         events.addAll(revocation);
         return events;

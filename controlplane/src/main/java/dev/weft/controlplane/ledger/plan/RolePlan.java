@@ -71,7 +71,12 @@ public final class RolePlan {
                         + " and a demotion can uphold " + most + ": 'weft invite --replace " + name
                         + "' lets that machine join again as a plain member");
             }
-            Stream.of(wanted, ledger.facts().removalsBy(member))
+            // Without its list, a forgotten member's use of an invite is free until an owner has signed the list again.
+            List<Entry> forgettings = ledger.feeds().counting(member).stream()
+                    .filter(entry -> entry.kind() == EventCodec.FORGOTTEN
+                            && ledger.rights().isByOwner(entry))
+                    .toList();
+            Stream.of(wanted, ledger.facts().removalsBy(member), forgettings)
                     .flatMap(entries -> entries.stream()
                             .sorted(Comparator.comparingLong(Entry::sequence).reversed()))
                     .takeWhile(entry -> upheld.size() < most)
@@ -167,15 +172,21 @@ public final class RolePlan {
         return events;
     }
 
-    /** Withdraws the invites that the target issued without the right. */
+    /** Withdraws the invites that the target issued without the right, again if a withdrawal lets invitees stay. */
     private List<InviteWithdrawn> voidInvites(Ledger then) {
-        return ledger.feeds().counting(target.id()).stream()
-                .flatMap(entry -> EventCodec.decode(entry) instanceof InviteIssued issued
+        // After a restore, an admission may be all that is left of an invite.
+        return Stream.concat(
+                        ledger.feeds().counting(target.id()).stream(),
+                        ledger.trust().overruled().stream().flatMap(node -> ledger.feeds().first(node).stream()))
+                .map(EventCodec::decode)
+                .flatMap(event -> event instanceof InviteIssued issued
                         ? Stream.of(issued.invite())
-                        : Stream.empty())
+                        : event instanceof Event.Admission admission ? Stream.of(admission.invite()) : Stream.empty())
+                .distinct()
                 .filter(invite -> !ledger.isIssuedWithRight(invite)
                         && then.isIssuedWithRight(invite)
-                        && then.withdrawal(invite).isEmpty())
+                        && (then.withdrawal(invite).isEmpty()
+                                || !ledger.trust().invitees(invite.inviteKey()).isEmpty()))
                 .flatMap(invite -> InviteWithdrawn.of(invite.inviteKey(), List.of()).stream())
                 .toList();
     }
