@@ -1,5 +1,6 @@
 package dev.weft.simulator.planted;
 
+import dev.weft.simulator.laws.LawsTest;
 import dev.weft.simulator.mesh.GovernedSeedRunner;
 import dev.weft.simulator.mesh.OutageSeedRunner;
 import dev.weft.simulator.mesh.SeedRunner;
@@ -27,7 +28,8 @@ class PlantedBugsTest extends PlantedBugs {
                 OwnersSeedRunner.class,
                 GovernedSeedRunner.class,
                 MassFailureTest.class,
-                ProductWalkTest.class);
+                ProductWalkTest.class,
+                LawsTest.class);
     }
 
     private static Bug bug(String name, String file, String line, String bug) {
@@ -119,7 +121,7 @@ class PlantedBugsTest extends PlantedBugs {
                 bug(
                         "anybody's revocation counts",
                         "ledger/trust/Trust.java",
-                        "entry -> rights().mayOverrule(entry, node) && counts(entry, above)",
+                        "entry -> rights().permits(entry, Act.revoke(node)) && counts(entry, above)",
                         "entry -> counts(entry, above)"),
                 bug(
                         "a revoked node is still listened to",
@@ -196,7 +198,7 @@ class PlantedBugsTest extends PlantedBugs {
                         "ledger/trust/Appointments.java",
                         "NodeId founder = held.recovery().founder();",
                         "Map<NodeId, ?> byAuthor; try { var field = Ownership.class.getDeclaredField(\"changes\"); field.setAccessible(true); byAuthor = (Map<NodeId, ?>) field.get(held); } catch (ReflectiveOperationException e) { throw new IllegalStateException(e); }"
-                                + " new java.util.TreeSet<>(byAuthor.keySet()).forEach(any -> held.changesBy(any).stream().filter(change -> change.set().role() == Role.OWNER).forEach(change -> appointed.put(change.set().target(), 1))); NodeId founder = held.recovery().founder();",
+                                + " new java.util.TreeSet<>(byAuthor.keySet()).forEach(any -> held.changesBy(any).stream().filter(change -> change.set().role() == Role.OWNER).forEach(change -> appointed.add(change.set().target()))); NodeId founder = held.recovery().founder();",
                         GovernedSeedRunner.class),
                 bug(
                         "a revoked owner goes on deciding",
@@ -207,8 +209,8 @@ class PlantedBugsTest extends PlantedBugs {
                 bug(
                         "anybody can give tags",
                         "ledger/trust/Rights.java",
-                        "return appointments.isOwner(inviter)",
-                        "return true",
+                        "appointments.isOwner(inviter) || (wasOwner(inviter) && isUpheld),",
+                        "true,",
                         GovernedSeedRunner.class),
                 bug(
                         "anybody can make the network forget a member",
@@ -218,14 +220,14 @@ class PlantedBugsTest extends PlantedBugs {
                         GovernedSeedRunner.class),
                 bug(
                         "a removed guest returns when its remover is cut off",
-                        "ledger/RevocationPlan.java",
+                        "ledger/plan/RevocationPlan.java",
                         "closings.putAll(restatements.removals());",
                         "",
                         ProductWalkTest.class),
                 bug(
                         "a replacement waits for the owner who invited it",
-                        "nodeplane/admission/TermsKeeper.java",
-                        "JoinTerms.replacing(member, tags)",
+                        "nodeplane/admission/Inviter.java",
+                        "JoinTerms.replacing(replaced, tags)",
                         "JoinTerms.NONE",
                         ProductWalkTest.class),
                 bug(
@@ -236,10 +238,58 @@ class PlantedBugsTest extends PlantedBugs {
                         ProductWalkTest.class),
                 bug(
                         "a promotion gives force to void facts",
-                        "ledger/RolePlan.java",
+                        "ledger/plan/RolePlan.java",
                         "events.addAll(0, restatements.facts());",
                         "",
                         ProductWalkTest.class),
+                bug(
+                        "a checkpoint drops the rules when too many entries matter",
+                        "ledger/Checkpoints.java",
+                        "List<FeedSet.Link> links = linksToBuildOn(",
+                        "ranked = ranked.stream().filter(kept -> kept.rank() != KeptEntries.Rank.RULES).toList(); List<FeedSet.Link> links = linksToBuildOn(",
+                        LawsTest.class),
+                bug(
+                        "rules lapse between two parts of a checkpoint",
+                        "ledger/CheckpointChain.java",
+                        "for (Kept entry : urgentFirst) {",
+                        "for (Kept entry : urgentFirst) { if (entry.rank() == Rank.RULES && length == 0) { continue; }",
+                        LawsTest.class),
+                bug(
+                        "the highest version of a fact wins",
+                        "ledger/trust/FactHistory.java",
+                        "this.heads = findHeads();",
+                        "this.heads = newestFirst.stream().limit(1).toList();",
+                        LawsTest.class),
+                bug(
+                        "the highest version of a role wins",
+                        "ledger/trust/RoleChange.java",
+                        "return set.version() % RoleSet.VERSION_STEP != 0;",
+                        "return true;",
+                        LawsTest.class),
+                bug(
+                        "one rollback too many expels the founder and its invitees",
+                        "ledger/Ledger.java",
+                        "entry.author().equals(sender)",
+                        "entry.author().equals(self)",
+                        LawsTest.class),
+                bug(
+                        "an appointment beyond the limit is signed",
+                        "ledger/plan/RolePlan.java",
+                        "Limit.OWNERS.requireRoom(ledger, wallMillis);",
+                        "",
+                        LawsTest.class),
+                bug(
+                        "a removal beyond the limit is signed",
+                        "ledger/plan/RolePlan.java",
+                        "Limit.REMOVALS.requireRoom(ledger, then, wallMillis);",
+                        "",
+                        LawsTest.class),
+                bug(
+                        "invites are told to try again later at the limit of lasting entries",
+                        "ledger/plan/Planner.java",
+                        "Limit.ENTRIES.requireRoom(ledger, wallMillis);",
+                        "",
+                        LawsTest.class),
                 bug(
                         "an outage is never retracted",
                         "detector/Reunion.java",

@@ -36,8 +36,8 @@ public final class RoleHistory {
         changes.add(change);
         (change.isByOlderAgent()
                         ? List.copyOf(standing).stream()
-                        : change.set().upheld().stream().map(byHash::get))
-                .filter(other -> other != null && change.replaces(other))
+                        : change.set().upheld().stream().flatMap(hash -> Stream.ofNullable(byHash.get(hash))))
+                .filter(change::replaces)
                 .forEach(standing::remove);
         if (change.set().role() != Role.OWNER
                 && changes.headSet(change, false).stream().noneMatch(later -> later.replaces(change))) {

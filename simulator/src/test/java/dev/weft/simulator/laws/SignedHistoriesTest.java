@@ -1,0 +1,216 @@
+package dev.weft.simulator.laws;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.weft.controlplane.Governance;
+import dev.weft.controlplane.InviteRequest;
+import dev.weft.controlplane.Role;
+import dev.weft.controlplane.TrustChange;
+import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.identity.JoinTerms;
+import dev.weft.controlplane.invite.InviteToken;
+import dev.weft.controlplane.ledger.Verdict;
+import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.inquiry.Conflicts;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** The shortest histories in which roles, plans or upkeep would break a law without one of their provisions. */
+class SignedHistoriesTest {
+    private final Stage stage = new Stage();
+    private final World world = stage.world;
+    private final Machine founder = stage.founder;
+    private final Machine anna = stage.anna;
+    private final Machine boris = stage.boris;
+
+    @Test
+    void demotionBeatsDemotionsAndPromotionsThatDidNotKnowOfIt() {
+        stage.setRole(founder, boris, Role.ADMIN);
+        for (Role role : List.of(Role.ADMIN, Role.OWNER, Role.ADMIN, Role.OWNER)) {
+            stage.setRole(anna, boris, role);
+        }
+        stage.heal();
+        assertThat(Stage.roles(anna)).containsEntry(boris.id, Role.ADMIN);
+        assertThat(Conflicts.of(anna.ledger, world.now()))
+                .singleElement()
+                .asString()
+                .contains("the lesser role holds");
+
+        stage.setRole(anna, boris, Role.OWNER);
+        stage.heal();
+        assertThat(Stage.roles(founder)).containsEntry(boris.id, Role.OWNER);
+        assertThat(Conflicts.of(founder.ledger, world.now())).isEmpty();
+    }
+
+    @Test
+    void recoveryKeepsItsHeirAnOwnerBetweenItsEntries() {
+        stage.sign(anna, new TrustChange.SignRules("deny all to all", 0, false));
+        List<Entry> written = stage.sign(
+                anna, new TrustChange.Recover(world.phrase, List.of(new Governance.Loss(founder.id, 1L, null))));
+        assertThat(written)
+                .extracting(Entry::kind)
+                .containsExactly(EventCodec.RECOVERY_BEGUN, EventCodec.ROLE_SET, EventCodec.REVOKED);
+        assertThat(anna.ledger.rules()).hasSize(1);
+    }
+
+    @Test
+    void seniorsDemotionOfItsRevokersAppointerIsTakenFromBeyondTheCut() {
+        stage.setRole(anna, founder, Role.ADMIN);
+        Machine junior = stage.join(founder, Role.OWNER, null);
+        world.pull(junior, founder);
+        stage.sign(junior, new TrustChange.Revoke(anna.id));
+        world.pull(boris, junior);
+        assertThat(Stage.roles(boris)).doesNotContainKey(anna.id);
+
+        world.pull(boris, anna);
+        assertThat(boris.ledger.rights().owners()).containsExactly(anna.id, boris.id);
+    }
+
+    @Test
+    void revocationThatRestsOnAnAppointmentBeyondItsCutIsRefused() {
+        stage.setRole(boris, anna, Role.ADMIN);
+        stage.heal();
+        long cut = Stage.head(founder);
+        Machine junior = stage.join(founder, Role.OWNER, null);
+        stage.heal();
+        stage.setRole(junior, anna, Role.OWNER);
+        stage.heal();
+        assertThatThrownBy(() -> stage.revoke(anna, founder, cut)).hasMessageContaining("would void the appointment");
+    }
+
+    @Test
+    void factThatAConflictHadRemovedStaysRemovedAfterAnEarlyCut() {
+        stage.name(anna, "printer", "10.0.0.1");
+        stage.name(boris, "printer", "10.0.0.2");
+        long cut = Stage.head(boris);
+        world.pull(boris, anna);
+        stage.name(boris, "printer", null);
+        stage.heal();
+        stage.revoke(founder, boris, cut);
+        stage.checkpoint(anna);
+        world.pull(founder, anna);
+        assertThat(Stage.names(founder)).isEmpty();
+    }
+
+    @Test
+    void revocationRemovesAReturningFactBeforeItsDemotionUpholdsIt() {
+        stage.name(boris, "printer", "10.0.0.1");
+        long cut = Stage.head(anna);
+        stage.setRole(anna, boris, Role.MEMBER);
+        stage.heal();
+        stage.revoke(founder, anna, cut);
+        assertThat(Stage.names(founder)).isEmpty();
+        assertThat(Stage.roles(founder)).containsEntry(boris.id, Role.MEMBER);
+    }
+
+    @Test
+    void promotionKeepsSeveralTextsOfRulesInForceBetweenItsEntries() {
+        stage.setRole(founder, boris, Role.ADMIN);
+        for (Machine owner : List.of(founder, anna, boris)) {
+            stage.sign(
+                    owner,
+                    new TrustChange.SignRules("# " + owner.name + " for the network\ndeny all to all", 0, false));
+        }
+        stage.heal();
+        Set<Outcome.Rules> before = Outcome.of(anna.ledger).rules();
+        stage.setRole(anna, boris, Role.OWNER);
+        assertThat(Outcome.of(anna.ledger).rules()).hasSize(2).isEqualTo(before);
+    }
+
+    @Test
+    void promotionDoesNotAdmitAVoidInviteeThatAWithdrawalLetsStay() {
+        long cut = Stage.head(founder);
+        Machine junior = stage.join(founder, Role.OWNER, null);
+        stage.heal();
+        InviteToken token = junior.inviter.issue(
+                new InviteRequest(Duration.ofDays(1), 2, false, new JoinTerms(List.of("servers"), 0)));
+        Machine tagged = world.join(token, junior);
+        stage.sign(junior, new TrustChange.Withdraw(token.invite().name()));
+        stage.heal();
+        // The cut leaves the junior's invite in, and its promotion out.
+        stage.revoke(anna, founder, cut + 2);
+        assertThat(Stage.roles(anna)).containsEntry(junior.id, Role.ADMIN).doesNotContainKey(tagged.id);
+
+        stage.setRole(anna, junior, Role.OWNER);
+        assertThat(Stage.roles(anna)).containsEntry(junior.id, Role.OWNER).doesNotContainKey(tagged.id);
+    }
+
+    @Test
+    void demotionLeavesTheInviteOfAForgottenMemberUsedUp() {
+        InviteToken token =
+                anna.inviter.issue(new InviteRequest(Duration.ofDays(1), 1, false, new JoinTerms(List.of(), 60)));
+        Machine visitor = world.join(token, anna);
+        stage.sign(visitor, new TrustChange.Leave());
+        stage.heal();
+        for (int check = 0; check < 9; check++) {
+            world.pass(Duration.ofSeconds(10));
+            world.keepHouse(founder, founder::sweep);
+        }
+        world.pull(boris, founder);
+        stage.setRole(boris, founder, Role.MEMBER);
+        assertThat(boris.ledger.tombstones().usesOf(token.invite())).isOne();
+    }
+
+    @Test
+    void checkpointKeepsWhatReplacesAStatementThatSharesItsNumberWithAnotherBranch() {
+        List<Entry> backup = Stage.backup(anna);
+        anna.announce();
+        stage.name(anna, "scanner", "10.0.0.1");
+        stage.heal();
+        Machine restored = stage.restore(anna, backup);
+        stage.name(restored, "printer", "10.0.0.2");
+        stage.name(restored, "printer", "10.0.0.3");
+        stage.heal();
+        stage.checkpoint(restored);
+        assertThat(Stage.names(restored)).isEqualTo(Map.of("scanner", "10.0.0.1", "printer", "10.0.0.3"));
+    }
+
+    @Test
+    void ownersHearOfARestoredOwnersEditThatItsEarlierRunHasReleased() {
+        List<Entry> backup = Stage.backup(anna);
+        IntStream.range(0, 4).forEach(any -> anna.announce());
+        stage.checkpoint(anna);
+        stage.heal();
+        Machine restored = stage.restore(anna, backup);
+        stage.name(restored, "printer", "10.0.0.1");
+        stage.heal();
+        assertThat(Stage.names(founder)).isEmpty();
+        assertThat(Conflicts.of(founder.ledger, world.now()))
+                .singleElement()
+                .asString()
+                .contains("the name printer");
+    }
+
+    @Test
+    void restoredMachineSignsItsOwnRulesAgainIfItsEarlierRunHasReleasedThem() {
+        List<Entry> backup = Stage.backup(anna);
+        IntStream.range(0, 4).forEach(any -> anna.announce());
+        stage.checkpoint(anna);
+        stage.heal();
+        stage.sign(stage.restore(anna, backup), new TrustChange.SignRules("deny all to all", 0, true));
+        stage.heal();
+        assertThat(Outcome.of(founder.ledger).rules())
+                .containsExactly(new Outcome.Rules(anna.id, "deny all to all", 0));
+    }
+
+    @Test
+    void restoredMachineWritesNoCheckpointWhileItsEarlierRunArrives() {
+        List<Entry> backup = Stage.backup(anna);
+        stage.name(anna, "printer", "10.0.0.1");
+        stage.checkpoint(anna);
+        stage.heal();
+        Machine restored = world.restart(anna, backup);
+        restored.synced();
+        assertThat(restored.take(founder.ledger.feeds().head(anna.id).orElseThrow(), founder))
+                .isEqualTo(Verdict.JUMPED);
+        restored.announce();
+        stage.checkpoint(restored);
+        stage.heal();
+        assertThat(Stage.names(founder)).containsKey("printer");
+    }
+}

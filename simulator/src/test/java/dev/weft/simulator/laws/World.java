@@ -1,0 +1,415 @@
+package dev.weft.simulator.laws;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.controlplane.TrustChange;
+import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.feed.FeedSet;
+import dev.weft.controlplane.identity.IdentityKeys;
+import dev.weft.controlplane.identity.Ipv4Range;
+import dev.weft.controlplane.identity.NetworkId;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.RecoveryPhrase;
+import dev.weft.controlplane.invite.InviteToken;
+import dev.weft.controlplane.ledger.Checkpoints;
+import dev.weft.controlplane.ledger.Ledger;
+import dev.weft.controlplane.ledger.NonVerifyingCrypto;
+import dev.weft.controlplane.ledger.Replay;
+import dev.weft.controlplane.ledger.Verdict;
+import dev.weft.controlplane.ledger.event.EntryKinds;
+import dev.weft.controlplane.ledger.event.Event;
+import dev.weft.controlplane.ledger.event.Event.AccessRules;
+import dev.weft.controlplane.ledger.event.Event.Checkpoint;
+import dev.weft.controlplane.ledger.event.Event.Revoked;
+import dev.weft.controlplane.ledger.event.Event.RoleSet;
+import dev.weft.controlplane.ledger.event.Event.Stated;
+import dev.weft.controlplane.ledger.event.Event.Superseding;
+import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.plan.Plan;
+import dev.weft.controlplane.ledger.trust.Limits;
+import dev.weft.controlplane.ledger.trust.RecoveryKeys;
+import dev.weft.controlplane.nodeplane.Enrolment;
+import dev.weft.controlplane.nodeplane.replication.OwnFeed;
+import dev.weft.controlplane.nodeplane.step.CoreClock;
+import dev.weft.controlplane.nodeplane.step.RetentionConfig;
+import dev.weft.controlplane.nodeplane.step.Step;
+import dev.weft.controlplane.time.Moment;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Machines that sign and exchange entries in virtual time. Laws 1 and 2 are checked as they do. */
+final class World {
+    final Machine.Setting setting;
+    final RecoveryPhrase phrase;
+    final List<Machine> machines = new ArrayList<>();
+    final Deeds deeds = new Deeds();
+    final List<String> story = new ArrayList<>();
+    /** How often each limit was reached, each kind of change signed, and so on. */
+    final Map<String, Integer> counts;
+
+    private final Random random;
+    private final CoreClock clock = new CoreClock();
+    /** Every entry that anybody has signed. */
+    private final Map<Entry, Event> events = new LinkedHashMap<>();
+
+    /** The machines that may have forked their feeds. */
+    final Set<NodeId> restored = new HashSet<>();
+    /** Those on which a sync or a change of trust has made more entries matter than their next checkpoint can name. */
+    private final Set<Machine> overdue = new HashSet<>();
+
+    World(Random random, Limits limits, RetentionConfig retention, Map<String, Integer> counts) {
+        this.random = random;
+        this.counts = counts;
+        clock.set(new Moment(0, 1_700_000_000_000L));
+        phrase = RecoveryPhrase.random(random);
+        IdentityKeys keys = IdentityKeys.random(random);
+        byte[] salt = RecoveryKeys.salt(
+                Machine.CRYPTO.signingPublicKey(keys.signing()), Machine.CRYPTO.signingPublicKey(phrase.key()));
+        Entry genesis = Enrolment.FirstEntry.genesis(Machine.CRYPTO, keys, "laws", Ipv4Range.DEFAULT, salt, now());
+        setting = new Machine.Setting(NetworkId.of(genesis.wire()), limits, retention, clock, random);
+        Machine founder = new Machine("m0", keys, setting, List.of(genesis));
+        machines.add(founder);
+        founder.synced();
+        write(founder, founder::announce);
+    }
+
+    long now() {
+        return clock.wallMillis();
+    }
+
+    void pass(Duration time) {
+        clock.set(new Moment(clock.millis() + time.toMillis(), clock.wallMillis() + time.toMillis()));
+    }
+
+    void count(String what) {
+        counts.merge(what, 1, Integer::sum);
+    }
+
+    Event event(Entry entry) {
+        return events.computeIfAbsent(entry, EventCodec::decode);
+    }
+
+    boolean hasSigned(Predicate<Event> wanted) {
+        return events.values().stream().anyMatch(wanted);
+    }
+
+    /** A new machine joins through the host, and must see what the host sees. */
+    Machine join(InviteToken token, Machine host) {
+        IdentityKeys keys = IdentityKeys.random(random);
+        Entry admission = Enrolment.FirstEntry.admission(Machine.CRYPTO, keys, token, now());
+        Machine newcomer = new Machine("m" + machines.size(), keys, setting, List.of(admission));
+        story.add(newcomer + " joins with " + token.invite().name() + " of "
+                + token.invite().inviterId().shortText() + " at " + host);
+        machines.add(newcomer);
+        deeds.dependsOn(newcomer.id, token.invite().inviterId());
+        pull(newcomer, host);
+        if (newcomer.isRunning()) {
+            write(newcomer, newcomer::announce);
+        }
+        pull(host, newcomer);
+        return newcomer;
+    }
+
+    /** Starts the machine again, from these entries. */
+    Machine restart(Machine old, List<Entry> stored) {
+        Machine machine = new Machine(old.name, old.keys, setting, stored);
+        machines.set(machines.indexOf(old), machine);
+        return machine;
+    }
+
+    /** Signs a change as a user's command does. */
+    List<Entry> sign(Machine machine, TrustChange change) {
+        Plan plan = machine.plan(change);
+        return write(machine, () -> machine.commit(plan));
+    }
+
+    /** Lets the machine sign. Law 2: no part of what it signs is more open than both the start and the end. */
+    List<Entry> write(Machine machine, Runnable signing) {
+        return write(machine, signing, false);
+    }
+
+    /** Lets the machine sign what it does without being asked, which includes revoking a second claimant of a place. */
+    void upkeep(Machine machine) {
+        for (Entry entry : write(machine, machine::upkeep)) {
+            if (event(entry) instanceof Revoked revoked) {
+                deeds.add(machine.id, new Deeds.Ousting(revoked.target(), false, false), List.of(entry)).isExcused =
+                        true;
+            }
+        }
+    }
+
+    /** Lets the machine write checkpoints, prune or forget. Law 2: no part of that changes anything. */
+    void keepHouse(Machine machine, Runnable chore) {
+        write(machine, chore, true);
+    }
+
+    private List<Entry> write(Machine machine, Runnable signing, boolean isChore) {
+        List<Entry> held = new ArrayList<>(machine.ledger.feeds().held());
+        Outcome start = Outcome.of(machine.ledger);
+        FeedSet feeds = machine.ledger.feeds();
+        long base = feeds.base(machine.id);
+        boolean isPastUnclear = feeds.range(machine.id, base, base).size() > 1 || feeds.isCatchingUp(machine.id);
+        machine.effects();
+        signing.run();
+        Step step = machine.effects();
+        List<Entry> written = step.store();
+        if (written.isEmpty() && step.prunings().isEmpty()) {
+            return written;
+        }
+        story.add("    " + machine + " writes "
+                + written.stream().map(this::describe).toList()
+                + (step.prunings().isEmpty() ? "" : " and prunes"));
+        written.forEach(entry -> count("entries: " + EntryKinds.word(entry.kind())));
+        written.forEach(entry -> deeds.signed(machine.id, event(entry)));
+        // A recovery both voids what a thief has closed and revives what its heir has, unless that is an owner already.
+        boolean isExcepted = !start.owners().contains(machine.id)
+                && written.stream().anyMatch(entry -> !entry.author().equals(machine.id))
+                && held.stream().anyMatch(entry -> entry.author().equals(machine.id) && needsRight(event(entry)));
+        if (written.stream().anyMatch(entry -> event(entry) instanceof Checkpoint)) {
+            noteCheckpoint(machine);
+            isExcepted |= overdue.remove(machine) || isPastUnclear;
+        }
+        if (written.stream().anyMatch(entry -> event(entry) instanceof Event.Decision)) {
+            noteOverdue(machine);
+        }
+        Outcome end = checkAgainstReference(machine);
+        assertThat(step.logs())
+                .as("law 4: what the checkpoints of %s drop", machine)
+                .noneMatch(log -> log.name().equals("checkpoint.overflow"));
+        if (isExcepted) {
+            count(
+                    written.get(0).author().equals(machine.id)
+                            ? "checkpoints where law 2 ends"
+                            : "recoveries where law 2 ends");
+            return written;
+        }
+        for (Entry entry : written.subList(0, Math.max(0, written.size() - 1))) {
+            held.add(entry);
+            Outcome between = reference(held, machine.id);
+            assertThat(isChore ? changes(machine, start, between) : between.moreOpenThan(start, end))
+                    .as("law 2: what %s has in force after its entry %d", machine, entry.sequence())
+                    .isEmpty();
+        }
+        if (isChore) {
+            assertThat(changes(machine, start, end))
+                    .as("law 2: what housekeeping has changed on %s", machine)
+                    .isEmpty();
+        }
+        return written;
+    }
+
+    /** What a chore has changed. In a forked feed it may bring back rules, which then apply beside the newer ones. */
+    private List<String> changes(Machine machine, Outcome start, Outcome end) {
+        boolean haveRulesReturned =
+                restored.contains(machine.id) && end.permanentRules().containsAll(start.permanentRules());
+        Set<Outcome.Rules> rules = (haveRulesReturned ? start : end).permanentRules();
+        if (!rules.equals(end.permanentRules())) {
+            count("checkpoints where law 2 ends");
+        }
+        return new Outcome(Map.of(), end.roles(), end.owners(), rules, end.facts()).differencesFrom(start.inForce());
+    }
+
+    private static boolean needsRight(Event event) {
+        return event instanceof Event.Decision
+                || event instanceof AccessRules
+                || (event instanceof Stated stated && stated.byOwners());
+    }
+
+    private String describe(Entry entry) {
+        Event event = event(entry);
+        return entry.sequence() + " "
+                + (event instanceof Checkpoint
+                                || event instanceof Revoked
+                                || event instanceof RoleSet
+                                || event instanceof Superseding
+                                || event instanceof Stated
+                        ? event
+                        : EntryKinds.word(entry.kind()))
+                + " #" + entry.shortHash();
+    }
+
+    private void noteOverdue(Machine machine) {
+        if (Checkpoints.room(machine.ledger, machine.id, now()) < 0) {
+            overdue.add(machine);
+        }
+    }
+
+    private void noteCheckpoint(Machine machine) {
+        deeds.checkpointed(machine.id);
+        FeedSet feeds = machine.ledger.feeds();
+        if (feeds.links(machine.id).size() == FeedSet.MAX_LINKS) {
+            count("full chains of checkpoints");
+            deeds.crowded(machine.id);
+        }
+    }
+
+    Outcome reference(Collection<Entry> entries, NodeId self) {
+        Map<Entry, Event> decoded = new HashMap<>();
+        entries.forEach(entry -> decoded.put(entry, event(entry)));
+        return Reference.of(decoded, self, setting.limits());
+    }
+
+    /**
+     * Law 1: whatever the order in which they came, the machine's entries have the outcome that the page gives them.
+     */
+    Outcome checkAgainstReference(Machine machine) {
+        Outcome real = Outcome.of(machine.ledger);
+        assertThat(real.differencesFrom(reference(machine.ledger.feeds().held(), machine.id)))
+                .as("law 1: where %s differs from the reference", machine)
+                .isEmpty();
+        count("comparisons with the reference");
+        return real;
+    }
+
+    /** Law 1: the same entries in another order. */
+    void checkShuffled(Machine machine) {
+        List<Entry> entries = new ArrayList<>(machine.ledger.feeds().held());
+        entries.sort(Comparator.comparingLong(Entry::shortHash));
+        Collections.shuffle(entries, random);
+        Ledger other =
+                Replay.ofHeld(setting.network(), NonVerifyingCrypto.CRYPTO, machine.id, setting.limits(), entries);
+        if (!other.takeForgotten().isEmpty()) {
+            // A list that has lost its force can be in force for a while in another order.
+            return;
+        }
+        assertThat(Outcome.of(other)
+                        .inForce()
+                        .differencesFrom(Outcome.of(machine.ledger).inForce()))
+                .as("law 1: what another order of its entries changes on %s", machine)
+                .isEmpty();
+    }
+
+    /** Law 2: a ledger that gets only what still counts on the host has the same in force. */
+    void checkNewcomer(Machine host) {
+        Machine newcomer = new Machine(host.name, host.keys, setting, List.of());
+        transfer(newcomer, host, Integer.MAX_VALUE, false);
+        checkAgainstReference(newcomer);
+
+        if (host.ledger.feeds().authors().stream().noneMatch(host.ledger.feeds()::isCatchingUp)
+                && !isTangled(newcomer, host)) {
+            assertThat(Outcome.of(newcomer.ledger)
+                            .inForce()
+                            .differencesFrom(Outcome.of(host.ledger).inForce()))
+                    .as("law 2: where a newcomer differs from %s", host)
+                    .isEmpty();
+        }
+    }
+
+    /**
+     * Whether the order of the removals rests on entries that are not passed on: those of a void node, those beyond a
+     * cut, or those on a branch of a fork for which the other has no place.
+     */
+    boolean isTangled(Machine one, Machine other) {
+        return hidesFrom(one.ledger, other.ledger) || hidesFrom(other.ledger, one.ledger);
+    }
+
+    private boolean hidesFrom(Ledger one, Ledger other) {
+        return !reference(one.feeds().entries(), one.self())
+                        .owners()
+                        .equals(one.rights().owners())
+                || one.rights().appointed().stream()
+                        .anyMatch(owner -> restored.contains(owner)
+                                && one.trust().fate(owner).isCut()
+                                && !other.trust().fate(owner).isCut());
+    }
+
+    boolean pull(Machine machine, Machine from) {
+        return pull(machine, from, Integer.MAX_VALUE);
+    }
+
+    /** A sync that ends after so many entries. Returns whether it brought any. */
+    boolean pull(Machine machine, Machine from, int most) {
+        int taken = transfer(machine, from, most, random.nextBoolean());
+        deeds.heard(machine.id, from.id, taken < most);
+        if (taken < most) {
+            machine.synced();
+        }
+        if (taken > 0 && machine.ledger.isFounded()) {
+            story.add("    " + machine + " takes " + taken + " from " + from + (taken < most ? "" : ", interrupted"));
+            if (random.nextInt(4) == 0) {
+                checkAgainstReference(machine);
+            }
+            noteOverdue(machine);
+            pass(Duration.ofMillis(random.nextBoolean() ? 0 : OwnFeed.SETTLED_MILLIS));
+            upkeep(machine);
+        }
+        return taken > 0;
+    }
+
+    /** @param isGossip whether each feed comes in the order of writing first, instead of its newest checkpoint first */
+    private int transfer(Machine machine, Machine from, int most, boolean isGossip) {
+        List<NodeId> authors = new ArrayList<>(from.ledger.feeds().authors());
+        Collections.shuffle(authors, random);
+        int taken = 0;
+        for (int before = -1; taken != before; ) {
+            before = taken;
+            for (NodeId author : authors) {
+                List<Entry> entries = machine.lacking(from, author);
+                if (isGossip && before == 0 && !entries.isEmpty()) {
+                    entries = from.ledger
+                            .feeds()
+                            .range(author, machine.ledger.feeds().heldSequence(author) + 1, Long.MAX_VALUE);
+                    before = -1;
+                }
+                taken += takeAll(machine, from, entries, most - taken);
+            }
+            isGossip = false;
+        }
+        return taken;
+    }
+
+    /** Law 2: the network's rules do not lapse while a feed arrives, unless it may have forked. */
+    private int takeAll(Machine machine, Machine from, List<Entry> entries, int most) {
+        boolean isWatched = !entries.isEmpty()
+                && hasRules(machine)
+                && entries.stream().noneMatch(entry -> event(entry) instanceof Event.Decision);
+        int taken = 0;
+        boolean hasLapsed = false;
+        for (Entry entry : entries) {
+            Verdict verdict = taken < most ? machine.take(entry, from) : Verdict.DUPLICATE;
+            taken += verdict.isTaken() ? 1 : 0;
+            hasLapsed |= isWatched && !hasRules(machine);
+            if (verdict == Verdict.TOO_MANY_FORKS && entry.author().equals(from.id)) {
+                count("refused forks");
+            }
+        }
+        assertThat(hasLapsed
+                        && hasRules(machine)
+                        && !restored.contains(entries.get(0).author()))
+                .as("law 2: the rules lapse on %s while it catches up with %s", machine, from)
+                .isFalse();
+        return taken;
+    }
+
+    private static boolean hasRules(Machine machine) {
+        return machine.ledger.rules().stream()
+                .anyMatch(rules -> !rules.isTrial() && rules.text().contains("# network"));
+    }
+
+    /** Lets these machines sync until none has news for another. */
+    void settle(List<Machine> group) {
+        boolean hasNews = true;
+        for (int round = 0; hasNews; round++) {
+            assertThat(round)
+                    .as("rounds of syncs in which agents go on signing")
+                    .isLessThan(20);
+            hasNews = false;
+            for (Machine machine : group) {
+                for (Machine other : group) {
+                    hasNews |= machine != other && pull(machine, other);
+                }
+            }
+        }
+    }
+}
