@@ -557,7 +557,9 @@ final class Walk {
         world.count("limit: " + limit);
         String refusal = String.valueOf(limit.refusal(machine.ledger).getMessage());
         String wayOut = refusal.substring(refusal.indexOf("was signed. ") + "was signed. ".length());
-        if (machine.isOwner()) {
+        // A promotion can put several void removals into force, and so leap over the warning.
+        boolean isLeap = limit == Limit.REMOVALS && limit.used(machine.ledger, world.now()) < limit.most(limits) - 1;
+        if (machine.isOwner() && !isLeap) {
             assertThat(Limit.warnings(machine.ledger, world.now()))
                     .as("law 4: the warnings of %s at the limit %s", machine, limit)
                     .anyMatch(warning ->
