@@ -162,7 +162,11 @@ final class Extent {
         return named == null
                 && entry.sequence() <= cut.last()
                 && !isTooFar(entry)
-                && (alwaysCounts(entry) || isContested(entry) || isLater(entry));
+                && (alwaysCounts(entry)
+                        || isContested(entry)
+                        || isLater(entry)
+                        // The cut may name it although a checkpoint on another branch has released it.
+                        || (cut.isExact() && entry.sequence() >= cut.first()));
     }
 
     /** Whether the entry is so far past the newest checkpoint that it could count only after another checkpoint. */

@@ -95,8 +95,12 @@ final class KeptEntries {
     static List<Kept> of(Ledger ledger, NodeId author, long wallMillis) {
         KeptEntries judge = new KeptEntries(ledger, author, wallMillis);
         Map<Long, Rank> ranks = new HashMap<>();
+        // What counts below the checkpoint without being named goes on doing so. Naming its number would bring back a
+        // released entry on another branch.
+        long base = ledger.feeds().base(author);
+        Set<Long> kept = ledger.feeds().kept(author);
         for (Entry entry : ledger.feeds().countingAfterCheckpoint(author)) {
-            if (entry.sequence() > 1 && judge.matters(entry)) {
+            if ((entry.sequence() > base || kept.contains(entry.sequence())) && judge.matters(entry)) {
                 ranks.merge(
                         entry.sequence(), judge.rankOf(entry), (one, other) -> one.compareTo(other) < 0 ? one : other);
             }

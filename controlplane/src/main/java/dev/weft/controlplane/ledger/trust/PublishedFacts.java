@@ -182,7 +182,6 @@ public final class PublishedFacts {
         Set<Long> lasting = new HashSet<>(feeds.kept(author));
         feeds.contradictions(author).forEach(entry -> lasting.add(entry.sequence()));
         // A checkpoint names numbers, so it keeps a replaced statement along with its peer on another branch.
-
         Predicate<Entry> lasts = entry -> lasting.contains(entry.sequence())
                 || feeds.range(author, entry.sequence(), entry.sequence()).size() > 1;
         return histories().values().stream()

@@ -64,7 +64,7 @@ public final class Replacements {
                 .forEach(newcomer ->
                         claims.put(newcomer, newcomer.terms().predecessor().orElseThrow()));
         claims.forEach((newcomer, old) -> {
-            if (isOut.test(old)
+            if ((isOut.test(old) || trust.isRevokedStranger(old))
                     && confirmed
                             .getOrDefault(inviteKey(newcomer), newcomer.node())
                             .equals(newcomer.node())) {

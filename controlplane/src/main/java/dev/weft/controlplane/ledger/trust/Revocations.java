@@ -38,6 +38,11 @@ final class Revocations {
                 .add(revoked.target());
     }
 
+    /** Whether anybody has tried to revoke the node. */
+    boolean isAgainst(NodeId node) {
+        return byTarget.containsKey(node);
+    }
+
     /** The nodes that the author has tried to revoke, ordered by id. */
     Set<NodeId> targetsOf(NodeId author) {
         return targetsByAuthor.getOrDefault(author, Collections.emptySortedSet());

@@ -163,6 +163,12 @@ public final class Trust {
         return Optional.ofNullable(fate(node).cause()).or(() -> tombstoneOfStranger(node));
     }
 
+    /** Whether an owner has revoked a node whose admission is not held. A newcomer never gets a void one. */
+    boolean isRevokedStranger(NodeId node) {
+        return !tree.containsKey(node)
+                && revocations.against(node, rights()::isByOwner).isCut();
+    }
+
     public Replacements replacements() {
         return new Replacements(
                 termsMet.stream().filter(rights()::isByOwner).toList(),
@@ -275,6 +281,10 @@ public final class Trust {
         }
         if (event instanceof Event.Decision && appointments.deciders().contains(entry.author())) {
             active = true;
+            return true;
+        }
+        if (revocations.isAgainst(entry.author()) && ownership.isOutdated()) {
+            // The entry completes the cut of a revocation that has had no effect so far.
             return true;
         }
         boolean overrules = event instanceof Revoked || event instanceof InviteWithdrawn;

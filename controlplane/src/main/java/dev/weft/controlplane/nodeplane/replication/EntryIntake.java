@@ -349,6 +349,10 @@ public final class EntryIntake {
         ownFeed.witness(entry, clock.wallMillis());
         // After a power cut, the interface is set up from the disk before any member is heard.
         outbox.store(entry, CLOSING_KINDS.contains(entry.kind()));
+        if (CLOSING_KINDS.contains(entry.kind()) || entry.author().equals(ownFeed.self())) {
+            // It may make more of this node's entries matter.
+            checkpointRoom = 0;
+        }
         FeedSet feeds = ledger.feeds();
         boolean standsAlone = entry.sequence() > 1 && feeds.before(entry).isEmpty();
         if (standsAlone || outbox.prunes(entry.author())) {

@@ -1,0 +1,95 @@
+package dev.weft.simulator.laws;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.controlplane.Role;
+import dev.weft.controlplane.TrustChange;
+import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.ledger.trust.Limits;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The shortest histories in which the ledger or its checkpoints would break a law without one of their provisions. */
+class JudgedHistoriesTest {
+    private final Stage stage = new Stage();
+    private final World world = stage.world;
+    private final Machine founder = stage.founder;
+    private final Machine anna = stage.anna;
+    private final Machine boris = stage.boris;
+
+    @Test
+    void checkpointDoesNotBringBackAStatementByNamingALastingEntryOfAnotherBranch() {
+        List<Entry> backup = Stage.backup(anna);
+        anna.announce();
+        stage.name(anna, "printer", "10.0.0.1");
+        stage.name(anna, "printer", "10.0.0.2");
+        world.pull(founder, anna);
+        stage.checkpoint(anna);
+        world.pull(founder, anna);
+        Machine restored = stage.restore(anna, backup);
+        stage.setRole(restored, boris, Role.ADMIN);
+        stage.heal();
+        restored.announce();
+        stage.checkpoint(restored);
+        world.pull(founder, restored);
+        assertThat(Stage.names(founder)).containsEntry("printer", "10.0.0.2");
+    }
+
+    @Test
+    void entriesThatACutNamesAreTakenAlthoughAnotherBranchHasReleasedThem() {
+        List<Entry> backup = Stage.backup(anna);
+        IntStream.range(0, 2).forEach(any -> anna.announce());
+        stage.checkpoint(anna);
+        world.pull(boris, anna);
+        Machine restored = stage.restore(anna, backup);
+        Stream.of("printer", "scanner", "camera").forEach(name -> stage.name(restored, name, "10.0.0.1"));
+        world.pull(founder, restored);
+        stage.sign(founder, new TrustChange.Revoke(anna.id));
+        world.pull(boris, founder);
+        assertThat(Stage.names(boris)).hasSize(3).isEqualTo(Stage.names(founder));
+    }
+
+    @Test
+    void newcomerSeesTheSuccessorOfAMemberThatHasBecomeVoid() {
+        long cut = Stage.head(boris);
+        Machine old = stage.join(boris, Role.MEMBER, null);
+        stage.heal();
+        Machine successor = stage.join(founder, Role.MEMBER, old);
+        stage.revoke(founder, boris, cut);
+        assertThat(Stage.roles(stage.join(founder, Role.MEMBER, null))).containsKey(successor.id);
+    }
+
+    @Test
+    void revocationTakesEffectWhenAPlainEntryCompletesItsCut() {
+        List<Entry> backup = Stage.backup(boris);
+        stage.name(boris, "printer", "10.0.0.1");
+        stage.name(boris, "scanner", "10.0.0.2");
+        world.pull(anna, boris);
+        List<Entry> revocation = stage.sign(anna, new TrustChange.Revoke(boris.id));
+        Machine restored = stage.restore(boris, backup);
+        stage.setRole(restored, anna, Role.MEMBER);
+        world.pull(founder, restored);
+        revocation.forEach(entry -> founder.take(entry, anna));
+        assertThat(founder.ledger.rights().owners()).containsExactly(founder.id, boris.id);
+
+        founder.lacking(anna, boris.id).forEach(entry -> founder.take(entry, anna));
+        assertThat(founder.ledger.rights().owners()).containsExactly(founder.id, anna.id);
+    }
+
+    @Test
+    void roomOfACheckpointIsCountedAgainWhenAnEditMakesARemovalMatter() {
+        Stage small = new Stage(new Limits(100, 8, 8, 100, 4, 100, 8, 60, 25_000));
+        Machine owner = small.anna;
+        for (String name : List.of("printer", "scanner")) {
+            small.name(small.boris, name, "10.0.0.1");
+            small.name(owner, name, "10.0.0.2");
+            small.name(owner, name, null);
+        }
+        small.name(owner, "a", "10.0.0.3");
+        small.world.pull(owner, small.boris);
+        Stream.of("b", "c", "d", "e", "f", "g").forEach(name -> small.name(owner, name, "10.0.0.3"));
+        assertThat(Stage.names(owner)).containsOnlyKeys("a", "b", "c", "d", "e", "f", "g");
+    }
+}
