@@ -15,8 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each released version decides all that it can. Today's then reads that ledger, and finds the same in force.
- * Version 0.1 had only members, which {@link MixedVersionsLabTest} compares. */
+/**
+ * Each released version decides all that it can. Today's then reads that ledger, and finds the same in force. Version
+ * 0.1 had only members, which {@link MixedVersionsLabTest} compares.
+ */
 @Tag("lab")
 @Timeout(300)
 class MixedVersionsLedgerLabTest {
@@ -33,9 +35,7 @@ class MixedVersionsLedgerLabTest {
         try (LivingNetwork network =
                 new LivingNetwork("ledgers", 4, scratch, new Launcher(EarlierVersion.weft("0." + minor)))) {
             decide(network, minor);
-            List<String> lists = minor >= 3
-                    ? List.copyOf(COMPARED.keySet())
-                    : List.of("members", "rules");
+            List<String> lists = minor >= 3 ? List.copyOf(COMPARED.keySet()) : List.of("members", "rules");
             Map<String, JsonNode> before = read(network, lists);
             List.of(1, 2, 3, 4).forEach(network::powerOff);
 
@@ -73,8 +73,8 @@ class MixedVersionsLedgerLabTest {
         network.install(3, 2, false);
         network.install(4, 2, false);
         network.weft(2, "revoke", "node4", "--yes");
-            network.weft(1, "rules", "apply", network.file("deny node3 to node1"));
-            network.weft(1, "rules", "apply", network.file("deny node3 to node2 port 7001"));
+        network.weft(1, "rules", "apply", network.file("deny node3 to node1"));
+        network.weft(1, "rules", "apply", network.file("deny node3 to node2 port 7001"));
         if (minor >= 3) {
             network.weft(1, "role", "set", "node2", "owner");
             network.weft(1, "role", "set", "node3", "admin");

@@ -64,8 +64,7 @@ final class NameRoutes {
 
     private void state(Context context, TrustChange.State<NamedHost> fact) throws IOException {
         Answers.json(
-                context,
-                list(Routes.await(agent.controlPlane().governance().sign(fact))));
+                context, list(Routes.await(agent.controlPlane().governance().sign(fact))));
     }
 
     private NamesJson list(View view) {

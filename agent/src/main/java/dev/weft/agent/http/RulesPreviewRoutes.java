@@ -6,17 +6,12 @@ import dev.weft.agent.http.json.PreviewJson;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.rules.RulesCheckJson;
 import dev.weft.agent.rules.RulesRequestJson;
-import dev.weft.controlplane.Snapshot;
-import dev.weft.controlplane.TrustChange;
-import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.plan.RequestException;
-import dev.weft.controlplane.rules.SignedText;
 import dev.weft.program.http.Problem;
 import dev.weft.program.http.RequestBody;
 import io.javalin.config.RoutesConfig;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /** Shows what signing or keeping rules would change. Unlike a check, it also fails wherever signing would. */
 final class RulesPreviewRoutes {
@@ -59,6 +54,9 @@ final class RulesPreviewRoutes {
         List<String> notes = new ArrayList<>(check.notes());
         check.open().forEach(member -> notes.add(member + " stays open, as its agent is older"));
         check.cut().forEach(connection -> notes.add("an open connection would end: " + connection));
-        return DryRun.of(agent, List.of(agent.rules().toSign(request, agent.controlPlane().snapshot())), notes);
+        return DryRun.of(
+                agent,
+                List.of(agent.rules().toSign(request, agent.controlPlane().snapshot())),
+                notes);
     }
 }

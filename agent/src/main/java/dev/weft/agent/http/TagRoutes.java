@@ -5,7 +5,6 @@ import dev.weft.agent.http.json.TagsJson;
 import dev.weft.agent.http.json.TagsJson.HolderJson;
 import dev.weft.agent.http.json.TagsRequestJson;
 import dev.weft.agent.http.view.AgentNode;
-import dev.weft.agent.routing.Statements;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;

@@ -29,7 +29,6 @@ public final class Statements {
         changes.forEach(change -> await(controlPlane.governance().sign(change)));
     }
 
-
     /** Returns once the entry is stored, or throws what has kept it from being signed. */
     private static void await(CompletableFuture<?> signed) {
         try {

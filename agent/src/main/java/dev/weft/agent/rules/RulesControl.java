@@ -1,13 +1,13 @@
 package dev.weft.agent.rules;
 
-import java.util.Objects;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.TrustChange;
+import dev.weft.controlplane.rules.Protocol;
 import dev.weft.controlplane.rules.RuleException;
 import dev.weft.controlplane.rules.RuleFile;
-import dev.weft.controlplane.rules.SignedText;
-import dev.weft.controlplane.TrustChange;
-import dev.weft.controlplane.Snapshot;
-import dev.weft.controlplane.rules.Protocol;
 import dev.weft.controlplane.rules.Rulebook;
+import dev.weft.controlplane.rules.SignedText;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,9 +29,14 @@ public interface RulesControl {
         boolean onlyOwn = SignedRulesControl.isOnlyOwn(request);
         try {
             RuleFile file = rulebook(snapshot)
-                    .parse(Objects.requireNonNullElse(request.text(), ""), SignedRulesControl.author(snapshot, onlyOwn), snapshot.view());
+                    .parse(
+                            Objects.requireNonNullElse(request.text(), ""),
+                            SignedRulesControl.author(snapshot, onlyOwn),
+                            snapshot.view());
             return new TrustChange.SignRules(
-                    SignedText.write(file, snapshot.view()), Objects.requireNonNullElse(request.trialSeconds(), 0L) * 1_000, onlyOwn);
+                    SignedText.write(file, snapshot.view()),
+                    Objects.requireNonNullElse(request.trialSeconds(), 0L) * 1_000,
+                    onlyOwn);
         } catch (RuleException e) {
             throw new IllegalArgumentException(e.in(Objects.requireNonNullElse(request.file(), "rules")), e);
         }

@@ -1,6 +1,5 @@
 package dev.weft.agent.rules;
 
-import dev.weft.controlplane.TrustChange;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Health;
 import dev.weft.agent.os.machine.Connection;
@@ -17,6 +16,7 @@ import dev.weft.controlplane.Owners;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
@@ -27,7 +27,6 @@ import dev.weft.controlplane.rules.AuthorRules;
 import dev.weft.controlplane.rules.Incoming;
 import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.rules.Protocol;
-import dev.weft.controlplane.rules.RuleException;
 import dev.weft.controlplane.rules.RuleFile;
 import dev.weft.controlplane.rules.Rulebook;
 import dev.weft.controlplane.rules.SignedText;
@@ -36,7 +35,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -200,7 +198,9 @@ public final class SignedRulesControl implements RulesControl {
         Rulebook now = access.rulebook(snapshot);
         // Judged in the form that others would read.
         AuthorRules draft = new AuthorRules(
-                author(snapshot, isOnlyOwn(request)), RuleFile.parseSigned(toSign(request, snapshot).text()), null);
+                author(snapshot, isOnlyOwn(request)),
+                RuleFile.parseSigned(toSign(request, snapshot).text()),
+                null);
         Rulebook then = now.with(draft);
         Incoming own = then.into(snapshot.self());
         MemberNames names = new MemberNames(view);
@@ -227,13 +227,11 @@ public final class SignedRulesControl implements RulesControl {
                 List.of());
     }
 
-
     @Override
     public RulesJson apply(RulesRequestJson request) {
         Statements.sign(controlPlane, List.of(toSign(request, controlPlane.snapshot())));
         return state();
     }
-
 
     @Override
     public RulesJson keep() {
@@ -247,7 +245,12 @@ public final class SignedRulesControl implements RulesControl {
                 .orElseThrow(
                         () -> new ControlPlaneException("no rules of this machine are on trial now; a trial that is"
                                 + " over leaves nothing: apply them again"));
-        Statements.sign(controlPlane, List.of(new TrustChange.SignRules(SignedText.write(trial.file(), snapshot.view()), 0, !trial.author().equals(author(snapshot, false)))));
+        Statements.sign(
+                controlPlane,
+                List.of(new TrustChange.SignRules(
+                        SignedText.write(trial.file(), snapshot.view()),
+                        0,
+                        !trial.author().equals(author(snapshot, false)))));
         return state();
     }
 

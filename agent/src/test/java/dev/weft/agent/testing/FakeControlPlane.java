@@ -145,7 +145,9 @@ public final class FakeControlPlane implements ControlPlane {
         @Override
         public CompletableFuture<View> sign(TrustChange change) {
             return change instanceof TrustChange.SignRules rules
-                    ? rules.onlyOwn() ? signOwnRules(rules.text(), 0) : decide(followed -> followed.signRules(rules.text()))
+                    ? rules.onlyOwn()
+                            ? signOwnRules(rules.text(), 0)
+                            : decide(followed -> followed.signRules(rules.text()))
                     : state((TrustChange.State<?>) change);
         }
 

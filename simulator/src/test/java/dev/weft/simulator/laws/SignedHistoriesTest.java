@@ -13,6 +13,7 @@ import dev.weft.controlplane.invite.InviteToken;
 import dev.weft.controlplane.ledger.Verdict;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.inquiry.Conflicts;
+import dev.weft.controlplane.ledger.trust.Limits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,32 @@ class SignedHistoriesTest {
         stage.heal();
         assertThat(Stage.roles(founder)).containsEntry(boris.id, Role.OWNER);
         assertThat(Conflicts.of(founder.ledger, world.now())).isEmpty();
+    }
+
+    @Test
+    void heirsOfRecoveriesPushNoOwnerBeyondTheLimit() {
+        Stage small = new Stage(new Limits(100, 4, 256, 100, 64, 1_000, 150, 2_000, 25_000));
+        for (int heirs = 0; heirs < 2; heirs++) {
+            Machine heir = small.join(small.founder, Role.ADMIN, null);
+            small.sign(heir, new TrustChange.Recover(small.world.phrase, List.of()));
+            small.heal();
+        }
+        assertThat(Stage.roles(small.founder)).containsEntry(small.boris.id, Role.OWNER);
+    }
+
+    @Test
+    void cutThatWouldHideTheSignersAppointmentFromNewcomersIsRefused() {
+        stage.name(founder, "old", "10.0.0.1");
+        stage.name(founder, "old", "10.0.0.2");
+        long cut = Stage.head(founder);
+        stage.name(founder, "new", "10.0.0.3");
+        stage.checkpoint(founder);
+        stage.heal();
+        stage.checkpoint(anna);
+        assertThatThrownBy(() -> stage.revoke(anna, founder, cut)).hasMessageContaining("a newcomer could not verify");
+
+        stage.revoke(anna, founder, Stage.head(founder));
+        world.checkNewcomer(anna);
     }
 
     @Test

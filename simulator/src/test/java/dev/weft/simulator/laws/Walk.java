@@ -797,6 +797,8 @@ final class Walk {
         deeds.excuse(deed -> deed.copiers.stream()
                 .anyMatch(copier ->
                         world.restored.contains(copier) || !end.owners().contains(copier)));
+        deeds.excuse(
+                deed -> world.restored.contains(deed.signer) && !end.roles().containsKey(deed.signer));
         List<Deeds.Deed> binding = deeds.binding(end, witness.ledger.view().successors());
         for (Deeds.Deed deed : binding) {
             world.count("decisions that had to hold");

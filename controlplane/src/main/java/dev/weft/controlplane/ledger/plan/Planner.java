@@ -105,18 +105,29 @@ public final class Planner {
 
     /** If the entry at the cut is not held here, the nearest earlier one is the cut. */
     private List<Event> revoke(TrustChange.Revoke revocation) {
-        return revocation(revocation.member(), revocation.cut())
-                .map(plan -> plan.events(revocation.restored()))
+        NodeId target = revocation.member();
+        return cut(target, revocation.cut())
+                .map(end -> mayHaveClosed(target)
+                        ? new RevocationPlan(ledger, target, end, wallMillis).events(revocation.restored())
+                        : List.<Event>copyOf(Revocation.parts(target, end)))
                 .orElse(List.of());
     }
 
     /** What a revocation could restore. */
     public Readmissions readmissions(NodeId target, OptionalLong cut) {
-        return revocation(target, cut).map(RevocationPlan::readmissions).orElse(Readmissions.NONE);
+        return cut(target, cut)
+                .filter(end -> mayHaveClosed(target))
+                .map(end -> new RevocationPlan(ledger, target, end, wallMillis).readmissions())
+                .orElse(Readmissions.NONE);
+    }
+
+    /** Revoking a node that was never an admin can reopen nothing, so it needs no draft. */
+    private boolean mayHaveClosed(NodeId node) {
+        return ledger.trust().joinedAsAdmin(node) || ledger.rights().wasPromoted(node);
     }
 
     /** Empty if a revocation that is at least as strict is in force. */
-    private Optional<RevocationPlan> revocation(NodeId target, OptionalLong cut) {
+    private Optional<Cut> cut(NodeId target, OptionalLong cut) {
         NodeRecord record = known(target);
         if (target.equals(self)) {
             throw new ControlPlaneException("a node cannot revoke itself: use 'weft leave' to leave permanently");
@@ -145,9 +156,7 @@ public final class Planner {
         Optional<Event> cause = ledger.overruledBy(target).map(EventCodec::decode);
         boolean isMoreExact =
                 end.isExact() && cause.filter(Revoked.class::isInstance).isPresent() && !ledger.isCutExactly(target);
-        return cause.isPresent() && head <= last && !isMoreExact
-                ? Optional.empty()
-                : Optional.of(new RevocationPlan(ledger, target, end, wallMillis));
+        return cause.isPresent() && head <= last && !isMoreExact ? Optional.empty() : Optional.of(end);
     }
 
     /** Frees a member's place for a successor. */

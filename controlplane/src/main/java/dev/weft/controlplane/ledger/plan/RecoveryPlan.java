@@ -12,8 +12,6 @@ import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.identity.RecoveryPhrase;
 import dev.weft.controlplane.ledger.Ledger;
-import dev.weft.controlplane.ledger.NonVerifyingCrypto;
-import dev.weft.controlplane.ledger.Replay;
 import dev.weft.controlplane.ledger.Revocation;
 import dev.weft.controlplane.ledger.Verdict;
 import dev.weft.controlplane.ledger.event.Event;
@@ -60,12 +58,12 @@ public final class RecoveryPlan {
             }
             revocations.addAll(Revocation.parts(loss.machine(), cut(ledger, loss)));
         }
-        trial = copy(ledger, heir);
+        trial = new Draft(ledger, wallMillis).ledger();
         signAll(known, revocations);
         Event appointment = RolePlan.roleSet(trial, heir, Role.OWNER);
         if (ledger.rights().may(heir, Act.GOVERN)) {
             // A cut may void the heir's present appointment, and what it has closed would be open until the new one.
-            trial = copy(ledger, heir);
+            trial = new Draft(ledger, wallMillis).ledger();
             entries.clear();
             signAll(
                     known,
@@ -82,15 +80,6 @@ public final class RecoveryPlan {
                             .orElse("")
                     + ": nothing was signed");
         }
-    }
-
-    private static Ledger copy(Ledger ledger, NodeId heir) {
-        return Replay.ofHeld(
-                ledger.network(),
-                NonVerifyingCrypto.CRYPTO,
-                heir,
-                ledger.limits(),
-                ledger.feeds().held());
     }
 
     private void signAll(RecoveryKeys known, List<Event> events) {

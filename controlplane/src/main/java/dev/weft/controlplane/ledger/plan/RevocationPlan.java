@@ -8,6 +8,8 @@ import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.ledger.Ledger;
+import dev.weft.controlplane.ledger.NonVerifyingCrypto;
+import dev.weft.controlplane.ledger.Replay;
 import dev.weft.controlplane.ledger.Revocation;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.Announced;
@@ -69,11 +71,26 @@ final class RevocationPlan {
                     "members follow at most " + ledger.limits().removals()
                             + " demotions and revocations of owners, so nothing was signed: 'weft recover' can revoke "
                             + nameOf(target));
-        } else if (!isCutOn(then) || !holdsForNewcomers(wallMillis)) {
+        } else if (!isCutOn(then) || !holdsForNewcomers()) {
             throw new ControlPlaneException(
                     "this cut would void the appointment that makes this machine an owner, so it"
                             + " would have no effect: choose a later cut, run this on a more senior owner, or use 'weft recover'");
+        } else if (hidesOwnAppointment()) {
+            throw new ControlPlaneException("members have dropped the entries of " + nameOf(target)
+                    + " around this cut, so a newcomer could not verify that it made this machine an owner: choose a"
+                    + " later cut, or use 'weft recover'");
         }
+    }
+
+    /**
+     * A node takes the entries of a feed with gaps only once it has a checkpoint or a cut for it. It would believe this
+     * cut only after the appointment, which lies in that very feed.
+     */
+    private boolean hidesOwnAppointment() {
+        return end.first() > 1
+                && draft.ledger().feeds().base(target) == 1
+                && now.rights().appointmentsOf(ledger.self()).stream()
+                        .anyMatch(appointment -> appointment.author().equals(target));
     }
 
     private boolean isCutOn(Trust trust) {
@@ -81,14 +98,14 @@ final class RevocationPlan {
     }
 
     /** Nobody passes on the appointments beyond a cut, so the revocation must not depend on them. */
-    private boolean holdsForNewcomers(long wallMillis) {
+    private boolean holdsForNewcomers() {
         if (then.rights().changes().containsAll(now.rights().changes())) {
             return true;
         }
         List<Entry> passedOn = draft.ledger().feeds().entries();
-        return isCutOn(new Draft(ledger.network(), ledger.self(), ledger.limits(), passedOn, wallMillis)
-                .ledger()
-                .trust());
+        return isCutOn(
+                Replay.ofHeld(ledger.network(), NonVerifyingCrypto.CRYPTO, ledger.self(), ledger.limits(), passedOn)
+                        .trust());
     }
 
     /** What would return if nothing but the revocation itself were signed. */

@@ -154,22 +154,30 @@ public final class RolePlan {
         } else if (!ledger.rights().wasOwner(target.id())) {
             Limit.OWNERS.requireRoom(ledger, wallMillis);
         }
-        Draft draft = new Draft(ledger, wallMillis);
-        Ledger then = draft.ledger();
-        draft.write(events);
+        Ledger then = after(events);
         List<Event> first = new ArrayList<>(voidInvites(then));
-        Restatements restatements = new Restatements(ledger, then);
-        restatements.roles((present, later) -> true).values().stream()
-                .flatMap(List::stream)
-                .filter(event -> !(event instanceof RoleSet set && set.target().equals(target.id())))
-                .forEach(first::add);
-        draft.write(first);
-        events.addAll(0, first);
+        new Restatements(ledger, then)
+                .roles((present, later) -> true).values().stream()
+                        .flatMap(List::stream)
+                        .filter(event ->
+                                !(event instanceof RoleSet set && set.target().equals(target.id())))
+                        .forEach(first::add);
+        if (events.addAll(0, first)) {
+            // The order within a feed decides about seniority, so these are tried in their real place.
+            then = after(events);
+        }
         Limit.REMOVALS.requireRoom(ledger, then, wallMillis);
         requireSameMembers(then.view());
+        Restatements restatements = new Restatements(ledger, then);
         events.addAll(0, restatements.rules());
         events.addAll(0, restatements.facts());
         return events;
+    }
+
+    private Ledger after(List<Event> events) {
+        Draft draft = new Draft(ledger, wallMillis);
+        draft.write(events);
+        return draft.ledger();
     }
 
     /** Withdraws the invites that the target issued without the right, again if a withdrawal lets invitees stay. */

@@ -37,6 +37,7 @@ final class Appointments {
     private final Set<NodeId> promoted = new HashSet<>();
     private final Map<NodeId, Fate> fates = new HashMap<>();
     private int removals;
+    private int most = Integer.MAX_VALUE;
 
     Appointments(Ownership held, Collection<Removal> removals) {
         this.held = held;
@@ -53,6 +54,8 @@ final class Appointments {
                 new ArrayList<>(held.changesBy(held.recovery().signer()));
         Collections.reverse(recoveries);
         recoveries.forEach(change -> appoint(change, open));
+        // An heir must not push the most junior owner out.
+        most = appointed.size() + held.limits().owners();
         NodeId founder = held.recovery().founder();
         if (founder != null && appointed.add(founder)) {
             open.add(founder);
@@ -98,9 +101,7 @@ final class Appointments {
     private void appoint(RoleChange change, Deque<NodeId> open) {
         NodeId target = change.set().target();
         boolean isKnown = wasAppointed(target);
-        if (change.set().role() == Role.OWNER
-                && (isKnown || appointed.size() < held.limits().owners())
-                && mayDecide(change.entry())) {
+        if (change.set().role() == Role.OWNER && (isKnown || appointed.size() < most) && mayDecide(change.entry())) {
             boolean wasOwner = isOwner(target);
             appointed.add(target);
             note(change);

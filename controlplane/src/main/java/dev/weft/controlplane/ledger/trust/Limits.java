@@ -7,7 +7,8 @@ import dev.weft.controlplane.ledger.event.LedgerLimits;
  * The limits that bear on authority. All members must use the same, so only tests choose others than {@link #DEFAULT}.
  *
  * @param members in any state
- * @param owners present and former ones; the most junior appointments beyond this have no effect
+ * @param owners present and former ones, besides the heirs of recoveries; the most junior appointments beyond this have
+ *     no effect
  * @param removals revocations and demotions of owners; beyond this, only those of the recovery key have an effect
  * @param upheld the decisions that one demotion can leave in force
  * @param checkpointPlaces the entries that one checkpoint names, at least 4
