@@ -5,6 +5,7 @@ import dev.weft.agent.finding.Finding;
 import dev.weft.controlplane.ControlPlaneStatus;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.time.Instant;
@@ -54,7 +55,7 @@ public final class Diagnosis {
                                         member.name(),
                                         member.id().equals(snapshot.self()),
                                         member.status() == MemberStatus.REVOKED,
-                                        member.cause().author().equals(member.id()),
+                                        member.cause().equals(new EntryRef(member.id(), 1)),
                                         fork.sequence(),
                                         fork.times().stream()
                                                 .map(Instant::toString)
