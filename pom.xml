@@ -45,6 +45,7 @@
     <picocli.version>4.7.7</picocli.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <zxing.version>3.6.0</zxing.version>
+    <jgit.version>7.8.1.202611041320-r</jgit.version>
     <jna.version>5.19.1</jna.version>
     <sqlite.version>3.55.0.0</sqlite.version>
   </properties>
@@ -116,6 +117,17 @@
         <groupId>com.google.zxing</groupId>
         <artifactId>core</artifactId>
         <version>${zxing.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.jgit</groupId>
+        <artifactId>org.eclipse.jgit</artifactId>
+        <version>${jgit.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>io.javalin</groupId>

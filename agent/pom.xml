@@ -43,6 +43,11 @@
       <artifactId>core</artifactId>
     </dependency>
     <dependency>
+      <!-- Compares and merges versions of the access rules. -->
+      <groupId>org.eclipse.jgit</groupId>
+      <artifactId>org.eclipse.jgit</artifactId>
+    </dependency>
+    <dependency>
       <!-- Cheap cryptography for tests. -->
       <groupId>dev.weft</groupId>
       <artifactId>weft-controlplane</artifactId>
@@ -140,6 +145,20 @@
                     <exclude>org/xbill/DNS/spi/**</exclude>
                     <exclude>org/xbill/DNS/tools/**</exclude>
                   </excludes>
+                </filter>
+                <!-- Only its algorithms for lines are used. -->
+                <filter>
+                  <artifact>org.eclipse.jgit:org.eclipse.jgit</artifact>
+                  <includes>
+                    <include>org/eclipse/jgit/diff/**</include>
+                    <include>org/eclipse/jgit/errors/DiffInterruptedException*</include>
+                    <include>org/eclipse/jgit/merge/ContentMergeStrategy*</include>
+                    <include>org/eclipse/jgit/merge/MergeAlgorithm*</include>
+                    <include>org/eclipse/jgit/merge/MergeChunk*</include>
+                    <include>org/eclipse/jgit/merge/MergeResult*</include>
+                    <include>org/eclipse/jgit/util/IntList*</include>
+                    <include>org/eclipse/jgit/util/LongList*</include>
+                  </includes>
                 </filter>
                 <!-- Java keeps the list of all files of a jar in memory, and of Bouncy Castle only plain algorithms are used. -->
                 <filter>

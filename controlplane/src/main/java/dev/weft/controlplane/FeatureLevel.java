@@ -23,8 +23,11 @@ public final class FeatureLevel {
     /** From this level on, an agent takes one entry for many members that are unreachable at once. */
     public static final int OUTAGES = 5;
 
+    /** From this level on, an agent follows rules that take away the tag of an invite, and checks expectations. */
+    public static final int TEAM_RULES = 6;
+
     /** The level of this version. */
-    public static final int CURRENT = 5;
+    public static final int CURRENT = 6;
 
     /** The attribute of {@link Service#MESH} that holds the level. */
     public static final String ATTRIBUTE = "level";

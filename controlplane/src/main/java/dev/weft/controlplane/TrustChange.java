@@ -30,8 +30,21 @@ public sealed interface TrustChange {
     /** See {@link Governance#state}. */
     record State<T>(Topic<T> topic, String key, @Nullable T value) implements TrustChange {}
 
-    /** See {@link ControlPlane#signRules} and, with {@code onlyOwn}, {@link Governance#signOwnRules}. */
-    record SignRules(String text, long trialMillis, boolean onlyOwn) implements TrustChange {}
+    /**
+     * See {@link ControlPlane#signRules} and, with {@code onlyOwn}, {@link Governance#signOwnRules}.
+     *
+     * @param seen unless null, signing fails if it would replace rules other than these
+     */
+    record SignRules(
+            String text,
+            long trialMillis,
+            boolean onlyOwn,
+            @Nullable List<SignedRules> seen) implements TrustChange {
+        /** Replaces whichever rules there are. */
+        public SignRules(String text, long trialMillis, boolean onlyOwn) {
+            this(text, trialMillis, onlyOwn, null);
+        }
+    }
 
     /** See {@link ControlPlane#withdrawInvite}. */
     record Withdraw(String invite) implements TrustChange {}

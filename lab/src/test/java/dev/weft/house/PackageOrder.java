@@ -71,6 +71,7 @@ public final class PackageOrder {
             "agent.reconcile.desired",
             "agent.reconcile.tunnel",
             "agent.reconcile",
+            "agent.rules.edit",
             "agent.rules",
             "agent.diagnosis",
             "agent.announcement",

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Explains the state of a member, a guest or a named host. */
@@ -39,6 +40,9 @@ import picocli.CommandLine.Parameters;
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 final class ExplainCommand extends WeftCommand {
+    /** Differs from the code of a failure, so that a script cannot take a mistyped name for a closed port. */
+    private static final int MAY_NOT_REACH = 3;
+
     @Parameters(
             paramLabel = "NODE",
             description = "A member, a guest or a given name; or a member's id, or its first 8 characters.")
@@ -50,6 +54,9 @@ final class ExplainCommand extends WeftCommand {
             description =
                     "Explain whether it may reach that member, guest, given name or address, by the access rules.")
     private @Nullable String to;
+
+    @Option(names = "--exit-code", description = "With --to: exit with 0 if it may reach that, and with 3 if not.")
+    private boolean exitCode;
 
     @Mixin
     private OutputOptions output;
@@ -64,7 +71,12 @@ final class ExplainCommand extends WeftCommand {
             } else {
                 AccessQuestion.print(access, out());
             }
+            if (exitCode && !access.allowed()) {
+                endWith(MAY_NOT_REACH);
+            }
             return;
+        } else if (exitCode) {
+            throw new ParameterException(commandLine(), "--exit-code needs --to");
         }
         NamedThing.find(this, node).ifPresentOrElse(this::explain, this::explainMember);
     }

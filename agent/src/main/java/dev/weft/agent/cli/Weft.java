@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -116,5 +117,12 @@ public final class Weft extends ProgramContext implements Runnable, RootCommand 
     @Override
     public boolean isInteractive() {
         return input == System.in && Terminal.is(Terminal.INPUT);
+    }
+
+    @Override
+    public boolean isWatched() {
+        return input == System.in
+                && IntStream.of(Terminal.INPUT, Terminal.OUTPUT, Terminal.ERRORS)
+                        .anyMatch(Terminal::is);
     }
 }

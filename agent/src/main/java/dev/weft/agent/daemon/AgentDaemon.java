@@ -407,6 +407,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     public void diagnose(Diagnosis diagnosis) {
         AgentFindings.collect(diagnosis, parts, addresses.now(), tunnels(), unreached);
         diagnosis.add(Code.RULES_INEFFECTIVE, rules().warnings());
+        diagnosis.add(Code.EXPECTATION_BROKEN, rules().brokenExpectations());
     }
 
     @Override

@@ -349,8 +349,13 @@ public enum Code {
             Severity.WARNING,
             "An access rule or a revocation does not work as its author expects: a name or a tag matches nobody,"
                     + " several versions apply at once, or a member does not enforce it.",
-            "'weft rules' shows the rules in force. Correct and sign them again with 'weft rules apply FILE', or"
+            "'weft rules' shows the rules in force. Correct them with 'weft rules edit', or"
                     + " upgrade the members that are named."),
+    EXPECTATION_BROKEN(
+            Symptom.RULES,
+            Severity.WARNING,
+            "An expect line of the access rules does not hold. Somebody has overridden it, changes that were made at the same time break it together, or a member that it relies on is gone.",
+            "'weft rules log' and 'weft ledger' show what has changed. On an owner, take that back, or correct the rules or the line with 'weft rules edit'."),
     MEMBERS_TOO_OLD(
             Symptom.RULES,
             Severity.WARNING,

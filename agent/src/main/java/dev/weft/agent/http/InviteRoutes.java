@@ -67,6 +67,9 @@ final class InviteRoutes {
         InviteRequestJson body = RequestBody.read(context, InviteRequestJson.class, AgentServer.MAX_BODY_BYTES);
         InvitePlan plan = plan(body, agent.controlPlane().snapshot().view());
         InviteRequest request = plan.request();
+        if (!plan.replaces()) {
+            new Guard(agent, context).passInvite(request.terms().tags());
+        }
         InviteToken token = read(Routes.await(invite(plan, body)));
         Answers.json(
                 context,

@@ -15,6 +15,7 @@ import dev.weft.agent.rules.EnforcementJson;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.KeyFileException;
+import dev.weft.controlplane.ledger.inquiry.ExpectationGuard;
 import dev.weft.controlplane.ledger.plan.RequestException;
 import dev.weft.controlplane.rules.NameException;
 import dev.weft.program.http.Problem;
@@ -63,6 +64,7 @@ final class Routes {
         new PlaneRoutes(agent).register(routes);
         new RulesRoutes(agent).register(routes);
         new RulesPreviewRoutes(agent).register(routes);
+        new RulesHistoryRoutes(agent).register(routes);
         new RoutingRoutes(agent).register(routes);
         events.register(routes);
         new ServiceRoutes(agent).register(routes);
@@ -77,6 +79,10 @@ final class Routes {
         routes.post("/v1/down", this::down);
         operations.register(routes);
         ProblemAnswers.register(routes);
+        routes.exception(
+                ExpectationGuard.OverridableException.class,
+                (e, context) -> ProblemAnswers.answer(
+                        context, ProblemJson.of(409, String.valueOf(e.getMessage()), Guard.OVERRIDE)));
         routes.exception(
                 RequestException.class,
                 (e, context) ->

@@ -7,6 +7,7 @@ import dev.weft.agent.http.routing.GuestControl;
 import dev.weft.agent.http.routing.RouteControl;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.os.MachineException;
+import dev.weft.agent.rules.GuestSetup;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.program.http.Problem;
@@ -38,17 +39,18 @@ final class RoutingRoutes {
                 routes,
                 "/v1/guests",
                 GuestsJson.Request.class,
-                (context, request) -> guests().configure(guests().adding(request), request));
+                (context, request) -> configure(context, guests().adding(request), request));
         post(
                 routes,
                 "/v1/guests/{name}",
                 GuestsJson.Change.class,
-                (context, change) -> guests().set(name(context), change));
+                (context, change) -> guests().set(
+                                name(context), new Guard(agent, context).pass(guests().toSet(name(context), change))));
         post(
                 routes,
                 "/v1/guests/{name}/renew",
                 GuestsJson.Request.class,
-                (context, request) -> guests().configure(guests().renewing(name(context), request), request));
+                (context, request) -> configure(context, guests().renewing(name(context), request), request));
         routes.delete("/v1/guests/{name}", context -> answer(context, () -> guests().remove(name(context))));
         preview(
                 routes,
@@ -70,6 +72,11 @@ final class RoutingRoutes {
                 context -> answer(context, () -> DryRun.of(agent, guests().toRemove(name(context)))));
     }
 
+    private GuestsJson.Added configure(Context context, GuestSetup setup, GuestsJson.Request request) {
+        new Guard(agent, context).pass(setup.changes());
+        return guests().configure(setup, request);
+    }
+
     private static String name(Context context) {
         return context.pathParam("name");
     }
@@ -87,7 +94,7 @@ final class RoutingRoutes {
                 routes,
                 "/v1" + path,
                 RoutesJson.Request.class,
-                (context, request) -> routes().sign(decision.apply(request)));
+                (context, request) -> routes().sign(new Guard(agent, context).pass(decision.apply(request))));
         preview(routes, path, RoutesJson.Request.class, (context, request) -> decision.apply(request));
     }
 

@@ -6,6 +6,7 @@ import dev.weft.agent.http.json.PreviewJson;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.rules.RulesCheckJson;
 import dev.weft.agent.rules.RulesRequestJson;
+import dev.weft.agent.rules.edit.RulesEdit;
 import dev.weft.controlplane.ledger.plan.RequestException;
 import dev.weft.program.http.Problem;
 import dev.weft.program.http.RequestBody;
@@ -38,7 +39,7 @@ final class RulesPreviewRoutes {
         return agent.rules().state().rules().stream()
                 .filter(signed -> signed.id().equals(self) && signed.trialSecondsLeft() > 0)
                 .reduce((older, newer) -> newer)
-                .map(signed -> new RulesRequestJson(signed.text(), null, null, !signed.self()))
+                .map(signed -> new RulesRequestJson(signed.text(), null, null, !signed.self(), null, null, null))
                 .orElseThrow(() -> new Problem(409, "no rules of this machine are on trial now"));
     }
 
@@ -51,12 +52,14 @@ final class RulesPreviewRoutes {
             throw Problem.ofField("trialSeconds", "a trial takes at least a second");
         }
         RulesCheckJson check = agent.rules().check(request);
-        List<String> notes = new ArrayList<>(check.notes());
+        RulesEdit edit = request.edit(RulesHistoryRoutes.versions(agent, request.own()));
+        if (edit.needsSigning()) {
+            edit.require(request.ifVersion(), Boolean.TRUE.equals(request.ifNobodyGains()));
+        }
+        List<String> notes = new ArrayList<>(check.warnings());
+        notes.addAll(check.notes());
         check.open().forEach(member -> notes.add(member + " stays open, as its agent is older"));
         check.cut().forEach(connection -> notes.add("an open connection would end: " + connection));
-        return DryRun.of(
-                agent,
-                List.of(agent.rules().toSign(request, agent.controlPlane().snapshot())),
-                notes);
+        return DryRun.of(agent, List.of(edit.toSign(false)), notes);
     }
 }

@@ -59,7 +59,7 @@ final class RulesRoutes {
             RulesRequestJson request = request(context);
             Answers.json(
                     context,
-                    RequestException.checked("text", () -> agent.rules().apply(request)));
+                    RequestException.checked("text", () -> agent.rules().apply(request, Guard.isOverridden(context))));
         });
         routes.post("/v1/rules/keep", context -> {
             RequestBody.read(context, EmptyBodyJson.class, AgentServer.MAX_BODY_BYTES);
@@ -79,7 +79,7 @@ final class RulesRoutes {
         }
     }
 
-    private static RulesRequestJson request(Context context) throws IOException {
+    static RulesRequestJson request(Context context) throws IOException {
         RulesRequestJson request = RequestBody.read(context, RulesRequestJson.class, AgentServer.MAX_BODY_BYTES);
         if (request.text() == null) {
             throw Problem.ofField("text", "the text of the rules is missing; an empty one lifts those of this machine");

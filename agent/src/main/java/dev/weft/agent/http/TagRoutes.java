@@ -46,7 +46,7 @@ final class TagRoutes {
             if (body.member() != null && !body.member().equals(holder)) {
                 throw Problem.ofField("member", "the path names another member: leave this field out");
             }
-            set(new TagsRequestJson(holder, body.tags(), body.declare()));
+            set(new TagsRequestJson(holder, body.tags(), body.declare()), new Guard(agent, context));
             Answers.json(context, list());
         });
     }
@@ -81,8 +81,8 @@ final class TagRoutes {
     }
 
     /** One at a time, since each request signs an edited copy of the rules. */
-    private synchronized void set(TagsRequestJson request) {
-        for (TrustChange change : plan(agent, request).changes()) {
+    private synchronized void set(TagsRequestJson request, Guard guard) {
+        for (TrustChange change : guard.pass(plan(agent, request).changes())) {
             Routes.await(agent.controlPlane().governance().sign(change));
         }
         agent.routing().catchUp();

@@ -59,6 +59,20 @@ public final class ProcessRunner implements CommandRunner {
         return ProcessExec.become(command, environment);
     }
 
+    /** Lends this process's terminal to a program, for as long as its user needs, and returns its exit code. */
+    public static int attend(List<String> command) {
+        try {
+            return new ProcessBuilder(command)
+                    .inheritIO()
+                    .start()
+                    .onExit()
+                    .join()
+                    .exitValue();
+        } catch (IOException e) {
+            throw new CommandException(command, CommandException.NOT_STARTED, String.valueOf(e.getMessage()));
+        }
+    }
+
     /** Runs programs from the PATH on this machine. */
     public static ProcessRunner local() {
         List<Path> folders = new ArrayList<>();

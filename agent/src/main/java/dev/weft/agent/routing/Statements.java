@@ -29,10 +29,10 @@ public final class Statements {
         changes.forEach(change -> await(controlPlane.governance().sign(change)));
     }
 
-    /** Returns once the entry is stored, or throws what has kept it from being signed. */
-    private static void await(CompletableFuture<?> signed) {
+    /** Returns the control plane's answer, or throws its refusal. */
+    public static <T> T await(CompletableFuture<T> answer) {
         try {
-            signed.orTimeout(SIGN_WITHIN_SECONDS, TimeUnit.SECONDS).join();
+            return answer.orTimeout(SIGN_WITHIN_SECONDS, TimeUnit.SECONDS).join();
         } catch (CompletionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }

@@ -1,6 +1,5 @@
 package dev.weft.agent.rules;
 
-import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.EntryRef;
@@ -159,7 +158,7 @@ record Destination(
                                     "weft guest renew " + guest.name() + " --via " + names.of(route.router())
                                             + " --exit"));
         }
-        List<IpPrefix> own = offer.isExit() ? List.of() : ownAddresses(route, view);
+        List<IpPrefix> own = route.ownAddresses(view);
         if (own.contains(host)) {
             return new Destination(
                     names.of(route.router()),
@@ -193,16 +192,5 @@ record Destination(
                         "Approval: " + offers + " (" + route.offered() + "), and " + names.label(approval.author())
                                 + " approved it (" + approval + ")."),
                 null);
-    }
-
-    /** The addresses that the router announces in its network, as the members would address them. */
-    private static List<IpPrefix> ownAddresses(OfferedRoute route, View view) {
-        Offer offer = route.offer();
-        return view.member(route.router()).stream()
-                .flatMap(router -> router.endpoints().stream())
-                .map(Endpoint::address)
-                .filter(offer.lan()::contains)
-                .map(offer::addressFor)
-                .toList();
     }
 }

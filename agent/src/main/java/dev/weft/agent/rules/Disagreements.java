@@ -13,12 +13,14 @@ import dev.weft.controlplane.rules.Party;
 import dev.weft.controlplane.rules.ReservedNames;
 import dev.weft.controlplane.rules.RuleFile;
 import dev.weft.controlplane.rules.RulesInForce;
+import dev.weft.controlplane.rules.Tags;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** Names the members of version 0.3, if the network holds a decision that they read differently. */
+/** Names the members of earlier versions, if the network holds a decision that they read differently. */
 public final class Disagreements {
     private static final String EXIT = "leave the rest of an exit open where a rule allows a public address";
 
@@ -26,7 +28,31 @@ public final class Disagreements {
 
     /** Empty if all of these members agree. */
     public static Optional<String> note(View view, Predicate<Member> among) {
-        return behind(view, among).flatMap(names -> note(names, in(view)));
+        return Stream.of(
+                        behind(view, among).flatMap(names -> note(names, in(view))),
+                        untags(view) ? ofUntagging(view, among) : Optional.<String>empty())
+                .flatMap(Optional::stream)
+                .reduce((one, other) -> one + "; " + other);
+    }
+
+    /** Whether the network's rules take away the tag of an invite. */
+    static boolean untags(View view) {
+        return view.rules().stream()
+                .filter(rules -> rules.author().equals(view.owners().founder())
+                        && rules.text().contains("untag "))
+                .flatMap(Tags::read)
+                .anyMatch(file -> !file.untags().isEmpty());
+    }
+
+    /** The note for such rules. */
+    static Optional<String> ofUntagging(View view, Predicate<Member> among) {
+        return new MemberNames(view)
+                .list(member -> FeatureLevel.of(member) < FeatureLevel.TEAM_RULES
+                        && view.member(member.id()).isPresent()
+                        && among.test(member))
+                .map(
+                        names -> "upgrade Weft on " + names
+                                + ": agents before version 0.5 still give a member the tags of its invite that the rules have taken away");
     }
 
     /** The same for rules that are about to be signed. */

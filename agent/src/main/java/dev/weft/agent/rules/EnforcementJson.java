@@ -89,9 +89,10 @@ public record EnforcementJson(int machines, int inForce, List<WaitingJson> waiti
     public static Function<Member, Optional<String>> reasons(View view) {
         String digest = Applied.digest(view);
         String facts = Applied.factsDigest(view);
+        boolean untags = Disagreements.untags(view);
         return member -> {
             Applied applied = Applied.by(member).orElse(null);
-            if (applied == null) {
+            if (applied == null || (untags && FeatureLevel.of(member) < FeatureLevel.TEAM_RULES)) {
                 return Optional.of(silence(member, UNREPORTED));
             } else if (applied.isFailing()) {
                 return Optional.of(FAILING);

@@ -1,7 +1,9 @@
 package dev.weft.agent.rules;
 
 import dev.weft.agent.reconcile.AccessControl;
+import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.Member;
+import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Says where rules do less, or more, than a reader of their lines would expect. */
 final class RuleNotes {
@@ -57,8 +60,8 @@ final class RuleNotes {
     /** What has happened to rules since they were signed, and needs their signer's attention. */
     List<String> warnings(AuthorRules ruleSet) {
         String rules = ruleSet.isSettings() ? "[rules] in weft.toml" : "the rules of " + names.label(ruleSet.signer());
-        String signAgain = "on " + (isOwnersOnly(ruleSet) ? "an owner" : names.label(ruleSet.author()))
-                + ", 'weft rules apply FILE'";
+        String where = "on " + (isOwnersOnly(ruleSet) ? "an owner" : names.label(ruleSet.author()));
+        String signAgain = where + ", 'weft rules edit'";
         List<String> warnings = new ArrayList<>();
         Optional.ofNullable(ruleSet.signed())
                 .flatMap(access::unreadable)
@@ -75,11 +78,11 @@ final class RuleNotes {
                                 signed.author().equals(ruleSet.author()) && RulesText.isBeside(signed.text()))) {
             warnings.add(
                     "a revocation has kept the rules of a revoked owner beside the earlier ones, so only what both allow gets"
-                            + " in. 'weft rules' shows them; to replace both: on an owner, 'weft rules apply FILE'");
+                            + " in. 'weft rules' shows them; to replace both: on an owner, 'weft rules edit'");
         } else if (!ruleSet.isSettings() && signers.size() > 1) {
             warnings.add(
                     list(signers)
-                            + " changed the network's rules at the same time, so only what all their versions allow gets in. 'weft rules' shows them; to merge them: on an owner, 'weft rules apply FILE'");
+                            + " changed the network's rules at the same time, so only what all their versions allow gets in. 'weft rules' shows them; to merge them: on an owner, 'weft rules edit'");
         } else if (!ruleSet.isSettings() && rulebook.of(ruleSet.author()).size() > 1) {
             warnings.add("several versions of " + rules + " apply at once, so only what all of them allow gets in: that"
                     + " machine was restored or cloned, or a clock is wrong. To replace them all: " + signAgain);
@@ -93,16 +96,23 @@ final class RuleNotes {
                         + (rulebook.unbound(ruleSet).contains(namesake)
                                 ? ", but it did not join through the signer, so they do NOT protect it"
                                 : ". It has that machine's restrictions and none of its rights until the rules are"
-                                        + " signed for it: " + signAgain)));
+                                        + " signed for it: "
+                                        + (others.stream().anyMatch(rulebook::isMember)
+                                                ? "if it takes that one's place, revoke the other, and then "
+                                                : "")
+                                        + where + ", 'weft rules adopt "
+                                        + view.member(namesake)
+                                                .map(Member::name)
+                                                .orElse(names.of(namesake)) + "'")));
         HostLines.moved(ruleSet.file(), known)
                 .forEach(host -> warnings.add(rules + " mean " + addresses(host.signed()) + " by '" + host.name()
                         + "', but that name "
                         + (host.now().isEmpty() ? "has been removed" : "stands for " + addresses(host.now()))
-                        + ". They do not follow it: in the output of 'weft rules', "
+                        + ". They do not follow it: "
                         + (host.now().isEmpty()
                                 ? "remove the lines about it"
                                 : "replace the address and its comment with the name")
-                        + ", and " + signAgain));
+                        + " (" + signAgain + ")"));
         return warnings;
     }
 
@@ -128,6 +138,20 @@ final class RuleNotes {
     List<String> ofDraft(AuthorRules draft) {
         List<String> notes = new ArrayList<>(warnings(draft));
         unbound(draft).ifPresent(notes::add);
+        names.editable(draft.file()).lines().stream()
+                .flatMap(line -> Stream.ofNullable(line.name()))
+                .filter(name -> rulebook.isMember(name.member()))
+                .forEach(name -> notes.add(name.name() + " is now called " + names.label(name.member())));
+        Disagreements.ofUntagging(view, member -> !draft.file().untags().isEmpty())
+                .ifPresent(notes::add);
+        if (!draft.file().expectations().isEmpty()) {
+            names.list(member -> view.owners().roleOf(member) != Role.MEMBER
+                            && FeatureLevel.of(member) < FeatureLevel.TEAM_RULES)
+                    .ifPresent(
+                            older -> notes.add(
+                                    "upgrade Weft on " + older
+                                            + ": older agents do not check their changes against expect lines, and drop these when they sign the rules"));
+        }
         Disagreements.note(view, draft.file()).ifPresent(notes::add);
         for (Rule rule : draft.file().rules()) {
             if (rule.allows() && rule.to() instanceof Party.Offering service && !rule.isPinned()) {

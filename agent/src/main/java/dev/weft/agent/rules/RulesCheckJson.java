@@ -15,6 +15,12 @@ import java.util.Objects;
  * @param notes where the rules would do less, or more, than their lines suggest
  * @param changes who loses access, and then who gains some
  * @param faults why the rules are invalid, for a client that asks for them; all other lists are empty then
+ * @param version that of the rules which these would replace
+ * @param changed whether they differ from those
+ * @param stale whether they would undo what was signed since the version that they were edited from
+ * @param warnings what they would do that their author may not have meant
+ * @param broken the expectations that they would break
+ * @param refusal why they cannot be signed like this; empty if they can
  */
 public record RulesCheckJson(
         List<RowJson> rows,
@@ -22,12 +28,30 @@ public record RulesCheckJson(
         List<String> cut,
         List<String> notes,
         List<ChangeJson> changes,
-        List<FaultJson> faults) {
-    /** An older agent omits the notes, the changes and the faults. */
+        List<FaultJson> faults,
+        String version,
+        boolean changed,
+        boolean stale,
+        List<String> warnings,
+        List<FaultJson> broken,
+        String refusal) {
+    /** An older agent omits the notes and all that follows them. */
     public RulesCheckJson {
         notes = Objects.requireNonNullElse(notes, List.of());
         changes = Objects.requireNonNullElse(changes, List.of());
         faults = Objects.requireNonNullElse(faults, List.of());
+        version = Objects.requireNonNullElse(version, "");
+        warnings = Objects.requireNonNullElse(warnings, List.of());
+        broken = Objects.requireNonNullElse(broken, List.of());
+        refusal = Objects.requireNonNullElse(refusal, "");
+    }
+
+    /** The sentences about who gains access. */
+    public List<String> gains() {
+        return changes.stream()
+                .filter(change -> change.kind().equals("gains"))
+                .map(ChangeJson::text)
+                .toList();
     }
 
     /** The answer for invalid rules. */
@@ -40,7 +64,13 @@ public record RulesCheckJson(
                 List.of(),
                 invalid.faults().stream()
                         .map(fault -> new FaultJson(fault.line(), fault.message()))
-                        .toList());
+                        .toList(),
+                "",
+                true,
+                false,
+                List.of(),
+                List.of(),
+                "");
     }
 
     /**

@@ -1,13 +1,11 @@
 package dev.weft.agent.rules;
 
+import dev.weft.agent.routing.Statements;
+import dev.weft.agent.rules.edit.Versions;
+import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.Snapshot;
-import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.rules.Protocol;
-import dev.weft.controlplane.rules.RuleException;
-import dev.weft.controlplane.rules.RuleFile;
 import dev.weft.controlplane.rules.Rulebook;
-import dev.weft.controlplane.rules.SignedText;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,26 +22,21 @@ public interface RulesControl {
     /** Reports what the rules would change, without signing them. */
     RulesCheckJson check(RulesRequestJson request);
 
-    /** What {@link #apply} signs, and a preview tries. */
-    default TrustChange.SignRules toSign(RulesRequestJson request, Snapshot snapshot) {
-        boolean onlyOwn = SignedRulesControl.isOnlyOwn(request);
-        try {
-            RuleFile file = rulebook(snapshot)
-                    .parse(
-                            Objects.requireNonNullElse(request.text(), ""),
-                            SignedRulesControl.author(snapshot, onlyOwn),
-                            snapshot.view());
-            return new TrustChange.SignRules(
-                    SignedText.write(file, snapshot.view()),
-                    Objects.requireNonNullElse(request.trialSeconds(), 0L) * 1_000,
-                    onlyOwn);
-        } catch (RuleException e) {
-            throw new IllegalArgumentException(e.in(Objects.requireNonNullElse(request.file(), "rules")), e);
-        }
+    /** The versions of the rules that this machine edits. */
+    default Versions versions(ControlPlane controlPlane, Snapshot snapshot, @Nullable Boolean onlyOwn) {
+        return new Versions(
+                snapshot,
+                rulebook(snapshot),
+                () -> Statements.await(controlPlane.ledger()),
+                Boolean.TRUE.equals(onlyOwn));
     }
 
-    /** Signs the rules, replacing those that this machine signed earlier. */
-    RulesJson apply(RulesRequestJson request);
+    /**
+     * Signs the rules, replacing those that this machine signed earlier.
+     *
+     * @param override whether they may break expectations
+     */
+    RulesJson apply(RulesRequestJson request, boolean override);
 
     /** Makes the trial rules permanent by signing them again. */
     RulesJson keep();

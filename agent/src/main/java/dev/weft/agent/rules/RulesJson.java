@@ -10,11 +10,14 @@ import java.util.Objects;
  * @param trouble why this machine does not enforce the rules that bind it; empty if it does
  * @param open members that are bound by rules but do not report enforcing them
  * @param unconfirmed the ids of the members that have not confirmed these rules, those that are offline included
+ * @param version that of the rules which this machine replaces when it signs
  */
-public record RulesJson(List<SignedJson> rules, String trouble, List<String> open, List<String> unconfirmed) {
-    /** An older agent omits the last. */
+public record RulesJson(
+        List<SignedJson> rules, String trouble, List<String> open, List<String> unconfirmed, String version) {
+    /** An older agent omits the last two. */
     public RulesJson {
         unconfirmed = Objects.requireNonNullElse(unconfirmed, List.of());
+        version = Objects.requireNonNullElse(version, "");
     }
 
     /**

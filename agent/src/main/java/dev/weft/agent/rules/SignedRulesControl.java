@@ -8,11 +8,13 @@ import dev.weft.agent.reconcile.InterfaceStatus;
 import dev.weft.agent.reconcile.Reconciler;
 import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.agent.routing.Statements;
+import dev.weft.agent.rules.edit.Remarks;
+import dev.weft.agent.rules.edit.RulesEdit;
+import dev.weft.agent.rules.edit.Versions;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
-import dev.weft.controlplane.Owners;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.Snapshot;
@@ -20,16 +22,19 @@ import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.inquiry.ExpectationGuard;
+import dev.weft.controlplane.ledger.inquiry.RulesLog;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.rules.AccessMatrix;
 import dev.weft.controlplane.rules.Applied;
 import dev.weft.controlplane.rules.AuthorRules;
+import dev.weft.controlplane.rules.Expectations;
 import dev.weft.controlplane.rules.Incoming;
 import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.rules.Protocol;
-import dev.weft.controlplane.rules.RuleFile;
 import dev.weft.controlplane.rules.Rulebook;
 import dev.weft.controlplane.rules.SignedText;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -85,7 +90,8 @@ public final class SignedRulesControl implements RulesControl {
                 bound(rulebook, snapshot, member -> !enforces(member, snapshot, digest)),
                 EnforcementJson.of(snapshot.view()).waiting().stream()
                         .map(EnforcementJson.WaitingJson::id)
-                        .toList());
+                        .toList(),
+                RulesLog.name(rulebook.of(Versions.author(snapshot, false))));
     }
 
     /** Returns warnings about rules and revocations that do not work as their authors expect. */
@@ -114,6 +120,19 @@ public final class SignedRulesControl implements RulesControl {
         return warnings;
     }
 
+    /** The expectations that do not hold. */
+    public List<String> brokenExpectations() {
+        Snapshot snapshot = controlPlane.snapshot();
+        Rulebook rulebook = access.rulebook(snapshot);
+        // A newcomer does not know all members and routes yet.
+        return snapshot.standing() == Snapshot.Standing.MEMBER && Expectations.exist(rulebook, snapshot.self())
+                ? new Expectations(snapshot.view(), rulebook, snapshot.self(), List.of())
+                        .breaches().stream()
+                                .map(breach -> "an expectation of the rules does not hold, " + breach.message())
+                                .toList()
+                : List.of();
+    }
+
     private static boolean isFailing(Member member) {
         return Applied.by(member).filter(Applied::isFailing).isPresent();
     }
@@ -135,21 +154,10 @@ public final class SignedRulesControl implements RulesControl {
                         .sorted()
                         .toList(),
                 names.write(ruleSet.file()),
-                ruleSet.author().equals(ruleSet.isSettings() ? snapshot.self() : author(snapshot, false)),
+                ruleSet.author().equals(ruleSet.isSettings() ? snapshot.self() : Versions.author(snapshot, false)),
                 rulebook.isOfNetwork(ruleSet),
                 Stream.concat(notes.warnings(ruleSet).stream(), notes.unbound(ruleSet).stream())
                         .toList());
-    }
-
-    /** Under whose id this machine's rules stand: an owner's are the network's, which stand under the founder's. */
-    static NodeId author(Snapshot snapshot, boolean onlyOwn) {
-        Owners owners = snapshot.view().owners();
-        NodeId founder = owners.founder();
-        return founder != null && !onlyOwn && owners.contains(snapshot.self()) ? founder : snapshot.self();
-    }
-
-    static boolean isOnlyOwn(RulesRequestJson request) {
-        return Boolean.TRUE.equals(request.own());
     }
 
     static String entry(@Nullable SignedRules signed) {
@@ -196,11 +204,9 @@ public final class SignedRulesControl implements RulesControl {
         Snapshot snapshot = controlPlane.snapshot();
         View view = snapshot.view();
         Rulebook now = access.rulebook(snapshot);
-        // Judged in the form that others would read.
-        AuthorRules draft = new AuthorRules(
-                author(snapshot, isOnlyOwn(request)),
-                RuleFile.parseSigned(toSign(request, snapshot).text()),
-                null);
+        Versions versions = versions(controlPlane, snapshot, request.own());
+        RulesEdit edit = request.edit(versions);
+        AuthorRules draft = edit.draft();
         Rulebook then = now.with(draft);
         Incoming own = then.into(snapshot.self());
         MemberNames names = new MemberNames(view);
@@ -224,19 +230,35 @@ public final class SignedRulesControl implements RulesControl {
                         .toList(),
                 new RuleNotes(view, then, access).ofDraft(draft),
                 matrix.changes().stream().map(RulesCheckJson.ChangeJson::of).toList(),
-                List.of());
+                List.of(),
+                versions.name(),
+                edit.changesAnything(),
+                edit.isStale(),
+                edit.warnings(),
+                edit.breaches(Instant.ofEpochSecond(access.epochSeconds())).stream()
+                        .map(breach -> new RulesCheckJson.FaultJson(
+                                breach.line(), "'" + breach.text() + "' fails: " + breach.example()))
+                        .toList(),
+                edit.refusal().orElse(""));
     }
 
     @Override
-    public RulesJson apply(RulesRequestJson request) {
-        Statements.sign(controlPlane, List.of(toSign(request, controlPlane.snapshot())));
+    public RulesJson apply(RulesRequestJson request, boolean override) {
+        Snapshot snapshot = controlPlane.snapshot();
+        RulesEdit edit = request.edit(versions(controlPlane, snapshot, request.own()));
+        boolean ifNobodyGains = Boolean.TRUE.equals(request.ifNobodyGains());
+        if (edit.needsSigning()) {
+            edit.require(request.ifVersion(), ifNobodyGains);
+            ExpectationGuard.require(edit.breaches(Instant.ofEpochSecond(access.epochSeconds())), snapshot, override);
+            Statements.sign(controlPlane, List.of(edit.toSign(request.ifVersion() != null || ifNobodyGains)));
+        }
         return state();
     }
 
     @Override
     public RulesJson keep() {
         Snapshot snapshot = controlPlane.snapshot();
-        AuthorRules trial = Stream.of(snapshot.self(), author(snapshot, false))
+        AuthorRules trial = Stream.of(snapshot.self(), Versions.author(snapshot, false))
                 .distinct()
                 .flatMap(author -> access.rulebook(snapshot).of(author).stream())
                 .filter(ruleSet -> ruleSet.signer().equals(snapshot.self()))
@@ -245,12 +267,18 @@ public final class SignedRulesControl implements RulesControl {
                 .orElseThrow(
                         () -> new ControlPlaneException("no rules of this machine are on trial now; a trial that is"
                                 + " over leaves nothing: apply them again"));
+        if (access.rulebook(snapshot).of(trial.author()).stream()
+                .anyMatch(other -> !other.signer().equals(snapshot.self()))) {
+            throw new ControlPlaneException(
+                    "another owner has changed the rules beside this trial, and keeping it would undo that: merge both with 'weft rules edit --trial 5m'");
+        }
         Statements.sign(
                 controlPlane,
                 List.of(new TrustChange.SignRules(
-                        SignedText.write(trial.file(), snapshot.view()),
+                        SignedText.write(Remarks.strip(trial.file()), snapshot.view()),
                         0,
-                        !trial.author().equals(author(snapshot, false)))));
+                        !trial.author().equals(Versions.author(snapshot, false)),
+                        snapshot.view().rules())));
         return state();
     }
 

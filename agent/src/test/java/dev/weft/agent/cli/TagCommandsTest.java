@@ -124,11 +124,17 @@ class TagCommandsTest {
     }
 
     @Test
-    void tagOfAnInviteCannotBeTakenAway() {
+    void tagOfAnInviteCanBeTakenAwayAndGivenBack() {
         mesh.run(FeatureLevel.CURRENT, mesh.join("runner", new JoinTerms(List.of("ci"), 0)));
         mesh.applyRules(RULES);
 
-        assertThat(refusal(1, "tag", "set", "runner", "servers")).contains("tag:ci from its invite");
+        assertThat(print("tag", "set", "runner", "--dry-run")).contains("ci -> none");
+        print("tag", "set", "runner");
+        assertThat(rules()).endsWith("tag ci =\nuntag ci from runner\n");
+        assertThat(print("tag", "list")).doesNotContain("runner");
+
+        print("tag", "set", "runner", "ci");
+        assertThat(rules()).doesNotContain("untag");
         assertThat(print("tag", "set", "runner", "servers", "ci", "--dry-run")).contains("ci -> ci, servers");
         assertThat(print("tag", "list")).containsPattern("ci +no +runner \\(invite\\)");
     }

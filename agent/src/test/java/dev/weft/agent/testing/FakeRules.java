@@ -42,7 +42,8 @@ public final class FakeRules implements RulesControl {
                         List.of("these rules do not bind node3"))),
                 "nft is not installed",
                 List.of("node2"),
-                List.of());
+                List.of(),
+                "3fa2b1c0-trial");
     }
 
     @Override
@@ -59,11 +60,17 @@ public final class FakeRules implements RulesControl {
                 List.of("node3 to node1 port 80"),
                 List.of("these rules do not bind node3"),
                 List.of(new RulesCheckJson.ChangeJson("loses", "Everybody but node1 loses all access to node2.")),
-                List.of());
+                List.of(),
+                "3fa2b1c0-trial",
+                true,
+                false,
+                List.of(),
+                List.of(),
+                "");
     }
 
     @Override
-    public RulesJson apply(RulesRequestJson request) {
+    public RulesJson apply(RulesRequestJson request, boolean override) {
         check(request);
         return state();
     }

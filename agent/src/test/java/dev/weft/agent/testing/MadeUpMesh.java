@@ -21,6 +21,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.identity.RecoveryPhrase;
+import dev.weft.controlplane.ledger.Checkpoints;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.NonVerifyingCrypto;
 import dev.weft.controlplane.ledger.Replay;
@@ -263,8 +264,18 @@ public final class MadeUpMesh {
 
     /** The same for any owner. */
     public void signNetworkRules(int owner, String text) {
-        RulesText.split(ledger.publishedRules().asNetworkRules(id(owner), text), 0)
-                .forEach(feed(owner)::write);
+        signApart(owner, text, 0).run();
+    }
+
+    /** Signs in knowledge of the present rules. The others hear of it when the result is run. */
+    public Runnable signApart(int owner, String text, long trialMillis) {
+        String placed = ledger.publishedRules().asNetworkRules(id(owner), text);
+        return () -> RulesText.split(placed, trialMillis).forEach(feed(owner)::write);
+    }
+
+    /** A member releases what it need not keep. */
+    public void checkpoint(int node) {
+        feed(node).write(Checkpoints.of(ledger, id(node), now.toEpochMilli()).orElseThrow());
     }
 
     /** The founder gives the network this phrase. */

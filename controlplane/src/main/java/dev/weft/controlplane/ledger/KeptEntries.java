@@ -19,7 +19,7 @@ import java.util.Set;
 /**
  * Finds the entries of an author that still matter: its newest announcement; accusations that determine a member's
  * state; the newest outage of each slot; invites that are valid, recently expired or used; revocations and withdrawals;
- * access rules and facts in force; and entries unknown to this version.
+ * access rules and facts in force; the latest replaced rules; and entries unknown to this version.
  */
 final class KeptEntries {
     /** The order in which entries get a place in a checkpoint. */
@@ -32,6 +32,8 @@ final class KeptEntries {
         OPTIONAL,
         /** It matters only if an edit that did not know of it is still to arrive. */
         IDLE_REMOVAL,
+        /** It is only there to be looked up, merged with or brought back. */
+        REPLACED_RULES,
         /** It counts unnamed too, and a network can have far more of these than of anything else. */
         WITHDRAWAL;
 
@@ -69,6 +71,7 @@ final class KeptEntries {
     private final long wallMillis;
     private final long newestSelf;
     private final Set<Long> rules;
+    private final Set<Long> replacedRules;
     private final Set<Entry> facts;
     private final Set<Entry> removals;
     private final long lastStated;
@@ -81,6 +84,7 @@ final class KeptEntries {
                 .map(record -> record.incarnation().sequence())
                 .orElse(0L);
         this.rules = ledger.publishedRules().mattering(author, wallMillis);
+        this.replacedRules = RulesVersion.toKeep(ledger.feeds(), author, rules);
         this.facts = ledger.facts().restingOn(author);
         this.removals = ledger.facts().removalsBy(author);
         this.lastStated = ledger.feeds().countingAfterCheckpoint(author).stream()
@@ -114,6 +118,8 @@ final class KeptEntries {
     private Rank rankOf(Entry entry) {
         if (entry.kind() == EventCodec.STATED && !facts.contains(entry)) {
             return Rank.IDLE_REMOVAL;
+        } else if (entry.kind() == EventCodec.ACCESS_RULES && !rules.contains(entry.sequence())) {
+            return Rank.REPLACED_RULES;
         }
         return entry.kind() == EventCodec.INVITE_ISSUED
                         && EventCodec.decode(entry) instanceof InviteIssued issued
@@ -124,7 +130,7 @@ final class KeptEntries {
 
     private boolean matters(Entry entry) {
         if (entry.kind() == EventCodec.ACCESS_RULES) {
-            return rules.contains(entry.sequence());
+            return rules.contains(entry.sequence()) || replacedRules.contains(entry.sequence());
         }
         if (entry.kind() == EventCodec.STATED) {
             return facts.contains(entry) || removals.contains(entry);

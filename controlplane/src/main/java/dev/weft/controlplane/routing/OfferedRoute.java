@@ -1,8 +1,10 @@
 package dev.weft.controlplane.routing;
 
+import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.EntryRef;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,6 +38,17 @@ public record OfferedRoute(
 
     public NodeId router() {
         return offered.author();
+    }
+
+    /** The addresses that the router announces in its network, as the members would address them. */
+    public List<IpPrefix> ownAddresses(View view) {
+        return view.member(router()).stream()
+                .filter(router -> !offer.isExit())
+                .flatMap(router -> router.endpoints().stream())
+                .map(Endpoint::address)
+                .filter(offer.lan()::contains)
+                .map(offer::addressFor)
+                .toList();
     }
 
     public boolean isApproved() {

@@ -34,7 +34,7 @@ public record AccessChange(boolean isGain, String text) {
     }
 
     /** Names the ports, or the other ports if that is shorter. */
-    private static String on(PortSet ports) {
+    static String on(PortSet ports) {
         String these = ports.toString();
         String others = PortSet.ALL.minus(ports).toString();
         return others.length() < these.length() ? " on all ports but " + others : " on port " + these;

@@ -26,14 +26,17 @@ final class FileCheck {
                     .filter(party -> party instanceof Party.Tagged tagged
                             && !tags.contains(tagged.tag())
                             && !tagsAbove.contains(tagged.tag()))
-                    .forEach(party -> {
-                        String tag = ((Party.Tagged) party).tag();
-                        faults.add(new Fault(
-                                rule.line(),
-                                "nobody has the tag '" + tag + "'; add a line such as: tag " + tag
-                                        + " = laptop, anna"));
-                    });
+                    .forEach(party -> faults.add(unknownTag(rule.line(), ((Party.Tagged) party).tag())));
         }
+        if (file.expectations().size() > RuleFile.MAX_EXPECTATIONS) {
+            faults.add(new Fault(
+                    0, "it has more than " + RuleFile.MAX_EXPECTATIONS + " expectations; use tags to shorten it"));
+        }
+        file.expectations()
+                .forEach(expectation -> expectation
+                        .tags()
+                        .filter(tag -> !tags.contains(tag) && !tagsAbove.contains(tag))
+                        .forEach(tag -> faults.add(unknownTag(expectation.line(), tag))));
         List<Rule> allowing = rules.stream().filter(Rule::allows).toList();
         if (!allowing.isEmpty() && allowing.stream().allMatch(rule -> rule.to() instanceof Party.Offering)) {
             faults.add(new Fault(
@@ -42,5 +45,9 @@ final class FileCheck {
                             + " everything, such as: allow laptop to all"));
         }
         return faults;
+    }
+
+    private static Fault unknownTag(int line, String tag) {
+        return new Fault(line, "nobody has the tag '" + tag + "'; add a line such as: tag " + tag + " = laptop, anna");
     }
 }

@@ -44,7 +44,7 @@ public final class HostLines {
 
     static Optional<Marked> marked(Line line) {
         Matcher matcher = MARKED.matcher(line.comment());
-        Rule rule = line.rule();
+        Rule rule = line.traffic();
         return rule != null && rule.to() instanceof Party.Range to && matcher.matches()
                 ? Optional.of(
                         new Marked(matcher.group(1), to.range(), matcher.group(2) == null ? "" : matcher.group(2)))
@@ -56,11 +56,11 @@ public final class HostLines {
         return marked(line)
                 .filter(marked -> !marked.name().equals(Party.Everybody.WORD)
                         && addresses(marked.name(), known).equals(List.of(marked.address())))
-                .map(marked -> new Line(line.rule(), null, null, marked.comment())
+                .map(marked -> new Line(line.rule(), null, null, line.expectation(), null, marked.comment())
                         .text(names)
                         .replaceFirst(
-                                Pattern.quote(" to " + new Party.Range(marked.address()).text(names)),
-                                " to " + marked.name()))
+                                Pattern.quote(" " + new Party.Range(marked.address()).text(names)),
+                                " " + marked.name()))
                 .orElseGet(() -> line.text(names));
     }
 

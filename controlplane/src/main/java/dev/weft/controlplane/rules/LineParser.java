@@ -6,9 +6,11 @@ import dev.weft.controlplane.identity.NodeName;
 import dev.weft.controlplane.routing.Ranges;
 import dev.weft.controlplane.rules.RuleFile.Line;
 import dev.weft.controlplane.rules.RuleFile.Tag;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -22,6 +24,7 @@ final class LineParser {
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Z}]");
     private static final Pattern ADDRESS =
             Pattern.compile("([0-9]+(\\.[0-9]+)+|[0-9a-f]*:[0-9a-f]*:[0-9a-f:.]*)(/.*)?");
+    private static final Pattern CLASH = Pattern.compile("\\s*(<{7}|={7}|>{7})");
     private static final String RULE = "'allow MEMBER to MEMBER port 22,443'";
     private static final String BEHIND_ROUTER = "Hosts behind a router send with its rights, so name the router";
 
@@ -46,6 +49,10 @@ final class LineParser {
     List<Line> parseAll(String raw, int number) {
         // Other members print this text on their terminals.
         String text = INVISIBLE.matcher(raw).replaceAll(" ");
+        if (CLASH.matcher(text).lookingAt()) {
+            throw new RuleException(
+                    number, "two changes clash here: keep the lines that are to count, and delete this mark");
+        }
         int hash = text.indexOf('#');
         String comment = hash < 0 ? "" : text.substring(hash).strip();
         String said = (hash < 0 ? text : text.substring(0, hash)).toLowerCase(Locale.ROOT);
@@ -59,9 +66,11 @@ final class LineParser {
             return switch (words.get(0)) {
                 case Rule.ALLOW, Rule.DENY -> rules(words, number, comment);
                 case "tag" -> List.of(new Line(null, tag(words), null, comment));
+                case "expect" -> expectations(words, number, comment);
+                case "untag" -> List.of(Line.of(untag(words), comment));
                 case "renamed" -> List.of(Line.of(name(words), comment));
                 default ->
-                    throw new IllegalArgumentException("a line begins with allow, deny or tag, not with '"
+                    throw new IllegalArgumentException("a line begins with allow, deny, tag or expect, not with '"
                             + words.get(0) + "'; for example: " + RULE);
             };
         } catch (IllegalArgumentException e) {
@@ -99,6 +108,41 @@ final class LineParser {
                         .map(address -> new Rule(number, allows, from, new Party.Range(address), ports))
                         .map(rule -> Line.of(rule, HostLines.mark(host.name(), comment)))
                         .toList();
+    }
+
+    /** Its sender, receiver and ports are those of a rule. */
+    private List<Line> expectations(List<String> words, int number, String comment) {
+        boolean isNever = words.size() > 2 && words.get(2).equals("never");
+        int verb = isNever ? 3 : 2;
+        if (words.size() < verb + 2 || !List.of("reaches", "reach").contains(words.get(verb))) {
+            throw new IllegalArgumentException(
+                    "write 'expect laptop reaches server port 22', or 'expect tag:visitors never reaches nas'");
+        } else if (words.get(verb + 1).startsWith(Party.Offering.PREFIX)) {
+            throw new IllegalArgumentException(
+                    "services come and go without a signature, so expect a member or a tag, with a port");
+        }
+        List<String> asRule = new ArrayList<>(List.of(Rule.ALLOW, words.get(1), "to"));
+        asRule.addAll(words.subList(verb + 1, words.size()));
+        return rules(asRule, number, comment).stream()
+                .map(line -> {
+                    Rule rule = Objects.requireNonNull(line.rule());
+                    return new Line(
+                            null,
+                            null,
+                            null,
+                            new Expectation(number, rule.from(), !isNever, rule.to(), rule.ports()),
+                            null,
+                            line.comment());
+                })
+                .toList();
+    }
+
+    private RuleFile.Untag untag(List<String> words) {
+        if (words.size() != 4 || !words.get(2).equals("from")) {
+            throw new IllegalArgumentException(
+                    "say who loses which tag of its invite, for example: untag ci from runner");
+        }
+        return new RuleFile.Untag(label(words.get(1), "tag"), finder.find(words.get(3)));
     }
 
     private Optional<KnownNames.Host> host(String word) {

@@ -79,10 +79,15 @@ public final class MemberNames {
     /** Renders rules for people. Signing the result gives rules with the same meaning. */
     public String write(RuleFile file) {
         KnownNames known = KnownNames.in(view);
-        return file.lines().stream()
-                .filter(line -> !isImplied(line.name()))
+        return editable(file).lines().stream()
                 .map(line -> HostLines.text(line, known, this::of) + "\n")
                 .collect(Collectors.joining());
+    }
+
+    /** The lines that people edit, without those that signing adds. */
+    public RuleFile editable(RuleFile file) {
+        return new RuleFile(
+                file.lines().stream().filter(line -> !isImplied(line.name())).toList());
     }
 
     /** Signing records each member's present name anyway. */

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,12 +28,14 @@ import org.jspecify.annotations.Nullable;
  *   allow tag:admins to server port 22,443
  *   allow all to service:chat
  *   deny printer to all
+ *   expect printer never reaches server
  * </pre>
  *
  * @param lines all of them; a line's number is its place
  */
 public record RuleFile(List<Line> lines) {
     public static final int MAX_RULES = 2_000;
+    public static final int MAX_EXPECTATIONS = 200;
     /** The size limit, with names replaced by ids. */
     public static final int MAX_BYTES = 256 * 1024;
 
@@ -42,13 +45,26 @@ public record RuleFile(List<Line> lines) {
      * @param rule null unless the line is a rule
      * @param tag null unless the line assigns a tag
      * @param name null unless the line records a name
+     * @param expectation null unless the line is one
+     * @param untag null unless the line takes a tag away
      * @param comment from the {@code #} on; empty when there is none
      */
     public record Line(
             @Nullable Rule rule,
             @Nullable Tag tag,
             @Nullable Name name,
+            @Nullable Expectation expectation,
+            @Nullable Untag untag,
             String comment) {
+        public Line(@Nullable Rule rule, @Nullable Tag tag, @Nullable Name name, String comment) {
+            this(rule, tag, name, null, null, comment);
+        }
+
+        /** A line that takes a tag away. */
+        public static Line of(Untag untag, String comment) {
+            return new Line(null, null, null, null, untag, comment);
+        }
+
         static Line of(Rule rule, String comment) {
             return new Line(rule, null, null, comment);
         }
@@ -57,11 +73,44 @@ public record RuleFile(List<Line> lines) {
             return new Line(null, null, name, comment);
         }
 
-        String text(Function<NodeId, String> names) {
-            String statement = rule != null
-                    ? rule.text(names)
-                    : tag != null ? tag.text(names) : name != null ? name.text(names) : "";
+        /** The sender, receiver and ports of a rule or an expectation; null for other lines. */
+        @Nullable
+        Rule traffic() {
+            return expectation == null
+                    ? rule
+                    : new Rule(
+                            expectation.line(),
+                            expectation.reaches(),
+                            expectation.from(),
+                            expectation.to(),
+                            expectation.ports());
+        }
+
+        /** The line without its comment. */
+        public String statement(Function<NodeId, String> names) {
+            if (rule != null) {
+                return rule.text(names);
+            } else if (tag != null) {
+                return tag.text(names);
+            } else if (expectation != null) {
+                return expectation.text(names);
+            } else if (untag != null) {
+                return untag.text(names);
+            }
+            return name == null ? "" : name.text(names);
+        }
+
+        /** The whole line. */
+        public String text(Function<NodeId, String> names) {
+            String statement = statement(names);
             return statement + (statement.isEmpty() || comment.isEmpty() ? "" : " ") + comment;
+        }
+    }
+
+    /** Takes away a tag that a member has from its invite. Only the network's rules can. */
+    public record Untag(String tag, NodeId member) {
+        String text(Function<NodeId, String> names) {
+            return "untag " + tag + " from " + names.apply(member);
         }
     }
 
@@ -153,6 +202,28 @@ public record RuleFile(List<Line> lines) {
         return rules;
     }
 
+    public List<Expectation> expectations() {
+        return lines.stream()
+                .flatMap(line -> Stream.ofNullable(line.expectation()))
+                .toList();
+    }
+
+    public Set<Untag> untags() {
+        return lines.stream().flatMap(line -> Stream.ofNullable(line.untag())).collect(Collectors.toSet());
+    }
+
+    /** What the file says, without order and comments, and with a tag line for each holder. */
+    public Set<String> statements(Function<NodeId, String> names) {
+        Set<String> statements = lines.stream()
+                .filter(line -> line.tag() == null && line.name() == null)
+                .map(line -> line.statement(names))
+                .filter(statement -> !statement.isEmpty())
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+        tags().forEach((tag, holders) ->
+                holders.forEach(holder -> statements.add("tag " + tag + " = " + names.apply(holder))));
+        return statements;
+    }
+
     /** The members of each tag; several lines may assign the same tag. */
     public SortedMap<String, SortedSet<NodeId>> tags() {
         SortedMap<String, SortedSet<NodeId>> tags = new TreeMap<>();
@@ -187,6 +258,15 @@ public record RuleFile(List<Line> lines) {
                         parties(Party.One.class).map(Party.One::member),
                         tags().values().stream().flatMap(Set::stream))
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The same with those of its other lines, which must not count for {@link Namesakes}: older agents skip these. */
+    SortedSet<NodeId> allMembers() {
+        SortedSet<NodeId> all = members();
+        expectations()
+                .forEach(expectation -> expectation.parties(Party.One.class).forEach(one -> all.add(one.member())));
+        untags().forEach(untag -> all.add(untag.member()));
+        return all;
     }
 
     <T extends Party> Stream<T> parties(Class<T> kind) {

@@ -26,6 +26,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -141,10 +142,15 @@ public final class Rulebook {
      * @throws RuleException when a line is invalid, or names a receiver that the author's rules do not bind
      */
     public RuleFile parse(String text, NodeId author, View view) {
+        return parse(text, author, view, word -> false);
+    }
+
+    /** @param wasMentioned whether an id stands in earlier rules, which can thus be brought back */
+    public RuleFile parse(String text, NodeId author, View view, Predicate<String> wasMentioned) {
         Set<NodeId> known = new HashSet<>(members.keySet());
         Set<String> tags = new HashSet<>(givenTags.keySet());
         for (AuthorRules present : of(author)) {
-            known.addAll(present.file().members());
+            known.addAll(present.file().allMembers());
             tags.addAll(unassignedTags(present));
         }
         Set<String> inherited = above(author).stream()
@@ -153,13 +159,20 @@ public final class Rulebook {
                 .flatMap(ruleSet -> ruleSet.file().tags().keySet().stream())
                 .collect(Collectors.toSet());
         tags.addAll(inherited);
-        RuleFile file =
-                RuleFile.parse(text, new LineParser(MemberFinder.in(view).orIdOf(known), KnownNames.in(view)::host));
+        FormerNames finder =
+                new FormerNames(view, of(author), MemberFinder.in(view).orIdOf(known), wasMentioned);
+        RuleFile file = finder.recordedIn(RuleFile.parse(text, new LineParser(finder, KnownNames.in(view)::host)));
         List<Fault> faults = new ArrayList<>(FileCheck.faults(file, tags));
         faults.addAll(unroutable(file, view));
         faults.addAll(beyondReach(file, author, new MemberNames(view)::of));
+        if (!author.equals(founder) && !file.untags().isEmpty()) {
+            faults.add(new Fault(
+                    0, "only the network's rules can take away the tag of an invite: use 'weft tag set' on an owner"));
+        }
         RuleException.throwIfAny(faults);
-        return file.declaring(file.usedTags().stream()
+        return file.declaring(Stream.concat(
+                        file.usedTags().stream(), file.expectations().stream().flatMap(Expectation::tags))
+                .distinct()
                 .filter(tag -> givenTags.containsKey(tag) && !inherited.contains(tag))
                 .toList());
     }
@@ -168,7 +181,7 @@ public final class Rulebook {
     private static List<Fault> unroutable(RuleFile file, View view) {
         List<Fault> faults = new ArrayList<>();
         for (RuleFile.Line line : file.lines()) {
-            Rule rule = line.rule();
+            Rule rule = line.traffic();
             if (rule != null
                     && rule.to() instanceof Party.Range to
                     && Stream.concat(Ranges.mesh(view).stream(), Ranges.guests(view).stream())
@@ -234,7 +247,7 @@ public final class Rulebook {
      */
     public Map<NodeId, List<String>> tags() {
         List<AuthorRules> network = founder == null ? List.of() : of(founder);
-        Scope scope = new Scope(List.of(network), members, givenTags);
+        Scope scope = new Scope(List.of(network), members, givenTags, this::isOfNetwork);
         SortedSet<String> all = new TreeSet<>(givenTags.keySet());
         network.forEach(ruleSet -> all.addAll(ruleSet.file().tags().keySet()));
         Map<NodeId, List<String>> tags = new HashMap<>();
@@ -253,14 +266,14 @@ public final class Rulebook {
                 .toList();
     }
 
-    private Scope scope(AuthorRules ruleSet) {
+    Scope scope(AuthorRules ruleSet) {
         return scopes.computeIfAbsent(ruleSet, same -> {
             List<List<AuthorRules>> authors = new ArrayList<>(List.of(List.of(ruleSet)));
             above(ruleSet.author()).stream()
                     .skip(ruleSet.isSettings() ? 0 : 1)
                     .map(this::of)
                     .forEach(authors::add);
-            return new Scope(authors, members, givenTags);
+            return new Scope(authors, members, givenTags, this::isOfNetwork);
         });
     }
 

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,10 @@ final class Scope {
     private final List<List<Map<String, SortedSet<NodeId>>>> tagsByAuthor = new ArrayList<>();
     private final Map<NodeId, SortedSet<NodeId>> namesakes = new TreeMap<>();
     private final Map<String, Set<NodeId>> given;
+
+    /** For each version of the network's rules. */
+    private final List<Set<RuleFile.Untag>> untags;
+
     private final Map<String, Meaning> tags = new HashMap<>();
 
     /** The members that a party stands for; null means all. */
@@ -37,8 +42,17 @@ final class Scope {
     }
 
     /** @param authors the rule sets that assign tags, in a list for each author */
-    Scope(List<List<AuthorRules>> authors, Map<NodeId, Member> members, Map<String, Set<NodeId>> given) {
+    Scope(
+            List<List<AuthorRules>> authors,
+            Map<NodeId, Member> members,
+            Map<String, Set<NodeId>> given,
+            Predicate<AuthorRules> isOfNetwork) {
         this.given = given;
+        this.untags = authors.stream()
+                .flatMap(List::stream)
+                .filter(isOfNetwork)
+                .map(ruleSet -> ruleSet.file().untags())
+                .toList();
 
         for (List<AuthorRules> ruleSets : authors) {
             List<Map<String, SortedSet<NodeId>>> branches = new ArrayList<>();
@@ -70,6 +84,8 @@ final class Scope {
     private Meaning ofTag(String tag) {
         Set<NodeId> certain = new TreeSet<>(given.getOrDefault(tag, Set.of()));
         Set<NodeId> possible = new TreeSet<>(certain);
+        certain.removeIf(holder -> untagging(tag, holder) > 0);
+        possible.removeIf(holder -> !certain.contains(holder) && untagging(tag, holder) == untags.size());
         for (List<Map<String, SortedSet<NodeId>>> branches : tagsByAuthor) {
             List<SortedSet<NodeId>> tagged = branches.stream()
                     .map(branch -> branch.getOrDefault(tag, new TreeSet<>()))
@@ -82,6 +98,12 @@ final class Scope {
         }
         boolean isAssigned = tagsByAuthor.stream().flatMap(List::stream).anyMatch(branch -> branch.containsKey(tag));
         return new Meaning(certain, isAssigned || !possible.isEmpty() ? possible : null);
+    }
+
+    private long untagging(String tag, NodeId holder) {
+        return untags.stream()
+                .filter(version -> version.contains(new RuleFile.Untag(tag, holder)))
+                .count();
     }
 
     /** The members whose restrictions this one inherits; see {@link Namesakes}. */

@@ -31,7 +31,7 @@ public final class SignedText {
 
     /** The text to sign. It records the current names of the members that it mentions, for {@link Namesakes}. */
     public static String write(RuleFile file, View view) {
-        Set<NodeId> mentioned = file.members();
+        Set<NodeId> mentioned = file.allMembers();
         Set<Line> names = new LinkedHashSet<>();
         Guest.withMembers(view).stream()
                 .filter(member -> mentioned.contains(member.id()))
@@ -50,7 +50,10 @@ public final class SignedText {
             return "tag " + tag.name() + " = " + NOBODY + " " + ANNOTATION + text;
         }
         Rule rule = line.rule();
-        if (line.name() != null || (rule != null && (rule.isPinned() || rule.to() instanceof Party.Routed))) {
+        if (line.name() != null
+                || line.expectation() != null
+                || line.untag() != null
+                || (rule != null && (rule.isPinned() || rule.to() instanceof Party.Routed))) {
             return ANNOTATION + text;
         }
         return rule != null && needsNewAgent(rule)

@@ -27,6 +27,11 @@ public final class DryRunOptions {
      * @param body null for a {@code DELETE}
      */
     public void show(WeftCommand command, String question, boolean json, String path, @Nullable Object body) {
+        preview(command, question, json, path, body);
+    }
+
+    /** The same for a command with options of its own. */
+    public static void preview(WeftCommand command, String question, boolean json, String path, @Nullable Object body) {
         String preview = path.replaceFirst("^/v1", "/v1/previews");
         Function<AgentClient, PreviewJson> request = body == null
                 ? agent -> agent.delete(preview, PreviewJson.class)

@@ -11,6 +11,9 @@ public interface RootCommand {
     /** Whether a user is at a terminal and can be prompted. */
     boolean isInteractive();
 
+    /** Whether a user watches at a terminal, even if the input comes from a pipe. */
+    boolean isWatched();
+
     InputStream input();
 
     Map<String, String> environment();

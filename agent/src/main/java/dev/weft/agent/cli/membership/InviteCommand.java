@@ -1,5 +1,6 @@
 package dev.weft.agent.cli.membership;
 
+import dev.weft.agent.cli.command.OverrideOption;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.rules.EnforcementReport;
 import dev.weft.agent.cli.text.DeadlineConverter;
@@ -75,6 +76,9 @@ public final class InviteCommand extends WeftCommand {
     @Mixin
     private Confirmation confirmation;
 
+    @Mixin
+    private OverrideOption override;
+
     @Option(
             names = "--tag",
             paramLabel = "TAG",
@@ -140,7 +144,7 @@ public final class InviteCommand extends WeftCommand {
                         json ? preview -> preview : null)) {
             return;
         }
-        InviteJson invite = ask(agent -> agent.post("/v1/invites", request, InviteJson.class));
+        InviteJson invite = ask(agent -> agent.post(override.on("/v1/invites"), request, InviteJson.class));
         if (endpoint != null) {
             invite = invite.withToken(TokenReach.through(invite.token(), endpoint, config().controlPort()));
         }

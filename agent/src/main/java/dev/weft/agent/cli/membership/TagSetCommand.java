@@ -1,5 +1,6 @@
 package dev.weft.agent.cli.membership;
 
+import dev.weft.agent.cli.command.OverrideOption;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.rules.EnforcementReport;
 import dev.weft.agent.http.json.PreviewRequestJson;
@@ -19,8 +20,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Only an owner can do that. The command first shows who gains and loses access, and on a terminal it asks.",
-            "It edits the tag lines of the network's rules, so begin your next change of those from 'weft rules'.",
-            "The tags that a member has from its invite cannot be taken away.",
+            "It edits the tag lines of the network's rules, which 'weft rules undo' takes back.",
             "",
             "Examples:",
             "  weft tag set node2 servers backup",
@@ -45,6 +45,9 @@ final class TagSetCommand extends WeftCommand {
     @Mixin
     private Confirmation confirmation;
 
+    @Mixin
+    private OverrideOption override;
+
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
@@ -63,7 +66,7 @@ final class TagSetCommand extends WeftCommand {
                 json ? preview -> preview : null)) {
             return;
         }
-        TagsJson all = ask(agent -> agent.put(path, request, TagsJson.class));
+        TagsJson all = ask(agent -> agent.put(override.on(path), request, TagsJson.class));
         EnforcementReport report = EnforcementReport.awaitAll(this);
         if (json) {
             printJson(confirmation.addTo(report.addTo(all)));

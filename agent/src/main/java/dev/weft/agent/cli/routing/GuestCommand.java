@@ -2,6 +2,7 @@ package dev.weft.agent.cli.routing;
 
 import dev.weft.agent.cli.command.DryRunOptions;
 import dev.weft.agent.cli.command.OutputOptions;
+import dev.weft.agent.cli.command.OverrideOption;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.rules.EnforcementReport;
 import dev.weft.agent.cli.text.DeadlineConverter;
@@ -162,6 +163,9 @@ public final class GuestCommand extends WeftCommand {
         private DryRunOptions dryRun;
 
         @Mixin
+        private OverrideOption override;
+
+        @Mixin
         private OutputOptions output;
 
         @Override
@@ -182,7 +186,12 @@ public final class GuestCommand extends WeftCommand {
             if (dryRun.isGiven()) {
                 dryRun.show(this, "Change the guest " + name + "?", output.isJson(), path, request);
             } else {
-                change(name, "Changed", agent -> agent.post(path, request, GuestsJson.class), output, this);
+                change(
+                        name,
+                        "Changed",
+                        agent -> agent.post(override.on(path), request, GuestsJson.class),
+                        output,
+                        this);
             }
         }
     }

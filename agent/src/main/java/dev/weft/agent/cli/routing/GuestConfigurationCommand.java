@@ -1,6 +1,7 @@
 package dev.weft.agent.cli.routing;
 
 import dev.weft.agent.cli.command.DryRunOptions;
+import dev.weft.agent.cli.command.OverrideOption;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.rules.EnforcementReport;
 import dev.weft.agent.cli.text.DeadlineConverter;
@@ -88,6 +89,9 @@ abstract class GuestConfigurationCommand extends WeftCommand {
     @Mixin
     private DryRunOptions dryRun;
 
+    @Mixin
+    private OverrideOption override;
+
     /** Where the request goes. */
     abstract String path(String name);
 
@@ -130,7 +134,7 @@ abstract class GuestConfigurationCommand extends WeftCommand {
         }
         GuestsJson.Added added;
         try {
-            added = ask(agent -> agent.post(path, request, GuestsJson.Added.class));
+            added = ask(agent -> agent.post(override.on(path), request, GuestsJson.Added.class));
         } catch (RuntimeException e) {
             if (target != null && !target.toFile().delete()) {
                 err().println("The empty file " + target + " is left.");

@@ -1,6 +1,7 @@
 package dev.weft.agent.cli.routing;
 
 import dev.weft.agent.cli.command.DryRunOptions;
+import dev.weft.agent.cli.command.OverrideOption;
 import dev.weft.agent.cli.rules.EnforcementReport;
 import dev.weft.agent.http.json.RoutesJson;
 import dev.weft.controlplane.routing.Offer;
@@ -11,6 +12,9 @@ import picocli.CommandLine.Mixin;
 abstract class RouteDecisionCommand extends RoutesCommand {
     @Mixin
     private DryRunOptions dryRun;
+
+    @Mixin
+    private OverrideOption override;
 
     final void offer(RoutesJson.Request request) {
         decide("Offer", PATH, request, false);
@@ -33,7 +37,7 @@ abstract class RouteDecisionCommand extends RoutesCommand {
             dryRun.show(this, verb + " " + subject + "?", output.isJson(), path, request);
             return;
         }
-        RoutesJson answer = post(path, request);
+        RoutesJson answer = post(override.on(path), request);
         if (closes) {
             EnforcementReport report = EnforcementReport.awaitAll(this);
             if (output.isJson()) {

@@ -5,6 +5,7 @@ import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.http.client.RefusedException;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.rules.EnforcementJson;
+import dev.weft.agent.rules.RulesJson;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -96,6 +97,17 @@ public final class EnforcementReport {
                                 .map(EnforcementJson.WaitingJson::text)
                                 .collect(Collectors.joining(
                                         ", ", "; waiting for: ", more > 0 ? " and " + more + " more." : ".")));
+    }
+
+    /** The rules as they are now, with the members that this report waits for. */
+    RulesJson rules(WeftCommand command) {
+        RulesJson now = command.ask(agent -> agent.get("/v1/rules", RulesJson.class));
+        return new RulesJson(
+                now.rules(),
+                now.trouble(),
+                now.open(),
+                waiting().stream().map(EnforcementJson.WaitingJson::id).toList(),
+                now.version());
     }
 
     /** A command's JSON output with the field {@code enforcement} added. */

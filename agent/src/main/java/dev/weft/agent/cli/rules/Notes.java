@@ -2,7 +2,9 @@ package dev.weft.agent.cli.rules;
 
 import dev.weft.agent.rules.RulesCheckJson;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Prints the agent's notes about rules. */
 final class Notes {
@@ -12,12 +14,28 @@ final class Notes {
         notes.forEach(note -> out.println(prefix + "Note: " + note + "."));
     }
 
-    /** Prints who loses and who gains access, and what else a signer must know. */
-    static void print(RulesCheckJson check, PrintWriter out) {
-        check.changes().forEach(change -> out.println(change.text()));
+    /** Who loses and who gains access, and what else a signer must know. */
+    static List<String> effects(RulesCheckJson check) {
+        List<String> lines = new ArrayList<>();
+        check.changes().forEach(change -> lines.add(change.text()));
         if (!check.open().isEmpty()) {
-            out.println("Open all the same, as the agent is older there: " + String.join(", ", check.open()));
+            lines.add("Open all the same, as the agent is older there: " + String.join(", ", check.open()));
         }
-        print(check.notes(), "", out);
+        check.notes().forEach(note -> lines.add("Note: " + note + "."));
+        check.cut().forEach(connection -> lines.add("An open connection would end: " + connection));
+        return lines;
+    }
+
+    /** What looks like a slip. */
+    static List<String> warnings(RulesCheckJson check) {
+        return Stream.of(
+                        check.warnings().stream(),
+                        Stream.of(check.refusal()).filter(refusal -> !refusal.isEmpty()),
+                        check.broken().stream()
+                                .map(fault ->
+                                        (fault.line() > 0 ? "line " + fault.line() + ", " : "") + fault.message()))
+                .flatMap(some -> some)
+                .map(warning -> "Warning: " + warning + ".")
+                .toList();
     }
 }

@@ -1,13 +1,7 @@
 package dev.weft.agent.cli.rules;
 
-import dev.weft.agent.cli.command.DryRunOptions;
-import dev.weft.agent.cli.command.WeftCommand;
-import dev.weft.agent.cli.text.DeadlineConverter;
-import dev.weft.agent.cli.text.DeadlineConverter.Deadline;
-import dev.weft.agent.rules.RulesCheckJson;
-import dev.weft.agent.rules.RulesJson;
-import dev.weft.agent.rules.RulesRequestJson;
-import org.jspecify.annotations.Nullable;
+import dev.weft.agent.rules.edit.Remarks;
+import dev.weft.program.command.CliException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -18,51 +12,51 @@ import picocli.CommandLine.Option;
         description = "Sign rules: they replace this machine's or, on an owner, the network's.",
         footer = {
             "",
+            "On a terminal it asks first if somebody gains access, or if the file looks like a slip: it is empty, or",
+            "undoes what somebody else has changed. Without a terminal it warns. An empty file lifts the rules.",
+            "",
             "Waits up to 5 s for the members to confirm, and names those that have not. On trial, the rules lapse by",
-            "themselves on each machine, even one that is cut off or whose agent is stopped. An empty file lifts the rules",
-            "of this machine.",
+            "themselves on each machine, even one that is cut off or whose agent is stopped.",
             "",
             "Examples:",
             "  weft rules apply --trial 5m office.rules",
+            "  weft rules apply --merge saved.rules",
+            "  weft rules apply --if-nobody-gains --yes office.rules",
             "  weft rules apply /dev/null",
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
-final class RulesApplyCommand extends WeftCommand {
+final class RulesApplyCommand extends SigningCommand {
     @Mixin
     private RulesInput input;
 
     @Option(
-            names = "--trial",
-            paramLabel = "TIME",
-            converter = DeadlineConverter.class,
-            description = "They lapse then, such as in 5m or at 18:00, unless you run 'weft rules keep'.")
-    private @Nullable Deadline trial;
-
-    @Option(names = "--json", description = "Print JSON.")
-    private boolean json;
-
-    @Mixin
-    private DryRunOptions dryRun;
+            names = "--merge",
+            description = "For a file saved from 'weft rules': keep what has been signed since, and leave out a trial.")
+    private boolean merge;
 
     @Override
     protected void run() {
-        String period = trial == null ? "" : " " + trial.text();
-        RulesRequestJson request = input.request(this, trial == null ? null : trial.left());
-        if (dryRun.isGiven()) {
-            dryRun.show(this, "Sign these rules" + period + "?", json, "/v1/rules", request);
-            return;
+        String text = input.text(this);
+        if (merge && !Remarks.namesVersion(text)) {
+            throw new CliException(input.name()
+                    + " does not say which version it was edited from, so it cannot be merged: begin with the output of '"
+                    + command() + " rules'");
         }
-        RulesCheckJson check = ask(agent -> agent.post("/v1/rules/check", request, RulesCheckJson.class));
-        RulesJson rules = ask(agent -> agent.post("/v1/rules", request, RulesJson.class));
-        EnforcementReport report = EnforcementReport.await(this);
-        if (json) {
-            printJson(report.addTo(rules));
-            return;
-        }
-        out().println("Signed" + period + ". " + report.text());
-        Notes.print(check, out());
-        if (trial != null) {
-            out().println("They lapse automatically unless you run: " + command() + " rules keep");
-        }
+        signOrFail(text, input.name(), null);
+    }
+
+    @Override
+    boolean alwaysAsks() {
+        return false;
+    }
+
+    @Override
+    boolean alwaysMerges() {
+        return merge;
+    }
+
+    @Override
+    String editArgument() {
+        return " FILE";
     }
 }

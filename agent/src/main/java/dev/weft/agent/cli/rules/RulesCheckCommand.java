@@ -6,6 +6,7 @@ import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.Table;
 import dev.weft.agent.rules.RulesCheckJson;
 import dev.weft.agent.rules.RulesRequestJson;
+import dev.weft.program.command.ExitCode;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,7 +18,7 @@ import picocli.CommandLine.Mixin;
         footer = {
             "",
             "Members that are not named as receivers are open to all. The last lines list the connections with this",
-            "machine that would end.",
+            "machine that would end. The command fails if the rules would break an expect line.",
             "",
             "Examples:",
             "  weft rules check office.rules",
@@ -31,12 +32,18 @@ final class RulesCheckCommand extends WeftCommand {
     private RulesInput input;
 
     @Mixin
+    private OwnOption own;
+
+    @Mixin
     private OutputOptions output;
 
     @Override
     protected void run() {
-        RulesRequestJson request = input.request(this, null);
+        RulesRequestJson request = own.request(input.text(this), input.name(), null);
         RulesCheckJson check = ask(agent -> agent.post("/v1/rules/check", request, RulesCheckJson.class));
+        if (!check.broken().isEmpty()) {
+            endWith(ExitCode.FAILED);
+        }
         if (output.isJson()) {
             printJson(check);
             return;
@@ -55,8 +62,8 @@ final class RulesCheckCommand extends WeftCommand {
             }
             table.print(output.screen(this));
         }
-        Notes.print(check, out());
-        check.cut().forEach(connection -> out().println("An open connection would end: " + connection));
+        Notes.effects(check).forEach(out()::println);
+        Notes.warnings(check).forEach(out()::println);
     }
 
     private static String shortened(List<String> names) {

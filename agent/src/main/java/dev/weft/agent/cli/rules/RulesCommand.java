@@ -3,8 +3,11 @@ package dev.weft.agent.cli.rules;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.TimeText;
 import dev.weft.agent.http.json.MemberJson;
+import dev.weft.agent.rules.RulesDraftJson;
 import dev.weft.agent.rules.RulesJson;
+import dev.weft.agent.rules.edit.Remarks;
 import java.io.PrintWriter;
+import java.util.Comparator;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -14,7 +17,16 @@ import picocli.CommandLine.Option;
 @Command(
         name = "rules",
         description = "Show, check or change the access rules: who may reach what.",
-        subcommands = {RulesCheckCommand.class, RulesApplyCommand.class, RulesKeepCommand.class},
+        subcommands = {
+            RulesEditCommand.class,
+            RulesCheckCommand.class,
+            RulesApplyCommand.class,
+            RulesKeepCommand.class,
+            RulesLogCommand.class,
+            RulesDiffCommand.class,
+            RulesUndoCommand.class,
+            RulesAdoptCommand.class
+        },
         footer = {
             "",
             "Without rules every member reaches every port of every other. Any owner edits the network's rules, which",
@@ -25,9 +37,12 @@ import picocli.CommandLine.Option;
             "  allow tag:admins to server port 22/tcp,443",
             "  allow all to service:chat port 51824",
             "  deny printer to all",
+            "  expect printer never reaches server",
             "",
             "Examples:",
             "  weft rules                             those in force",
+            "  weft rules edit                        change them",
+            "  weft rules undo                        take back the latest change",
             "  weft rules > office.rules              this machine's, to edit; those of others are comments",
             "  weft rules --author anna               anna's as lines, to sign them elsewhere",
             "  weft rules check office.rules          what they would change",
@@ -57,7 +72,14 @@ public final class RulesCommand extends WeftCommand {
                 ? null
                 : ask(agent -> agent.get("/v1/members/" + piece(node, "member"), MemberJson.class))
                         .id();
-        print(rules, wanted, out());
+        // An older agent has no drafts.
+        print(
+                rules,
+                wanted,
+                wanted != null || rules.version().isEmpty()
+                        ? null
+                        : ask(agent -> agent.get("/v1/rules/draft", RulesDraftJson.class)),
+                out());
         EnforcementReport report = EnforcementReport.now(this);
         if (!report.isComplete()) {
             out().println("# " + report.text());
@@ -69,8 +91,10 @@ public final class RulesCommand extends WeftCommand {
      * in one file would open what any of them allows.
      *
      * @param author an id; null for this machine
+     * @param draft this machine's rules, merged if several versions apply
      */
-    static void print(RulesJson rules, @Nullable String author, PrintWriter out) {
+    private static void print(
+            RulesJson rules, @Nullable String author, @Nullable RulesDraftJson draft, PrintWriter out) {
         if (rules.rules().isEmpty()) {
             out.println("# No access rules: every member reaches every port of every other.");
         }
@@ -78,7 +102,11 @@ public final class RulesCommand extends WeftCommand {
                 .filter(signed -> !signed.entry().isEmpty()
                         && (author == null ? signed.self() : signed.id().equals(author)))
                 .reduce((older, newer) -> newer);
-        for (RulesJson.SignedJson signed : rules.rules()) {
+        boolean isMerge = draft != null && draft.version().contains(".");
+        // The lines to edit come last, so that all remarks stand together before them.
+        for (RulesJson.SignedJson signed : rules.rules().stream()
+                .sorted(Comparator.comparing(each -> asLines.equals(Optional.of(each))))
+                .toList()) {
             out.println(
                     signed.entry().isEmpty()
                             ? "# From this machine's weft.toml; they bind only this machine."
@@ -90,11 +118,20 @@ public final class RulesCommand extends WeftCommand {
                         + " says 'weft rules keep'.");
             }
             Notes.print(signed.notes(), "# ", out);
-            String prefix = asLines.filter(signed::equals).isPresent() ? "" : "#   ";
-            signed.text().lines().forEach(line -> out.println(prefix + line));
+            if (isMerge || !asLines.equals(Optional.of(signed))) {
+                signed.text().lines().forEach(line -> out.println("#   " + line));
+            }
         }
         if (!rules.trouble().isEmpty()) {
             out.println("# Warning: " + rules.trouble() + ".");
+        }
+        if (isMerge) {
+            out.println("# Note: the lines below merge the versions that apply at once.");
+        }
+        if (draft != null) {
+            out.print(Remarks.version(draft.version()) + "\n" + draft.text());
+        } else {
+            asLines.ifPresent(signed -> out.print(signed.text()));
         }
         if (!rules.open().isEmpty()) {
             out.println("# Not enforced, or not yet, by " + String.join(", ", rules.open()) + ".");

@@ -1,16 +1,13 @@
 package dev.weft.agent.cli.rules;
 
 import dev.weft.agent.cli.command.WeftCommand;
-import dev.weft.agent.rules.RulesRequestJson;
 import dev.weft.controlplane.encoding.SavedText;
 import dev.weft.program.command.CliException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Duration;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The rules file argument of a command. */
@@ -24,23 +21,25 @@ final class RulesInput {
     @Parameters(paramLabel = "FILE", description = "The rules; '-' reads standard input.")
     private String file;
 
-    @Option(
-            names = "--own",
-            description = "On an owner: the rules for those who joined through it, instead of the network's.")
-    private boolean own;
+    /** What messages call it. */
+    String name() {
+        return file.equals(STANDARD_INPUT) ? "standard input" : file;
+    }
 
-    RulesRequestJson request(WeftCommand command, @Nullable Duration trial) {
+    String text(WeftCommand command) {
+        return read(command, file);
+    }
+
+    static String read(WeftCommand command, String file) {
         try (InputStream input =
                 file.equals(STANDARD_INPUT) ? command.weft().input() : Files.newInputStream(Path.of(file))) {
             byte[] bytes = input.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
                 throw new CliException(file + " has more than " + MAX_BYTES + " bytes; use tags to shorten it");
             }
-            return new RulesRequestJson(
-                    SavedText.decode(bytes),
-                    file.equals(STANDARD_INPUT) ? "standard input" : file,
-                    trial == null ? null : trial.toSeconds(),
-                    own ? Boolean.TRUE : null);
+            return SavedText.decode(bytes);
+        } catch (NoSuchFileException e) {
+            throw new CliException("cannot read " + file + ": there is no such file", e);
         } catch (IOException e) {
             throw new CliException("cannot read " + file + ": " + e);
         }

@@ -27,10 +27,10 @@ final class RulesKeepCommand extends WeftCommand {
             dryRun.show(this, "Keep the rules that are on trial?", json, "/v1/rules/keep", Map.of());
             return;
         }
-        RulesJson rules = ask(agent -> agent.post("/v1/rules/keep", Map.of(), RulesJson.class));
+        ask(agent -> agent.post("/v1/rules/keep", Map.of(), RulesJson.class));
         EnforcementReport report = EnforcementReport.await(this);
         if (json) {
-            printJson(report.addTo(rules));
+            printJson(report.addTo(report.rules(this)));
         } else {
             out().println("Kept: these rules stay until this machine signs others. " + report.text());
         }

@@ -9,7 +9,8 @@ public final class RefusedException extends RuntimeException {
     private final int status;
 
     public RefusedException(ProblemJson problem) {
-        super(problem.detail());
+        super(problem.detail()
+                + ("override".equals(problem.field()) ? "\nTo sign it all the same, add --override." : ""));
         this.status = problem.status();
     }
 

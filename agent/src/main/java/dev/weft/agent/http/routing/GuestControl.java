@@ -115,8 +115,8 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine) {
         return plan().set(name, change.expiresSeconds(), change.tags());
     }
 
-    public GuestsJson set(String name, GuestsJson.Change change) {
-        GuestsJson all = sign(toSet(name, change));
+    public GuestsJson set(String name, List<TrustChange> changes) {
+        GuestsJson all = sign(changes);
         Optional<String> idle = GuestPlan.idleTags(plan().find(name).value(), view());
         return new GuestsJson(
                 all.guests(),

@@ -14,6 +14,7 @@ import dev.weft.controlplane.routing.GuestState;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.OfferedRoute;
 import dev.weft.controlplane.routing.Ranges;
+import dev.weft.controlplane.rules.AccessGraph;
 import dev.weft.controlplane.rules.AccessMatrix;
 import dev.weft.controlplane.rules.AuthorRules;
 import dev.weft.controlplane.rules.MemberNames;
@@ -51,7 +52,8 @@ public final class Difference {
         ACCESS(""),
         ROUTE("none"),
         GUEST("none"),
-        NAME("none");
+        NAME("none"),
+        EXPECT("");
 
         private final String absent;
 
@@ -113,13 +115,25 @@ public final class Difference {
         Set<Key> keys = new HashSet<>(before.items.keySet());
         keys.addAll(after.items.keySet());
         keys.removeIf(key -> isImplied(key, before.items.get(key), after.items.get(key)));
-        Stream<Change> access = new AccessMatrix(after.view, before.rulebook, after.rulebook, after.names)
-                .rows().stream().map(row -> {
+        Stream<Change> access = Stream.concat(
+                        new AccessMatrix(after.view, before.rulebook, after.rulebook, after.names).rows().stream(),
+                        new AccessGraph(after.view, after.rulebook).gainsOver(before.view).stream())
+                .map(row -> {
                     String pair = (row.others() ? "all others" : String.join(", ", row.from())) + " to "
                             + String.join(", ", row.to());
                     return new Change(Kind.ACCESS, pair, pair, ports(row.before()), ports(row.ports()), "");
                 });
-        return Stream.concat(keys.stream().map(key -> change(key, before.items.get(key), after.items.get(key))), access)
+        Stream<Change> broken = ExpectationGuard.breaches(preview, List.of(), now).stream()
+                .map(breach -> new Change(
+                        Kind.EXPECT,
+                        breach.text(),
+                        "'" + breach.text() + "'",
+                        "holds",
+                        "broken, as " + breach.example(),
+                        ""));
+        return Stream.concat(
+                        keys.stream().map(key -> change(key, before.items.get(key), after.items.get(key))),
+                        Stream.concat(access, broken))
                 .filter(change -> !change.before().equals(change.after()))
                 .sorted(Comparator.comparing(Change::kind)
                         .thenComparing(Change::subject)
@@ -190,7 +204,7 @@ public final class Difference {
         if (!ruleSet.file().rules().isEmpty()) {
             boolean isOfNetwork = rulebook.isOfNetwork(ruleSet);
             RuleFile compared = new RuleFile(ruleSet.file().lines().stream()
-                    .filter(line -> !isOfNetwork || (line.tag() == null && line.name() == null))
+                    .filter(line -> !isOfNetwork || (line.tag() == null && line.name() == null && line.untag() == null))
                     .toList());
             byte[] lines = compared.write(NodeId::toString).strip().getBytes(StandardCharsets.UTF_8);
             items.put(

@@ -7,7 +7,6 @@ import dev.weft.controlplane.ledger.event.EntryTopic;
 import dev.weft.controlplane.ledger.event.Event.AccessRules;
 import dev.weft.controlplane.ledger.event.Phrases;
 import dev.weft.controlplane.ledger.event.RulesText;
-import dev.weft.controlplane.rules.Rule;
 import dev.weft.controlplane.rules.RuleException;
 import dev.weft.controlplane.rules.RuleFile;
 import java.time.Duration;
@@ -113,7 +112,7 @@ final class RulesHistory {
         }
     }
 
-    private static List<String> changes(RuleFile old, RuleFile now, Function<NodeId, String> names) {
+    static List<String> changes(RuleFile old, RuleFile now, Function<NodeId, String> names) {
         List<String> changes = new ArrayList<>();
         rulesOnlyIn(now, old, names).ifPresent(added -> changes.add("added " + added));
         rulesOnlyIn(old, now, names).ifPresent(removed -> changes.add("removed " + removed));
@@ -127,18 +126,20 @@ final class RulesHistory {
         return changes;
     }
 
-    private static Map<String, Rule> byText(RuleFile file) {
-        Map<String, Rule> rules = new LinkedHashMap<>();
-        file.rules().forEach(rule -> rules.put(rule.text(NodeId::toString), rule));
+    private static Map<String, RuleFile.Line> byText(RuleFile file) {
+        Map<String, RuleFile.Line> rules = new LinkedHashMap<>();
+        file.lines().stream()
+                .filter(line -> line.rule() != null || line.expectation() != null || line.untag() != null)
+                .forEach(line -> rules.put(line.statement(NodeId::toString), line));
         return rules;
     }
 
     private static Optional<String> rulesOnlyIn(RuleFile one, RuleFile other, Function<NodeId, String> names) {
-        Map<String, Rule> rules = byText(one);
+        Map<String, RuleFile.Line> rules = byText(one);
         rules.keySet().removeAll(byText(other).keySet());
         return some(
                 rules.values().stream()
-                        .map(rule -> '"' + rule.text(names) + '"')
+                        .map(rule -> '"' + rule.statement(names) + '"')
                         .toList(),
                 "rule");
     }

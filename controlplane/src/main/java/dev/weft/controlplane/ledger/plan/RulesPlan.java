@@ -1,6 +1,7 @@
 package dev.weft.controlplane.ledger.plan;
 
 import dev.weft.controlplane.ControlPlaneException;
+import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
@@ -11,6 +12,7 @@ import dev.weft.controlplane.ledger.trust.Act;
 import dev.weft.controlplane.rules.RuleFile;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Works out the entries that sign access rules. The admission tree determines which members they bind. */
 final class RulesPlan {
@@ -33,6 +35,7 @@ final class RulesPlan {
             throw new ControlPlaneException(
                     "the founder's rules are the network's, and need the role of an owner; the section [rules] of weft.toml restricts this machine alone");
         }
+        requireSeen(ledger, isOwner && !rules.onlyOwn() ? ledger.founder().orElse(self) : self, rules.seen());
         String placed =
                 isOwner && !rules.onlyOwn() ? ledger.publishedRules().asNetworkRules(self, rules.text()) : rules.text();
         List<AccessRules> parts = RulesText.split(
@@ -44,6 +47,16 @@ final class RulesPlan {
                     + ": its rules apply only to this machine, so a few lines are enough");
         }
         return parts;
+    }
+
+    private static void requireSeen(Ledger ledger, NodeId author, @Nullable List<SignedRules> seen) {
+        if (seen != null
+                && ledger.rules().stream()
+                        .anyMatch(present -> present.author().equals(author)
+                                && seen.stream().map(SignedRules::entry).noneMatch(present.entry()::equals))) {
+            throw new ControlPlaneException(
+                    "the rules have changed this very moment, so nothing was signed: try again");
+        }
     }
 
     /** These texts as the network's rules, to apply beside all that the ledger has. */

@@ -110,14 +110,22 @@ public record TagPlan(View view, Rulebook rulebook) {
             throw new ControlPlaneException(
                     member.name() + " is no longer a member (" + member.status().word() + ")");
         }
-        List<String> fixed = member.terms().tags();
-        List<String> missing = without(fixed, tags);
-        if (!missing.isEmpty()) {
-            throw new ControlPlaneException(member.name() + " has tag:" + String.join(" and tag:", missing)
-                    + " from its invite, and that cannot be taken away: name it among its tags,"
-                    + " or revoke the machine and invite it again");
-        }
-        return rules(file -> assigning(file, member.id(), tags, without(tags, fixed)));
+        List<String> invited = member.terms().tags();
+        return rules(file -> untagging(
+                assigning(file, member.id(), tags, without(tags, invited)), member.id(), without(invited, tags)));
+    }
+
+    /** Leaves the holder with untag lines for exactly these tags. */
+    private static RuleFile untagging(RuleFile file, NodeId holder, List<String> tags) {
+        List<Line> lines = new ArrayList<>(file.declaring(tags).lines());
+        lines.removeIf(line -> line.untag() != null
+                && line.untag().member().equals(holder)
+                && !tags.contains(line.untag().tag()));
+        tags.stream()
+                .map(tag -> new RuleFile.Untag(tag, holder))
+                .filter(untag -> !file.untags().contains(untag))
+                .forEach(untag -> lines.add(Line.of(untag, "")));
+        return new RuleFile(lines);
     }
 
     /** The same for a guest. */
@@ -128,8 +136,9 @@ public record TagPlan(View view, Rulebook rulebook) {
                         without(tags, known).stream(),
                         without(guest.tags(), tags).stream().filter(known::contains))
                 .toList();
-        List<TrustChange> changes = new ArrayList<>(
-                rules(file -> assigning(file, guest.id(), tags, List.of()).declaring(toDeclare)));
+        List<TrustChange> changes = new ArrayList<>(rules(
+                file -> untagging(assigning(file, guest.id(), tags, List.of()), guest.id(), List.of())
+                        .declaring(toDeclare)));
         changes.add(new TrustChange.State<>(
                 Guest.TOPIC,
                 guest.name(),
@@ -182,9 +191,10 @@ public record TagPlan(View view, Rulebook rulebook) {
             }
         }
         if (files.size() > 1) {
-            throw refusal("have several versions: see 'weft rules', and apply the one that is to count");
+            throw refusal("have several versions: merge them with 'weft rules edit'");
         }
-        return List.of(new TrustChange.SignRules(SignedText.write(edit.apply(files.get(0)), view), 0, false));
+        return List.of(
+                new TrustChange.SignRules(SignedText.write(edit.apply(files.get(0)), view), 0, false, view.rules()));
     }
 
     private static ControlPlaneException refusal(String cause) {

@@ -153,7 +153,8 @@ public final class Replacements {
                 rules.author(), rules.entry(), rules.since(), rules.trialMillis(), text, rules.concurrent());
     }
 
-    static String inText(String text, Map<NodeId, NodeId> successors) {
+    /** The same for any text. */
+    public static String inText(String text, Map<NodeId, NodeId> successors) {
         String changed = text;
         for (Map.Entry<NodeId, NodeId> each : successors.entrySet()) {
             changed = changed.replace(each.getKey().toString(), each.getValue().toString());

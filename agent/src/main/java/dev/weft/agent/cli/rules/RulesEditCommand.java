@@ -1,0 +1,132 @@
+package dev.weft.agent.cli.rules;
+
+import dev.weft.agent.http.client.AgentNotRunningException;
+import dev.weft.agent.http.client.RefusedException;
+import dev.weft.agent.os.ProcessRunner;
+import dev.weft.agent.rules.RulesDraftJson;
+import dev.weft.agent.rules.edit.Remarks;
+import dev.weft.controlplane.ledger.inquiry.RulesLog;
+import dev.weft.program.command.CliException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Edits the rules in the user's editor. */
+@Command(
+        name = "edit",
+        description = "Change the rules in your editor, see who gains and loses access, and sign them.",
+        footer = {
+            "",
+            "What others have signed meanwhile is merged in, and so are versions that apply at once. Clashes are marked",
+            "in the text. The editor is $VISUAL or $EDITOR, or else the system's. A draft that is not signed is kept.",
+            "",
+            "Examples:",
+            "  weft rules edit",
+            "  weft rules edit --trial 5m",
+            "  weft rules edit saved.rules",
+        })
+@SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
+final class RulesEditCommand extends SigningCommand {
+    private static final List<String> USUAL_EDITORS = List.of("editor", "nano", "vi");
+
+    @Parameters(paramLabel = "FILE", arity = "0..1", description = "Begin from a copy of this file.")
+    private @Nullable String file;
+
+    private Path draft;
+
+    @Override
+    protected void run() {
+        List<String> editor = editor();
+        RulesDraftJson present = draft(own.query("draft"));
+        if (file == null && trial == null && present.version().contains(RulesLog.TRIAL)) {
+            throw new CliException(
+                    "the rules are on trial, and an edit would make them permanent: add --trial 5m, or first end the trial with '"
+                            + command() + " rules keep' or '" + command() + " rules undo'");
+        }
+        String text = file == null ? present.text() : RulesInput.read(this, file);
+        try {
+            draft = Files.createTempFile("weft-", ".rules");
+            save(text, present.version());
+            if (!edit(editor, present.version())) {
+                throw new CliException("nothing was signed. " + resumption());
+            } else if (dryRun) {
+                err().println(resumption());
+            } else {
+                Files.delete(draft);
+            }
+        } catch (IOException e) {
+            throw new CliException("cannot keep the draft in a temporary file: " + e.getMessage(), e);
+        }
+    }
+
+    private String resumption() {
+        return "To go on with your draft: " + command() + " rules edit " + own.words() + draft;
+    }
+
+    /** @param base counts if the line that names it gets deleted */
+    private boolean edit(List<String> editor, String base) {
+        Person person = person();
+        do {
+            int exitCode = ProcessRunner.attend(
+                    Stream.concat(editor.stream(), Stream.of(draft.toString())).toList());
+            if (exitCode != 0) {
+                err().println("The editor ended with exit code " + exitCode + ".");
+                return false;
+            }
+            try {
+                String text = RulesInput.read(this, draft.toString());
+                if (sign(text, "your draft", Remarks.namesVersion(text) ? null : base)) {
+                    return true;
+                }
+            } catch (RefusedException | AgentNotRunningException | CliException e) {
+                err().println(e.getMessage());
+                err().flush();
+            }
+        } while (person != null && person.agrees("Edit again?"));
+        return false;
+    }
+
+    private void save(String text, String base) {
+        try {
+            Files.writeString(draft, Remarks.namesVersion(text) ? text : Remarks.version(base) + "\n" + text);
+        } catch (IOException e) {
+            throw new CliException("cannot write " + draft + ": " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    boolean alwaysMerges() {
+        return true;
+    }
+
+    @Override
+    void clashed(RulesDraftJson merged) {
+        save(merged.text(), merged.version());
+        throw new CliException(
+                "The rules have changed meanwhile. Your draft now has both changes, with <<<<<<< where they clash.");
+    }
+
+    private List<String> editor() {
+        Optional<String> chosen = Stream.of("VISUAL", "EDITOR")
+                .map(name -> weft().environment().getOrDefault(name, "").strip())
+                .filter(value -> !value.isEmpty())
+                .findFirst();
+        if (chosen.isPresent()) {
+            // By convention these variables hold a shell command, such as 'code --wait'.
+            return List.of("sh", "-c", chosen.get() + " \"$1\"", "sh");
+        } else if (!weft().isInteractive()) {
+            throw new CliException("an editor needs a terminal; in a script, use '" + command() + " rules apply FILE'");
+        }
+        return USUAL_EDITORS.stream()
+                .filter(ProcessRunner.local()::has)
+                .findFirst()
+                .map(List::of)
+                .orElseThrow(() -> new CliException("no editor was found: install nano, or name one in EDITOR"));
+    }
+}

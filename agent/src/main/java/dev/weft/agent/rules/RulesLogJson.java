@@ -1,0 +1,50 @@
+package dev.weft.agent.rules;
+
+import dev.weft.agent.rules.edit.Versions;
+import dev.weft.controlplane.ledger.event.Phrases;
+import dev.weft.controlplane.ledger.inquiry.RulesLog;
+import dev.weft.controlplane.ledger.inquiry.RulesLog.Item;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+
+/** The history of the rules, the newest first. */
+public record RulesLogJson(List<VersionJson> versions) {
+    private static final int MAX_LISTED = 100;
+
+    /**
+     * One version.
+     *
+     * @param since when it was signed, by its author's clock (RFC 3339)
+     * @param trialSeconds the length of its trial; 0 for a permanent one
+     * @param summary what it has changed, for people
+     */
+    public record VersionJson(
+            String version, String author, String since, long trialSeconds, boolean inForce, String summary) {}
+
+    public static RulesLogJson of(Versions versions) {
+        return new RulesLogJson(versions.log().items().stream()
+                .limit(MAX_LISTED)
+                .map(item -> new VersionJson(
+                        item.name(),
+                        versions.names().label(item.signer()),
+                        item.since().truncatedTo(ChronoUnit.SECONDS).toString(),
+                        item.version().trialMillis() / 1_000,
+                        versions.name().contains(item.name()),
+                        summary(versions, item)))
+                .toList());
+    }
+
+    private static String summary(Versions versions, Item item) {
+        String merged = versions.log()
+                .replacedBy(item)
+                .filter(replaced -> replaced.size() > 1)
+                .map(replaced -> "merged " + replaced.size() + " versions; ")
+                .orElse("");
+        return versions.log()
+                .file(item)
+                .map(file -> versions.before(item.name())
+                        .map(before -> merged + RulesLog.summary(before.file(), file, versions.names()::label))
+                        .orElse(Phrases.count(file.rules().size(), "rule")))
+                .orElse("written by a newer version of Weft");
+    }
+}

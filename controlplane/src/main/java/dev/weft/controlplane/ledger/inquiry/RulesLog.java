@@ -1,0 +1,225 @@
+package dev.weft.controlplane.ledger.inquiry;
+
+import dev.weft.controlplane.LedgerCopy;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.feed.EntryRef;
+import dev.weft.controlplane.feed.HybridTime;
+import dev.weft.controlplane.identity.Hashes;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.RulesVersion;
+import dev.weft.controlplane.ledger.event.RulesText;
+import dev.weft.controlplane.ledger.trust.Replacements;
+import dev.weft.controlplane.rules.AuthorRules;
+import dev.weft.controlplane.rules.RuleException;
+import dev.weft.controlplane.rules.RuleFile;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The versions of one set of rules that a ledger still holds, and which of them was signed in knowledge of which. */
+public final class RulesLog {
+    /** The name of the version before any rules were signed. */
+    public static final String NONE = "none";
+
+    /** Ends the name of a trial, which can thus be recognized when the ledger no longer holds it. */
+    public static final String TRIAL = "-trial";
+
+    /** How many of one signer's versions are looked at. */
+    public static final int MAX_PER_SIGNER = RulesVersion.MAX_KEPT_ENTRIES + 1;
+
+    private static final int NAME_BYTES = 4;
+
+    private final View view;
+    private final List<Item> items = new ArrayList<>();
+    private final Map<Long, Item> byHash = new HashMap<>();
+    private final Map<NodeId, Long> forkedAt = new HashMap<>();
+
+    /**
+     * One version, with the lines that give it its place.
+     *
+     * @param named see {@link RulesText#replaced}
+     */
+    public record Item(
+            String name, RulesVersion version, RulesText.Edition edition, List<Long> named, boolean isBeside) {
+        public NodeId signer() {
+            return version.last().author();
+        }
+
+        public boolean isTrial() {
+            return name.endsWith(TRIAL);
+        }
+
+        /** By the signer's clock. */
+        public Instant since() {
+            return Instant.ofEpochMilli(HybridTime.wallMillis(version.last().time()));
+        }
+
+        private long number() {
+            return version.last().sequence();
+        }
+    }
+
+    /** @param author the founder for the network's rules */
+    public RulesLog(LedgerCopy ledger, NodeId author) {
+        this.view = ledger.view();
+        NodeId founder = view.owners().founder();
+        boolean ofNetwork = author.equals(founder);
+        ledger.entries().stream()
+                .filter(entry -> ofNetwork || entry.author().equals(author))
+                .collect(Collectors.groupingBy(Entry::author))
+                .forEach((signer, feed) -> {
+                    IntStream.range(1, feed.size())
+                            .filter(at ->
+                                    feed.get(at).sequence() == feed.get(at - 1).sequence())
+                            .findFirst()
+                            .ifPresent(at -> forkedAt.put(signer, feed.get(at).sequence()));
+                    // A demotion upholds only the last of an owner's texts.
+                    RulesVersion.in(feed).stream()
+                            .dropWhile(version -> ofNetwork
+                                    && ledger.uncounted().withoutRight().contains(version.last()))
+                            .limit(MAX_PER_SIGNER)
+                            .forEach(version -> version.text()
+                                    .filter(text -> ofNetwork
+                                            == (signer.equals(founder)
+                                                    || RulesText.edition(text).isPresent()))
+                                    .ifPresent(text -> add(version, text)));
+                });
+        items.sort(Comparator.comparingInt((Item item) -> item.edition().version())
+                .thenComparing(Item::since)
+                .thenComparingLong(Item::number)
+                .reversed());
+    }
+
+    private void add(RulesVersion version, String text) {
+        Item item = new Item(
+                name(version.last().ref(), version.trialMillis()),
+                version,
+                RulesText.edition(text).orElse(RulesText.Edition.FIRST),
+                RulesText.replaced(text),
+                RulesText.isBeside(text));
+        items.add(item);
+        byHash.put(version.last().shortHash(), item);
+    }
+
+    private static String name(EntryRef entry, long trialMillis) {
+        return HexFormat.of().formatHex(Hashes.sha256(entry.toString().getBytes(StandardCharsets.UTF_8)), 0, NAME_BYTES)
+                + (trialMillis > 0 ? TRIAL : "");
+    }
+
+    /** The name for these versions together, which is the same on every member. */
+    public static String name(List<AuthorRules> inForce) {
+        return join(inForce.stream()
+                .flatMap(ruleSet -> Stream.ofNullable(ruleSet.signed()))
+                .map(signed -> name(signed.entry(), signed.trialMillis())));
+    }
+
+    /** The same from their own names. */
+    public static String join(Stream<String> names) {
+        return names.sorted().reduce((some, next) -> some + "." + next).orElse(NONE);
+    }
+
+    /** The newest first. */
+    public List<Item> items() {
+        return items;
+    }
+
+    /** The versions that a name stands for; empty if one is not held, or shares its number with another branch. */
+    public Optional<List<Item>> find(String name) {
+        List<String> parts = List.of(name.split("\\.", -1));
+        List<Item> found =
+                items.stream().filter(item -> parts.contains(item.name())).toList();
+        return join(found.stream().map(Item::name)).equals(name) ? Optional.of(found) : Optional.empty();
+    }
+
+    /**
+     * Its lines, with each replaced member's successor in its place; empty if this version of Weft cannot read them.
+     */
+    public Optional<RuleFile> file(Item item) {
+        try {
+            return item.version()
+                    .text()
+                    .map(text -> RuleFile.parseSigned(Replacements.inText(text, view.successors())));
+        } catch (RuleException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Whether any version has this id in it. */
+    public boolean mentions(String id) {
+        return items.stream().flatMap(item -> item.version().text().stream()).anyMatch(text -> text.contains(id));
+    }
+
+    /** The permanent versions that this one has replaced; empty if they are not known. */
+    public Optional<List<Item>> replacedBy(Item item) {
+        List<Item> known = items.stream()
+                .filter(earlier -> knows(item, earlier)
+                        || (!item.isBeside()
+                                && earlier.signer().equals(item.signer())
+                                && earlier.number() < item.number()))
+                .toList();
+        boolean hasGap = known.stream()
+                .noneMatch(earlier ->
+                        earlier.edition().version() + 1 >= item.edition().version());
+        return Optional.of(latest(known)).filter(found -> !found.isEmpty() && !hasGap && isPlaced(item));
+    }
+
+    /**
+     * The version from which these have diverged, or none if there were no rules then. Empty in any doubt, because
+     * against an older one, a line that one side has removed looks like an addition by the other.
+     */
+    public Optional<List<Item>> commonBase(List<Item> versions) {
+        List<Item> base = latest(items.stream()
+                .filter(earlier -> versions.stream().allMatch(later -> later.equals(earlier) || knows(later, earlier)))
+                .toList());
+        boolean areByDifferentSigners =
+                versions.stream().map(Item::signer).distinct().count() == versions.size();
+        return Optional.of(base)
+                .filter(found -> found.size() <= 1
+                        && areByDifferentSigners
+                        && versions.stream().allMatch(this::isPlaced));
+    }
+
+    private boolean isPlaced(Item item) {
+        return !item.isBeside() && byHash.keySet().containsAll(item.edition().replaces());
+    }
+
+    private List<Item> latest(List<Item> some) {
+        List<Item> permanent = some.stream().filter(item -> !item.isTrial()).toList();
+        return permanent.stream()
+                .filter(item -> permanent.stream().noneMatch(later -> knows(later, item)))
+                .toList();
+    }
+
+    /** A text names the latest one of every other owner, so one step is enough. */
+    private boolean knows(Item later, Item earlier) {
+        return follows(later, earlier)
+                || later.edition().replaces().stream()
+                        .flatMap(hash -> Stream.ofNullable(byHash.get(hash)))
+                        .anyMatch(named -> named.equals(earlier) || follows(named, earlier));
+    }
+
+    private boolean follows(Item later, Item earlier) {
+        return later.signer().equals(earlier.signer())
+                && earlier.number() < later.number()
+                && !later.isBeside()
+                && (earlier.number() < forkedAt.getOrDefault(later.signer(), Long.MAX_VALUE)
+                        || later.named().contains(earlier.version().digest()));
+    }
+
+    /** What differs between two files, in the words of the activity. */
+    public static String summary(RuleFile before, RuleFile after, Function<NodeId, String> names) {
+        List<String> changes = RulesHistory.changes(before, after, names);
+        return changes.isEmpty() ? "the same rules and tags" : String.join("; ", changes);
+    }
+}
