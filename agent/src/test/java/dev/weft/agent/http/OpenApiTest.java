@@ -124,8 +124,10 @@ class OpenApiTest {
         mesh.state(1, Gateway.TOPIC, Gateway.KEY, new Gateway(Samples.key(7), 51825, null));
         mesh.invite(Role.MEMBER, JoinTerms.replacing(mesh.id(3), List.of("ci")));
         mesh.invite(Role.MEMBER, new JoinTerms(List.of(), 600));
+        mesh.applyRules("deny node3 to node2");
         agent.controlPlane.afterRevoke = plane -> {};
         agent.controlPlane.follow(mesh);
+        check("GET", "/v1/rules/log", "a version", http.get("/v1/rules/log"));
         check("GET", "/v1/ledger", "a fact", http.get("/v1/ledger?kind=stated"));
         check("GET", "/v1/ledger", "the newest", http.get("/v1/ledger?newest=true&limit=1"));
         checkSession();

@@ -273,9 +273,10 @@ public final class MadeUpMesh {
         return () -> RulesText.split(placed, trialMillis).forEach(feed(owner)::write);
     }
 
-    /** A member releases what it need not keep. */
+    /** A member releases what it need not keep, and that is dropped. */
     public void checkpoint(int node) {
         feed(node).write(Checkpoints.of(ledger, id(node), now.toEpochMilli()).orElseThrow());
+        ledger.prune(now.toEpochMilli() + 1, 0);
     }
 
     /** The founder gives the network this phrase. */

@@ -80,7 +80,7 @@ class PublishedRulesTest extends LedgerStory {
     }
 
     @Test
-    void checkpointsKeepTheRulesInForceAndReleaseTheRest() {
+    void checkpointsKeepTheRulesInForceAndTheirPredecessorButNoLapsedTrial() {
         take(sign(founder, "deny all to all\n", 0).toArray(Entry[]::new));
         take(sign(founder, longText, 0).toArray(Entry[]::new));
         take(sign(founder, "# trial\n", 60_000).toArray(Entry[]::new));
@@ -92,7 +92,7 @@ class PublishedRulesTest extends LedgerStory {
 
         assertThat(before.rules()).hasSize(2);
         assertThat(ledger.view().rules()).containsExactly(before.rules().get(0));
-        assertThat(checkpoint.kept()).hasSize(RulesText.split(longText, 0).size() + 1);
+        assertThat(checkpoint.kept()).hasSize(RulesText.split(longText, 0).size() + 2);
     }
 
     @Test

@@ -79,7 +79,7 @@ class RuleFileTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "permit laptop to server|a line begins with allow, deny or tag, not with 'permit'",
+                "permit laptop to server|a line begins with allow, deny, tag or expect, not with 'permit'",
                 "allow laptop server|a rule names one sender and one receiver",
                 "allow laptop to sever|no member is called 'sever'; did you mean 'server'?",
                 "allow laptop to 10.1.2|'10.1.2' is not an address or a range",

@@ -21,7 +21,7 @@ public record TagsJson(List<TagJson> tags) {
         /** A line of the network's rules. */
         public static final String RULES = "rules";
 
-        /** The member's invite, so the tag cannot be taken away. */
+        /** The member's invite. */
         public static final String INVITE = "invite";
 
         /** The terms of the guest. */

@@ -265,10 +265,12 @@ public final class RulesEdit {
                                 .toList()) + ", and this text undoes that: it " + quote(undone));
     }
 
-    /** A text that names no version is taken to know what this machine has signed, and nothing later. */
+    /** A text that names no version is taken to know what this machine has signed, except by 'weft tag set'. */
     private Optional<Named> lastSignedHere() {
         if (versions.signers().stream().allMatch(self::equals)) {
-            return Optional.empty();
+            return versions.before(lasting.name())
+                    .filter(earlier ->
+                            earlier.file().rules().equals(lasting.file().rules()));
         }
         return versions.log().items().stream()
                 .filter(item -> item.signer().equals(self) && !item.isTrial())

@@ -67,6 +67,13 @@ class RulesEditTest {
     }
 
     @Test
+    void aFileFromBeforeThisMachinesOwnChangeOfTagsIsNoticed() {
+        team.sign(1, RULES + "tag quarantine = nas");
+
+        assertThat(team.edit(1, RULES).warnings()).singleElement().asString().contains("drops 'tag quarantine = nas'");
+    }
+
+    @Test
     void rulesThatArriveAfterTheCheckAreNotReplaced() {
         TrustChange change = team.edit(1, UNRELATED).toSign(true);
         team.sign(2, LOCK_OUT);

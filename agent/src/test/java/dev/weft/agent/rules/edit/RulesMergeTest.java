@@ -19,6 +19,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RulesMergeTest {
@@ -73,6 +74,7 @@ class RulesMergeTest {
     }
 
     @Test
+    @Tag("slow")
     void aMergeWithoutAQuestionKeepsBothChangesAndGrantsNothingThatEitherTookAway() {
         int clean = 0;
         for (int seed = 1; seed <= SEEDS; seed++) {
@@ -105,6 +107,7 @@ class RulesMergeTest {
     }
 
     @Test
+    @Tag("slow")
     void exportingAndApplyingChangesNothingHoweverOften() {
         for (int seed = 1; seed <= SEEDS; seed++) {
             Random random = new Random(seed);
