@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weft.controlplane.EarlierVersion;
 import dev.weft.lab.process.Launcher;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -39,9 +40,11 @@ class MixedVersionsTeamRulesLabTest {
 
     private Office office;
     private String server;
+    private Path folder;
 
     @BeforeAll
     void start(@TempDir Path scratch) throws IOException {
+        folder = scratch;
         office = new Office("team", scratch, new Launcher(EarlierVersion.weft("0.4")));
         office.post(OWNER, "/v1/roles", Map.of("node", "node2", "role", "owner"));
         server = office.address(SERVER);
@@ -75,11 +78,14 @@ class MixedVersionsTeamRulesLabTest {
         return office.get(OWNER, "/v1/rules/draft").path("text").asText();
     }
 
+    private String file(String name, String... lines) throws IOException {
+        return Files.write(folder.resolve(name), List.of(lines)).toString();
+    }
+
     /** Runs a command line on a terminal, on which these answers are typed. */
-    private String atTerminal(int node, String answers, String line) {
+    private String atTerminal(int node, String answers, String line) throws IOException {
         return office.attempt(
-                        node,
-                        "printf '%s\\n' " + answers + " | script -qec 'sh " + office.network.file(line) + "' /dev/null")
+                        node, "printf '%s\\n' " + answers + " | script -qec 'sh " + file("typed", line) + "' /dev/null")
                 .output();
     }
 
@@ -97,7 +103,7 @@ class MixedVersionsTeamRulesLabTest {
     }
 
     @Test
-    void anEmptyPipeAsksAPersonAndWarnsAScriptAndCanBeUndone() {
+    void anEmptyPipeAsksAPersonAndWarnsAScriptAndCanBeUndone() throws IOException {
         sign("deny node2 to node3");
         String slip = "cat ofice.rules | weft rules apply -";
 
@@ -112,7 +118,7 @@ class MixedVersionsTeamRulesLabTest {
     }
 
     @Test
-    void anOldExportDoesNotLiftAQuarantineUnnoticed() {
+    void anOldExportDoesNotLiftAQuarantineUnnoticed() throws IOException {
         String version = office.get(OWNER, "/v1/rules").path("version").asText();
         office.type(OWNER, SAVE);
         office.type(SECOND, "weft tag set node2 staff quarantine");
@@ -153,9 +159,10 @@ class MixedVersionsTeamRulesLabTest {
     }
 
     @Test
-    void theEditorComesBackForAClashWithWhatWasSignedMeanwhile() {
-        String meanwhile = office.network.file(RULES.replace("to node3", "to node3 port 1") + UNRELATED);
-        String editor = office.network.file(
+    void theEditorComesBackForAClashWithWhatWasSignedMeanwhile() throws IOException {
+        String meanwhile = file("meanwhile", RULES.replace("to node3", "to node3 port 1") + UNRELATED);
+        String editor = file(
+                "editor",
                 "if grep '^<<<<<<<' $1; then sed -i '/^<<<<<<</d; /^=======/,/^>>>>>>>/d' $1",
                 "else sed -i 's/to node3/& port 7001/' $1; weft rules apply --yes " + meanwhile + "; fi");
 
@@ -229,13 +236,12 @@ class MixedVersionsTeamRulesLabTest {
         assertThat(office.get(OWNER, "/v1/status").toString()).doesNotContain("rules-ineffective");
         office.awaitReach(SPARE, server);
 
-        office.network.stop(SPARE);
         office.network.configure(SPARE, "name = \"attic\"");
-        office.network.start(SPARE);
+
         office.settle();
         assertThat(office.applyRules(OWNER, "allow laptop to node3")).contains("laptop is now called attic");
         office.type(OWNER, "weft revoke attic");
-        office.network.stop(SPARE);
+        office.network.powerOff(SPARE);
     }
 
     @Test

@@ -94,9 +94,7 @@ abstract class SigningCommand extends WeftCommand {
      * @return false if a person has declined
      */
     final boolean sign(String text, String name, @Nullable String base) {
-        RulesRequestJson request = own.request(
-                        text, name, trial == null ? null : trial.left().toSeconds())
-                .with(text, base);
+        RulesRequestJson request = request(text, name, base);
         Person person = person();
         RulesCheckJson check = check(request);
         boolean isMerged = (check.stale() || !check.refusal().isEmpty())
@@ -132,8 +130,11 @@ abstract class SigningCommand extends WeftCommand {
         }
         // What was confirmed, merged or worked out from one version must not replace a later one.
         boolean isPinned =
-                (asks || isMerged || base != null) && !check.version().isEmpty();
-        commit(request.onlyIf(ifVersion == null && isPinned ? check.version() : ifVersion, ifNobodyGains), check);
+                (person != null || isMerged || base != null) && !check.version().isEmpty();
+        commit(
+                request(String.valueOf(request.text()), name, request.base())
+                        .onlyIf(ifVersion == null && isPinned ? check.version() : ifVersion, ifNobodyGains),
+                check);
         return true;
     }
 
@@ -141,6 +142,12 @@ abstract class SigningCommand extends WeftCommand {
         if (!sign(text, name, base)) {
             throw new CliException("nothing was signed");
         }
+    }
+
+    /** A trial that ends at a time of day gets shorter while a question stands. */
+    private RulesRequestJson request(String text, String name, @Nullable String base) {
+        return own.request(text, name, trial == null ? null : trial.left().toSeconds())
+                .with(text, base);
     }
 
     private RulesCheckJson check(RulesRequestJson request) {
