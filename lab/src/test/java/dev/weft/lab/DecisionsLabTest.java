@@ -128,6 +128,34 @@ class DecisionsLabTest {
         assertThat(preview).contains("stays closed", "guest:phone", "route:node2:" + LAN, "rules");
     }
 
+    @Test
+    @Order(1)
+    void revokingATagShutsOutAPersonsMachinePhoneAndInvites() {
+        office.applyRules(OWNER, "tag bob =", "allow tag:bob to node3", "allow node2 to node3");
+        office.joinSpare(office.type(OWNER, "weft invite --tag bob --admin --uses 2"), "bobs-laptop");
+        office.type(SPARE, "weft invite");
+        office.connectDevice("weft guest add bobs-phone --tag bob --via node2", ROUTER);
+        office.settle();
+        String server = office.address(SERVER);
+        office.awaitReach(SPARE, server);
+        office.awaitReach(DEVICE, server);
+        // Without its agent, the laptop keeps its tunnels, so it is the others that have to shut it out.
+        network.stop(SPARE);
+
+        assertThat(office.refused(OWNER, "weft revoke tag:bob")).contains("needs --yes");
+        office.awaitReach(SPARE, server);
+        String answer = office.type(OWNER, "weft revoke tag:bob --yes");
+
+        office.awaitClosed(SPARE, server);
+        office.awaitClosed(DEVICE, server);
+        office.awaitReach(ROUTER, server);
+        assertThat(office.list(SERVER, "invites"))
+                .filteredOn(invite ->
+                        answer.contains("  the invite " + invite.path("name").asText()))
+                .extracting(invite -> invite.path("state").asText())
+                .containsExactly("withdrawn", "withdrawn");
+    }
+
     private static void awaitRole(int node, String role) {
         String path = "/v1/members/" + network.identity(node).id();
         network.await(

@@ -135,7 +135,7 @@ final class PreviewRoutes {
             List<String> given,
             UnaryOperator<Difference.Change> wording) {
         List<String> notes = new ArrayList<>();
-        revocations.forEach(revoking -> notes.addAll(revoking.notes()));
+        revocations.forEach(revoking -> notes.addAll(revoking.notes(preview)));
         notes.addAll(given);
         View after = preview.after().view();
         Aftermath.noOwner(preview.before().view(), after).ifPresent(notes::add);

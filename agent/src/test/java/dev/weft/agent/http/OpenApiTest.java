@@ -176,6 +176,9 @@ class OpenApiTest {
                         "POST|/v1/previews|/v1/previews|{}",
                         "POST|/v1/previews|/v1/previews|{\"leave\":true}",
                         "POST|/v1/previews|/v1/previews|{\"revocations\":[{\"node\":\"node2\"}]}",
+                        "POST|/v1/previews/removals|/v1/previews/removals|{\"names\":[\"tag:web\"]}",
+                        "POST|/v1/removals|/v1/removals|{}",
+                        "POST|/v1/removals|/v1/removals|{\"names\":[\"node3\",\"anna\"]}",
                         "POST|/v1/leave|/v1/leave?confirm=true|{}")
                 .map(line -> line.split("\\|", -1))
                 .toList();
@@ -356,6 +359,7 @@ class OpenApiTest {
                 "ServiceRequest",
                 "InviteRequest",
                 "RevocationRequest",
+                "RemovalRequest",
                 "PlaneRequest",
                 "RulesRequest",
                 "NameRequest",

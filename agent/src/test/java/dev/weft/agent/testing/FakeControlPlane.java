@@ -148,7 +148,9 @@ public final class FakeControlPlane implements ControlPlane {
                     ? rules.onlyOwn()
                             ? signOwnRules(rules.text(), 0)
                             : decide(followed -> followed.signRules(rules.text()))
-                    : state((TrustChange.State<?>) change);
+                    : change instanceof TrustChange.State<?> fact
+                            ? state(fact)
+                            : decide(followed -> followed.sign(change));
         }
 
         private <T> CompletableFuture<View> state(TrustChange.State<T> fact) {

@@ -104,7 +104,8 @@ final class Confirmation {
         return !dryRun;
     }
 
-    private static @Nullable PreviewJson fetch(WeftCommand command, Function<AgentClient, PreviewJson> request) {
+    /** Null if the running agent is too old to give this preview. */
+    static @Nullable PreviewJson fetch(WeftCommand command, Function<AgentClient, PreviewJson> request) {
         try {
             return command.ask(request);
         } catch (RefusedException e) {

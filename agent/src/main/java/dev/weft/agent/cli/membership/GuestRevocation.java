@@ -17,9 +17,8 @@ import java.util.stream.Stream;
 /** Removes a guest that {@code weft revoke} names, with the confirmation of a revocation. */
 record GuestRevocation(WeftCommand command, Confirmation confirmation, boolean json) {
     /** The guest that has this name, unless a current member has it too. */
-    static Optional<GuestJson> find(WeftCommand command, String typed) {
+    static Optional<GuestJson> find(MembersJson all, String typed) {
         String name = MemberFinder.withoutDomain(typed.toLowerCase(Locale.ROOT));
-        MembersJson all = command.ask(agent -> agent.get("/v1/members", MembersJson.class));
         Set<String> gone = Set.of(MemberStatus.LEFT.word(), MemberStatus.REVOKED.word());
         boolean isMember = all.members().stream()
                 .anyMatch(member ->

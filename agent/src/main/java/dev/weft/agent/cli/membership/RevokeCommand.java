@@ -5,12 +5,14 @@ import dev.weft.agent.cli.rules.EnforcementReport;
 import dev.weft.agent.cli.text.TimeConverter;
 import dev.weft.agent.http.json.GuestJson;
 import dev.weft.agent.http.json.MemberJson;
+import dev.weft.agent.http.json.MembersJson;
 import dev.weft.agent.http.json.PreviewRequestJson;
 import dev.weft.agent.http.json.ReadmissionsJson;
 import dev.weft.agent.http.json.RevocationJson;
 import dev.weft.agent.http.json.RevocationRequestJson;
 import dev.weft.agent.rules.RulesJson;
 import dev.weft.controlplane.Role;
+import dev.weft.controlplane.ledger.plan.RemovalPlan;
 import dev.weft.program.command.CliException;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,8 +43,12 @@ import picocli.CommandLine.Parameters;
             "What it closed after the cut stays closed, unless --restore names it: machines, invites and, for an owner,",
             "guests, approvals, names, roles and the rules. --dry-run lists them.",
             "",
+            "With a tag or several names, it also withdraws the open invites that these machines issued or that give the",
+            "tag. Without a terminal, a tag needs --yes.",
+            "",
             "Examples:",
             "  weft revoke node3",
+            "  weft revoke tag:bob",
             "  weft revoke node3 --since \"yesterday 18:00\"",
             "  weft revoke node3 --since \"yesterday 18:00\" --restore node5",
             "  weft revoke --dead-for 30d --dry-run",
@@ -53,7 +59,8 @@ public final class RevokeCommand extends WeftCommand {
     @Parameters(
             paramLabel = "NODE",
             arity = "0..*",
-            description = "Its name, its id or the first 8 characters of it; or one guest, which is then removed.")
+            description =
+                    "Its name, its id or the first 8 characters of it; a guest; or tag:NAME for all that have the tag.")
     private List<String> nodes = new ArrayList<>();
 
     @Option(
@@ -81,16 +88,22 @@ public final class RevokeCommand extends WeftCommand {
                             ? "Missing required parameter: 'NODE'"
                             : "name members or use --dead-for, not both");
         }
-        if (nodes.size() != 1) {
+        if (nodes.size() != 1 || RemovalPlan.isTag(nodes.get(0))) {
             if (cut.isGiven()) {
                 throw new ParameterException(
                         commandLine(), "--cut, --since and --restore are for one member at a time");
             }
-            new BulkRevocation(this, confirmation, json).run(nodes, deadFor == null ? null : deadFor.time());
+            BulkRevocation bulk = new BulkRevocation(this, confirmation, json);
+            if (deadFor == null) {
+                bulk.named(nodes);
+            } else {
+                bulk.deadBefore(deadFor.time());
+            }
             return;
         }
         RevocationRequestJson typed = cut.request(nodes.get(0), this);
-        Optional<GuestJson> guest = GuestRevocation.find(this, nodes.get(0));
+        Optional<GuestJson> guest =
+                GuestRevocation.find(ask(agent -> agent.get("/v1/members", MembersJson.class)), nodes.get(0));
         if (guest.isPresent()) {
             if (cut.isGiven()) {
                 throw new ParameterException(

@@ -35,8 +35,8 @@ public final class Console {
      * stays with the Unix socket.
      */
     private static final Pattern ALLOWED =
-            Pattern.compile("POST /v1/(previews|invites|revocations|roles|rules/check|console/(session|qr))"
-                    + "|POST /v1/(previews/)?(routes/(approve|remove)|guests(/[^/]+(/renew)?)?|names|rules(/keep)?)"
+            Pattern.compile("POST /v1/(previews|invites|revocations|roles|rules/(check|merge)|console/(session|qr))"
+                    + "|POST /v1/(previews/)?(routes/(approve|remove)|guests(/[^/]+(/renew)?)?|names|removals|rules(/keep)?)"
                     + "|PUT /v1/members/[^/]+/tags"
                     + "|DELETE /v1/(console|invites/[^/]+|(previews/)?(guests|names)/[^/]+)");
 

@@ -3,10 +3,16 @@ package dev.weft.controlplane.ledger.inquiry;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.event.Event;
+import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.routing.Guest;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** What a change of trust leaves behind that its signer may not expect. */
 public final class Aftermath {
@@ -28,6 +34,28 @@ public final class Aftermath {
                                 || item.joined().contains(revoked)))
                 .map(item -> item.invite().name())
                 .toList();
+    }
+
+    /** Names those of the guests whose present key one of these owners has signed, and may have kept a copy of. */
+    public static Optional<String> guestsOf(Set<NodeId> revoked, LedgerCopy ledger, List<Guest> staying) {
+        Set<String> signed = new HashSet<>();
+        for (Entry entry : ledger.entries()) {
+            if (revoked.contains(entry.author())
+                    && EventCodec.decode(entry) instanceof Event.Stated fact
+                    && fact.byOwners()
+                    && fact.topic().equals(Guest.TOPIC.name())
+                    && !ledger.uncounted().withoutRight().contains(entry)) {
+                signed.add(fact.fields().getOrDefault("key", ""));
+            }
+        }
+        List<String> names = staying.stream()
+                .filter(guest -> signed.contains(guest.key().toString()))
+                .map(Guest::name)
+                .toList();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of("the guests that " + (revoked.size() == 1 ? "it" : "they")
+                        + " added or changed stay; to remove them too: weft revoke " + String.join(" ", names));
     }
 
     /** Warns if the change takes the last owner away. */

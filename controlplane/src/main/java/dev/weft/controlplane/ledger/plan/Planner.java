@@ -242,8 +242,9 @@ public final class Planner {
     private List<InviteWithdrawn> withdraw(String name) {
         Invite invite = find(name.toLowerCase(Locale.ROOT));
         if (!mayWithdraw(invite)) {
-            throw new ControlPlaneException("this invite can only be withdrawn by " + names(List.of(invite.inviterId()))
-                    + ", who issued it, by whoever invited the issuer, or by an owner");
+            throw new ControlPlaneException(
+                    "the invite " + invite.name() + " can only be withdrawn by " + names(List.of(invite.inviterId()))
+                            + ", who issued it, by whoever invited the issuer, or by an owner");
         }
         if (ledger.withdrawal(invite).isPresent()) {
             throw new ControlPlaneException("this invite has already been withdrawn");

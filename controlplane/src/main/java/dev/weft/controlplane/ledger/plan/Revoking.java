@@ -1,11 +1,15 @@
 package dev.weft.controlplane.ledger.plan;
 
+import dev.weft.controlplane.Fact;
+import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Revocation;
+import dev.weft.controlplane.ledger.inquiry.Aftermath;
+import dev.weft.controlplane.routing.Guest;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -132,8 +136,8 @@ public record Revoking(Member target, TrustChange.Revoke change, Readmissions ke
         }
     }
 
-    /** Explains the cut, which a user who gave a time has never heard of. */
-    public List<String> notes() {
+    /** Explains the cut, which a user who gave a time has never heard of, and names the guests that outlast it. */
+    public List<String> notes(Governance.Preview preview) {
         List<String> notes = new ArrayList<>();
         change.cut()
                 .ifPresent(cut -> notes.add("the cut is entry " + cut + " of " + target.name()
@@ -141,6 +145,9 @@ public record Revoking(Member target, TrustChange.Revoke change, Readmissions ke
         if (keptOut.decisions().contains(RULES)) {
             notes.add(RULES_KEPT);
         }
+        List<Guest> staying =
+                Guest.in(preview.after().view()).stream().map(Fact::value).toList();
+        Aftermath.guestsOf(Set.of(target.id()), preview.before(), staying).ifPresent(notes::add);
         return notes;
     }
 }
