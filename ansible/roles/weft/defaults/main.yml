@@ -18,3 +18,7 @@ weft_host_settings: {}
 weft_routes: []
 weft_offers_exit: false
 weft_exit: ""
+weft_rules_file: ""
+weft_rules_if_version: ""
+weft_rules_if_nobody_gains: false
+weft_rules_override: false

@@ -95,3 +95,21 @@ argument_specs:
         type: str
         default: ""
         description: The member that this host uses as its exit, or none. If it is empty, the host's choice is left alone.
+      weft_rules_file:
+        type: str
+        default: ""
+        description: >-
+          The network's access rules, as a file on the controller. weft_founder signs them, and must be an owner. Without a file, the
+          rules are left alone.
+      weft_rules_if_version:
+        type: str
+        default: ""
+        description: Change the rules only if those in force have this version, which weft rules --json prints.
+      weft_rules_if_nobody_gains:
+        type: bool
+        default: false
+        description: Change the rules only if nobody gains access by it.
+      weft_rules_override:
+        type: bool
+        default: false
+        description: Change the rules even if that breaks one of their expect lines.

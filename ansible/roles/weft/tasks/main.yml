@@ -12,3 +12,11 @@
 
 - name: Bring the host to its state
   ansible.builtin.include_tasks: "{{ weft_state }}.yml"
+
+# Once, and after the last host of the last batch, because rules can name only those that have joined.
+- name: Bring the rules to their state
+  ansible.builtin.include_tasks: rules.yml
+  when:
+    - weft_rules_file | length > 0
+    - inventory_hostname == ansible_play_hosts | last
+    - not ansible_check_mode or weft_have_all_joined | bool

@@ -30,3 +30,9 @@ weft_invite: >-
   {{ ['weft', '--instance', weft_instance, 'invite', '--valid', weft_invite_valid] + (['--admin'] if weft_admin | bool else []) }}
 weft_unit: weft@{{ weft_instance }}.service
 weft_argv: [weft, --instance, "{{ weft_instance }}"]
+weft_rules_text: "{{ lookup('ansible.builtin.file', weft_rules_file) }}"
+weft_rules_plan: "{{ weft_rules_checked.stdout | default('{}', true) | from_json }}"
+weft_rules_gains: "{{ weft_rules_plan.changes | selectattr('kind', 'eq', 'gains') | map(attribute='text') | list }}"
+weft_have_all_joined: >-
+  {{ ansible_play_hosts | map('extract', hostvars, ['weft_answer', 'stdout']) | map('default', '{}', true) | map('from_json')
+  | map(attribute='inNetwork', default=false) is all }}
