@@ -289,4 +289,15 @@ class ChatLabTest {
         assertThat(outcome.exitCode()).isEqualTo(1);
         assertThat(outcome.errors()).contains("nothing can be delivered to node3", "removed");
     }
+
+    @Test
+    @Order(9)
+    void statusNamesAMemberThatTheRulesBlock() {
+        String apply = "echo 'allow all to all port 22' | weft rules apply -";
+        assertThat(lab.attempt(1, List.of("sh", "-c", apply)).exitCode()).isZero();
+
+        assertThat(Deadline.of(SOON.multipliedBy(2))
+                        .eventually(() -> chat(1, "status").contains("rules block the connection to node2")))
+                .isTrue();
+    }
 }

@@ -4,11 +4,14 @@ import dev.weft.chat.agent.AgentLink;
 import dev.weft.chat.agent.AgentListener;
 import dev.weft.chat.agent.AgentView;
 import dev.weft.chat.conversation.ChatIdentity;
+import dev.weft.chat.core.Announcement;
 import dev.weft.chat.files.FileFolder;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.Entropy;
 import dev.weft.controlplane.identity.NodeId;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
@@ -68,6 +71,11 @@ public final class ChatDaemon implements AutoCloseable {
      */
     public <T> CompletableFuture<T> ask(Inquiry<T> inquiry) {
         return loop.ask(inquiry);
+    }
+
+    /** Those of the members whose chat the access rules keep apart from this one. Waits for the agent. */
+    public Set<NodeId> blocked(List<NodeId> among) {
+        return link.blocked(Announcement.SERVICE, among);
     }
 
     /** Sets the only listener, replacing the previous one. */

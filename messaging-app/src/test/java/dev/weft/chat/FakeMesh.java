@@ -11,6 +11,7 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -69,6 +70,15 @@ public final class FakeMesh implements AutoCloseable {
 
         public int port() {
             return port;
+        }
+
+        /** Has this machine's agent say that the rules close one chat to another. */
+        public void denies(Machine from, Machine to) {
+            Objects.requireNonNull(agent)
+                    .answer(
+                            "GET /v1/access?from=" + from.id() + "&to=" + to.id() + "&protocol=tcp&port=" + to.port(),
+                            200,
+                            "{\"allowed\": false}");
         }
 
         public Path socket() {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class TestDaemon implements AutoCloseable {
     private static final long ANSWER_SECONDS = 20;
 
-    final FakeMesh.Machine machine;
+    public final FakeMesh.Machine machine;
     final Path state;
     private @Nullable ChatDaemon daemon;
     private @Nullable NodeId chatId;

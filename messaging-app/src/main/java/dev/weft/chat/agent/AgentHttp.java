@@ -28,11 +28,15 @@ final class AgentHttp {
     }
 
     JsonNode get(String path) throws AgentException {
-        return answer(SocketExchange.request("GET", path, new byte[0]));
+        return get(path, TIMEOUT);
+    }
+
+    JsonNode get(String path, Duration timeout) throws AgentException {
+        return answer(SocketExchange.request("GET", path, new byte[0]), timeout);
     }
 
     JsonNode put(String path, Map<String, Object> body) throws AgentException {
-        return answer(SocketExchange.request("PUT", path, Json.bytes(body)));
+        return answer(SocketExchange.request("PUT", path, Json.bytes(body)), TIMEOUT);
     }
 
     /** The stream of events, which must be closed. */
@@ -52,8 +56,8 @@ final class AgentHttp {
         }
     }
 
-    private JsonNode answer(byte[] request) throws AgentException {
-        try (ReplyStream reply = SocketExchange.open(socket, request, TIMEOUT, null)) {
+    private JsonNode answer(byte[] request, Duration timeout) throws AgentException {
+        try (ReplyStream reply = SocketExchange.open(socket, request, timeout, null)) {
             byte[] body = reply.readNBytes(MAX_ANSWER_BYTES + 1);
             if (body.length > MAX_ANSWER_BYTES) {
                 throw new AgentException("the agent's answer is longer than " + MAX_ANSWER_BYTES + " bytes");

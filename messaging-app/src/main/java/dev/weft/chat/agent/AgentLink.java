@@ -3,6 +3,7 @@ package dev.weft.chat.agent;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.identity.NetworkId;
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.time.Backoff;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -39,6 +41,7 @@ public final class AgentLink implements AutoCloseable {
     private final CountDownLatch closing = new CountDownLatch(1);
     private final Thread thread = new Thread(this::run, "weft-chat-agent");
     private AgentView network = new AgentView(new NetworkId(0, 0), "", List.of());
+    private volatile AgentView reported = network;
     private String lastEventId = "";
     private String announceProblem = NOT_YET;
     private boolean wasInForce;
@@ -58,6 +61,11 @@ public final class AgentLink implements AutoCloseable {
 
     public void start() {
         thread.start();
+    }
+
+    /** Those of the members with which the access rules allow no connection. Asks the agent on the caller's thread. */
+    public Set<NodeId> blocked(String service, List<NodeId> among) {
+        return new Blocks(http, reported, service).among(among);
     }
 
     private void run() {
@@ -136,7 +144,8 @@ public final class AgentLink implements AutoCloseable {
     }
 
     private void reportMembers() {
-        listener.members(view());
+        reported = view();
+        listener.members(reported);
     }
 
     /** An announcement persists, even across agent restarts, but another program may have changed it. */

@@ -59,7 +59,7 @@ final class StatusCommand extends ChatCommand {
 
     @Override
     protected void run() throws Exception {
-        JsonNode status = daemon().get("/v1/status", Map.of());
+        JsonNode status = daemon().get("/v1/status", Map.of("rules", "true"));
         if (json) {
             out().println(Json.pretty(status));
             return;

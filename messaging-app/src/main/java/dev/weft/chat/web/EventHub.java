@@ -241,7 +241,7 @@ final class EventHub implements ChatListener {
             roomList = newRooms;
             emit("rooms", newRooms);
         }
-        String newStatus = Json.text(PeopleJson.status(chat, version));
+        String newStatus = Json.text(PeopleJson.status(chat, version, Set.of()));
         if (!newStatus.equals(status)) {
             status = newStatus;
             emit("status", newStatus);

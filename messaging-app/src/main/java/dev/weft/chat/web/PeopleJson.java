@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Members and the state of the chat, as JSON. */
@@ -97,7 +98,15 @@ final class PeopleJson {
         return member.status().isPresent() ? "connecting" : "unreachable";
     }
 
-    static ObjectNode status(ChatAccess chat, String version) {
+    static List<NodeId> unconnected(ChatAccess chat) {
+        return new Names(chat.view())
+                .others().stream()
+                        .filter(other -> !other.isConnected())
+                        .map(MemberView::member)
+                        .toList();
+    }
+
+    static ObjectNode status(ChatAccess chat, String version, Set<NodeId> blocked) {
         ChatView view = chat.view();
         Names names = new Names(view);
         List<MemberView> others = names.others();
@@ -131,7 +140,9 @@ final class PeopleJson {
         json.put("warning", warning)
                 .put(
                         "banner",
-                        view.outBecause().isEmpty() ? (warning + " " + offline(names, unreachable)).strip() : warning);
+                        view.outBecause().isEmpty()
+                                ? (warning + " " + absences(names, unreachable, blocked)).strip()
+                                : warning);
         json.put("queued", view.queued()).put("unknown", view.unknown());
         json.put(
                 "unread",
@@ -168,6 +179,22 @@ final class PeopleJson {
                     .append(". ");
         }
         return text.toString().strip();
+    }
+
+    private static String absences(Names names, List<MemberView> unreachable, Set<NodeId> blocked) {
+        String shutOut = unreachable.stream()
+                .filter(other -> blocked.contains(other.member()))
+                .map(names::of)
+                .sorted()
+                .collect(Collectors.joining(", "));
+        return (shutOut.isEmpty()
+                        ? ""
+                        : "The access rules block the connection to " + shutOut + "; 'weft rules' shows them. ")
+                + offline(
+                        names,
+                        unreachable.stream()
+                                .filter(other -> !blocked.contains(other.member()))
+                                .toList());
     }
 
     private static String offline(Names names, List<MemberView> unreachable) {

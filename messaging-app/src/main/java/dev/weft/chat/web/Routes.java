@@ -21,6 +21,7 @@ import io.javalin.http.Context;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +43,7 @@ final class Routes {
     }
 
     void register(RoutesConfig routes) {
-        routes.get("/v1/status", context -> answer(context, 200, chat -> PeopleJson.status(chat, version)));
+        routes.get("/v1/status", this::status);
         routes.get("/v1/members", context -> answer(context, 200, PeopleJson::members));
         routes.get("/v1/conversation", this::conversation);
         routes.get("/v1/arrivals", this::arrivals);
@@ -55,6 +56,14 @@ final class Routes {
 
     private void answer(Context context, int status, Inquiry<ObjectNode> inquiry) {
         Answers.give(context, status, daemon.ask(inquiry));
+    }
+
+    /** The rules are consulted only on request, because the screens fetch the status after every change. */
+    private void status(Context context) {
+        Set<NodeId> blocked = "true".equals(context.queryParam("rules"))
+                ? daemon.blocked(Answers.await(daemon.ask(PeopleJson::unconnected)))
+                : Set.of();
+        answer(context, 200, chat -> PeopleJson.status(chat, version, blocked));
     }
 
     private void conversation(Context context) {

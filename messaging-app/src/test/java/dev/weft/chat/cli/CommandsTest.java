@@ -134,6 +134,19 @@ class CommandsTest extends CommandRunning {
     }
 
     @Test
+    void statusBlamesTheRulesOnlyIfTheyCloseBothDirections() throws Exception {
+        beta.close();
+        Await.until("it is seen", () -> run("status").output().contains("0 of 1 others"));
+
+        alpha.machine.denies(alpha.machine, beta.machine);
+        assertThat(done("status").output()).contains("beta is offline");
+        alpha.machine.denies(beta.machine, alpha.machine);
+        assertThat(done("status").output())
+                .contains("rules block the connection to beta")
+                .doesNotContain("offline");
+    }
+
+    @Test
     void statusReportsOnlineMembersQueuedMessagesAndRefusals() throws Exception {
         assertThat(done("status").output()).doesNotContain(alpha.chatId().toString());
         assertThat(done("status", "--verbose").output())
