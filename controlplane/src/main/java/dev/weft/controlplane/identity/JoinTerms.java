@@ -20,6 +20,7 @@ public record JoinTerms(List<String> tags, long ephemeralSeconds) {
     public static final JoinTerms NONE = new JoinTerms(List.of(), 0);
 
     private static final int MAX_TAGS = 8;
+    private static final int MAX_TAG_LENGTH = 32;
 
     /** Of all tags together, so that two admissions fit into one introduction. */
     private static final int MAX_TAG_CHARACTERS = 64;
@@ -56,7 +57,8 @@ public record JoinTerms(List<String> tags, long ephemeralSeconds) {
             if (!TAG.matcher(tag).matches()) {
                 throw new IllegalArgumentException(
                         "'" + tag + "' is not a valid name for a tag: use up to 32 lower-case"
-                                + " letters, digits and '-', and no '-' at the start or the end");
+                                + " letters, digits and '-', and no '-' at the start or the end"
+                                + NodeName.suggestion(tag, MAX_TAG_LENGTH));
             }
         }
         if (tags.size() > MAX_TAGS) {

@@ -1,5 +1,6 @@
 package dev.weft.controlplane.identity;
 
+import java.text.Normalizer;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
@@ -22,9 +23,22 @@ public final class NodeName {
     public static String check(String name) {
         if (!isValid(name)) {
             throw new IllegalArgumentException("'" + name
-                    + "' is not a valid name: 1 to 63 lower-case letters, digits and '-', not at the start or the end");
+                    + "' is not a valid name: 1 to 63 lower-case letters, digits and '-', not at the start or the end"
+                    + suggestion(name, MAX_LENGTH));
         }
         return name;
+    }
+
+    /** The end of a refusal, which offers {@code bobs-iphone} for "Bob's iPhone"; empty if no valid name is near. */
+    public static String suggestion(String typed, int maxLength) {
+        String label = Normalizer.normalize(typed, Normalizer.Form.NFKD)
+                .toLowerCase(Locale.ROOT)
+                .replace("ß", "ss")
+                .replaceAll("[\\p{M}'’]", "")
+                .replaceAll("[^a-z0-9]+", "-")
+                .replaceFirst("^-", "");
+        label = label.substring(0, Math.min(label.length(), maxLength)).replaceFirst("-$", "");
+        return label.isEmpty() ? "" : "; did you mean '" + label + "'?";
     }
 
     /** The nearest valid name to a host name: lower case, first label, other characters become '-'. */

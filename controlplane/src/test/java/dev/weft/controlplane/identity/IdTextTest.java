@@ -135,6 +135,20 @@ class IdTextTest {
                 .hasMessageContaining("lower-case letters");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"Bob's iPhone", "Bob’s iPhone", " Böbs__iPhone! ", "-bobs.iphone-"})
+    void refusalOffersAValidName(String typed) {
+        assertThatThrownBy(() -> NodeName.check(typed)).hasMessageEndingWith("did you mean 'bobs-iphone'?");
+        assertThatThrownBy(() -> JoinTerms.checkTags(List.of(typed)))
+                .hasMessageEndingWith("did you mean 'bobs-iphone'?");
+    }
+
+    @Test
+    void offerIsNeverInvalid() {
+        assertThat(NodeName.suggestion("?!", 4)).isEmpty();
+        assertThat(NodeName.suggestion("abc def", 4)).endsWith("'abc'?");
+    }
+
     @Test
     void aNameHasAtMost63Characters() {
         assertThat(NodeName.isValid("a".repeat(NodeName.MAX_LENGTH))).isTrue();

@@ -52,12 +52,10 @@ public final class InitCommand extends EnrolCommand {
 
     @Override
     protected void run() {
-        String name = name();
-        if (!NodeName.isValid(name)) {
-            throw new ParameterException(
-                    commandLine(),
-                    "'" + name + "' is not a valid name: 1 to 63 lower-case letters, digits and '-', not at the start"
-                            + " or the end");
+        try {
+            NodeName.check(name());
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(commandLine(), String.valueOf(e.getMessage()));
         }
         enrolAndStart();
     }
