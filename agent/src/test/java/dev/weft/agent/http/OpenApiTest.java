@@ -171,6 +171,7 @@ class OpenApiTest {
                         "PUT|/v1/members/{idOrName}/tags|/v1/members/node2/tags|{\"tags\":[\"web\"]}",
                         "PUT|/v1/members/{idOrName}/tags|/v1/members/node2/tags|{}",
                         "GET|/v1/tags|/v1/tags|",
+                        "GET|/v1/members/{idOrName}/explain|/v1/members/node1/explain|",
                         "GET|/v1/invites|/v1/invites|",
                         "GET|/v1/enforcement/all|/v1/enforcement/all|",
                         "POST|/v1/previews|/v1/previews|{}",

@@ -223,6 +223,24 @@ class ExplanationTest extends LedgerStory {
     }
 
     @Test
+    void onlineSinceMovesOnlyAfterABreak() {
+        foundWithTwoMembers();
+        Instant joined = explain(boris).member().since();
+        killAnna();
+        assertThat(explain(anna).onlineSince()).isNull();
+        take(next(anna).announce("anna"));
+        Instant back = explain(anna).member().since();
+
+        take(next(anna).announce("anna"));
+        take(next(boris).announce("boris"));
+
+        assertThat(explain(anna).onlineSince())
+                .isEqualTo(back)
+                .isBefore(explain(anna).member().since());
+        assertThat(explain(boris).onlineSince()).isEqualTo(joined);
+    }
+
+    @Test
     void aRevocationIsTheLastLine() {
         foundWithTwoMembers();
         killAnna();
@@ -232,7 +250,7 @@ class ExplanationTest extends LedgerStory {
         assertThat(explain(anna).member().status()).isEqualTo(MemberStatus.REVOKED);
         assertThat(last.kind()).isEqualTo("revoked");
         assertThat(last.entry()).isEqualTo(founder.head().ref());
-        assertThat(last.text()).isEqualTo("founder revoked it (its entries count up to number 2)");
+        assertThat(last.text()).isEqualTo("founder revoked it");
     }
 
     @Test

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param status the status that this node shows
  * @param ledgerStatus the status according to the ledger
  * @param incarnation its current incarnation
- * @param since RFC 3339, when the ledger's status began
+ * @param since RFC 3339, the time of the entry that the ledger's status rests on
+ * @param onlineSince RFC 3339, since when it is known to have been alive without a break; left out unless it is alive
  * @param note why the two differ; left out when they do not
  * @param entries the chain of entries, starting with the invite
  * @param leftOut how many entries about the member are omitted
@@ -43,6 +44,7 @@ public record ExplanationJson(
         String ledgerStatus,
         long incarnation,
         String since,
+        @Nullable String onlineSince,
         @Nullable String note,
         List<LineJson> entries,
         int leftOut,
@@ -134,6 +136,7 @@ public record ExplanationJson(
             List<PeerChangeJson> peerChanges,
             @Nullable TunnelJson tunnel) {
         MemberStatus ledger = explanation.member().status();
+        Instant onlineSince = explanation.onlineSince();
         Instant wholeSince = explanation.wholeSince();
         List<Explanation.Line> lines = explanation.lines();
         return new ExplanationJson(
@@ -143,6 +146,7 @@ public record ExplanationJson(
                 ledger.word(),
                 explanation.member().incarnation(),
                 explanation.member().since().toString(),
+                onlineSince == null ? null : onlineSince.toString(),
                 note(ledger, shown),
                 lines.stream().map(LineJson::of).toList(),
                 explanation.leftOut(),
@@ -191,7 +195,7 @@ public record ExplanationJson(
     /** A summary of the entries for the user. */
     @JsonProperty
     public List<String> conclusion() {
-        String state = name + " is " + status + " (since " + since + ").";
+        String state = name + " is " + status + " (since " + Objects.requireNonNullElse(onlineSince, since) + ").";
         return Stream.of(state, note == null ? null : "Note: " + note + ".", peer)
                 .filter(Objects::nonNull)
                 .toList();

@@ -139,8 +139,8 @@ public final class EntryText {
     }
 
     private String revoked(Revoked revoked) {
-        return "revoked " + names.apply(revoked.target()) + " (its entries count up to number " + revoked.cut()
-                + (revoked.parts() > 1 ? "; part " + revoked.part() + " of " + revoked.parts() : "") + ")";
+        return "revoked " + names.apply(revoked.target())
+                + (revoked.part() > 1 ? ", part " + revoked.part() + " of " + revoked.parts() : "");
     }
 
     private static String rules(AccessRules rules) {

@@ -31,6 +31,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the explanation of one node. */
@@ -89,7 +90,38 @@ final class Explainer {
         }
         reportAsides(Long.MAX_VALUE);
         addCause();
-        return new Explanation(member, List.copyOf(lines), leftOut, incarnationHistory.wholeSince(Gaps.of(ledger)));
+        Instant wholeSince = incarnationHistory.wholeSince(Gaps.of(ledger));
+        return new Explanation(
+                member,
+                List.copyOf(lines),
+                leftOut,
+                wholeSince,
+                member.status() == MemberStatus.ALIVE ? onlineSince(wholeSince) : null);
+    }
+
+    /** A member also announces itself to confirm each decision, so {@link Member#since} moves while it stays online. */
+    private Instant onlineSince(@Nullable Instant wholeSince) {
+        List<IncarnationRecord> lives = incarnationHistory.lives();
+        int first = lives.size() - 1;
+        // The admission does not count, since it is written before the agent runs.
+        while (first > 1 && isUnbroken(lives.get(first - 1), lives.get(first).beginning(), wholeSince)) {
+            first--;
+        }
+        // An outage can end without an announcement.
+        Stream<Entry> reached = lives.stream()
+                .skip(first)
+                .flatMap(life -> outagesOf(life).stream())
+                .map(OutageHistory.Change::entry);
+        return Stream.concat(Stream.of(lives.get(first).beginning()), reached)
+                .map(times::at)
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
+    private boolean isUnbroken(IncarnationRecord life, Entry next, @Nullable Instant wholeSince) {
+        return !life.wasAccusedBefore(next)
+                && !wasListedBefore(life, next)
+                && (wholeSince == null || times.at(next).isAfter(wholeSince));
     }
 
     /** Reports both sides of a contradiction, even if they do not begin an incarnation. */

@@ -24,12 +24,15 @@ import org.jspecify.annotations.Nullable;
  * @param leftOut how many entries about it are omitted: older incarnations, and accusations beyond the first few per
  *     incarnation
  * @param wholeSince the time from which all entries about it are held; null if nothing older was dropped
+ * @param onlineSince since when it has been alive without a break, as far back as the held entries prove; null unless
+ *     it is alive
  */
 public record Explanation(
         Member member,
         List<Line> lines,
         int leftOut,
-        @Nullable Instant wholeSince) {
+        @Nullable Instant wholeSince,
+        @Nullable Instant onlineSince) {
     /** The kind of line that reports the ping that led to a suspicion. */
     public static final String MISSED_PROBE = "missed-probe";
 

@@ -208,7 +208,7 @@ public record RemovalPlan(
                     .map(Member::id)
                     .filter(view.owners()::contains)
                     .forEach(owner -> notes.add("if the owner " + names.label(owner)
-                            + " is in the wrong hands, make its revocation final: weft recover " + owner.shortText()));
+                            + " is in the wrong hands, make its revocation final with 'weft recover'"));
             return notes;
         }
 

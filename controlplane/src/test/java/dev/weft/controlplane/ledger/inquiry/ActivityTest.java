@@ -237,7 +237,7 @@ class ActivityTest extends LedgerStory {
     void entriesBeyondACutAreListedOnRequestAndSaySo() {
         state(anna, Offer.OFFERED, Offer.EXIT_KEY, Offer.EXIT);
         write(founder, new Event.Revoked(anna.id, 2));
-        String revocation = "founder revoked anna (its entries count up to number 2)";
+        String revocation = "founder revoked anna";
         assertThat(story())
                 .containsExactly(
                         "anna offered an exit to the internet; this does not count, because the revocation of its"

@@ -268,8 +268,7 @@ class TrustTest extends LedgerStory {
 
         LedgerCopy copy =
                 new LedgerCopy(founder.id, ledger.view(), ledger.feeds().entries(), ledger.outcasts());
-        String cause = "revoked anna (its entries count up to number 2), entry "
-                + founder.head().ref().shortText();
+        String cause = "revoked anna, entry " + founder.head().ref().shortText();
         for (Author out : List.of(carl, dora, emil)) {
             assertThat(Explanation.ofOutcast(copy, out.id.toString()).orElse(""))
                     .endsWith(cause);
