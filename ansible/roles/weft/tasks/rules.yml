@@ -35,7 +35,7 @@
   delay: 2
 
 # Rules that are in force already pass every guard, so that a run can be repeated with the same weft_rules_if_version.
-- name: Change the rules
+- name: Change the rules # noqa: no-handler
   when: weft_rules_plan.changed
   block:
     - name: Tell who gains and who loses access
@@ -45,6 +45,7 @@
           loses: "{{ weft_rules_plan.changes | selectattr('kind', 'eq', 'loses') | map(attribute='text') | list }}"
           warnings: "{{ weft_rules_plan.warnings }}"
           broken: "{{ weft_rules_plan.broken }}"
+          refusal: "{{ weft_rules_plan.refusal }}"
       changed_when: ansible_check_mode
 
     - name: Stop when a guard would refuse the rules
@@ -53,6 +54,7 @@
           - weft_rules_if_version | string in ['', weft_rules_plan.version | string]
           - not (weft_rules_if_nobody_gains | bool and weft_rules_gains | length > 0)
           - weft_rules_override | bool or weft_rules_plan.broken | length == 0
+          - weft_rules_plan.refusal | length == 0
         fail_msg: >-
           A guard would refuse {{ weft_rules_file }}: change the file, or the variable that the assertion names. The rules in
           force have the version {{ weft_rules_plan.version }}.
