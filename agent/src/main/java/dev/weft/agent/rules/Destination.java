@@ -108,7 +108,7 @@ record Destination(
                         rulebook.into(id),
                         List.of("Path: through its gateway "
                                 + names.label(fact.value().gateway()) + ", as " + names.label(fact.author())
-                                + " decided (" + fact.entry() + ")."),
+                                + " decided (" + fact.entry().shortText() + ")."),
                         Obstacle.ofGuest(id, view, epochSeconds).orElse(null)))
                 .orElseGet(() -> new Destination(names.of(id), id, rulebook.into(id), List.of(), null));
     }
@@ -189,8 +189,8 @@ record Destination(
                                         ? ""
                                         : ", which translates it into " + Ranges.text(offer.lan()))
                                 + (others.isEmpty() ? "" : "; also offered by " + others) + ".",
-                        "Approval: " + offers + " (" + route.offered() + "), and " + names.label(approval.author())
-                                + " approved it (" + approval + ")."),
+                        "Approval: " + offers + " (" + route.offered().shortText() + "), and "
+                                + names.label(approval.author()) + " approved it (" + approval.shortText() + ")."),
                 null);
     }
 }

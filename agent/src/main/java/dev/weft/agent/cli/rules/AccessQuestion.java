@@ -1,6 +1,7 @@
 package dev.weft.agent.cli.rules;
 
 import dev.weft.agent.cli.text.Query;
+import dev.weft.agent.cli.text.ShortRef;
 import dev.weft.agent.cli.text.TimeText;
 import dev.weft.agent.rules.AccessJson;
 import dev.weft.program.command.CliException;
@@ -68,7 +69,7 @@ public final class AccessQuestion {
         for (AccessJson.ReasonJson reason : access.reasons()) {
             String source = reason.entry().isEmpty()
                     ? "weft.toml of " + reason.author()
-                    : "the rules of " + reason.author() + " (" + reason.entry() + ", since "
+                    : "the rules of " + reason.author() + " (" + ShortRef.of(reason.entry()) + ", since "
                             + TimeText.local(reason.since()) + ")";
             out.println((reason.allows() ? "allowed" : "refused") + " by " + source + ": "
                     + (reason.line() > 0 ? "line " + reason.line() + ", " : "") + reason.text());

@@ -118,8 +118,8 @@ final class RulesEditCommand extends SigningCommand {
                 .filter(value -> !value.isEmpty())
                 .findFirst();
         if (chosen.isPresent()) {
-            // By convention these variables hold a shell command, such as 'code --wait'.
-            return List.of("sh", "-c", chosen.get() + " \"$1\"", "sh");
+            // These variables may hold arguments too, as in 'code --wait'.
+            return List.of("env", "-S", chosen.get());
         } else if (!weft().isInteractive()) {
             throw new CliException("an editor needs a terminal; in a script, use '" + command() + " rules apply FILE'");
         }
