@@ -16,7 +16,7 @@ check "a damaged tarball is not even unpacked" refuses_damaged
 
 # ---- the oldest system ---------------------------------------------------------------------------
 
-sign_rules() { inside old sh -c "echo '$1' >/run/test.rules && weft rules apply /run/test.rules"; }
+sign_rules() { inside old sh -c "echo '$1' >/run/test.rules && weft rules apply /run/test.rules" </dev/null; }
 check "rules that close the oldest system are signed" sign_rules 'deny new to old'
 reaches_ssh() { inside "$1" timeout 2 bash -c ": </dev/tcp/$2.weft/22"; }
 is_closed() { ! reaches_ssh new old && reaches_ssh old new; }

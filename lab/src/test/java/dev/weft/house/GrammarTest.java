@@ -29,6 +29,8 @@ class GrammarTest {
             "explain",
             "whoami",
             "rules check",
+            "rules log",
+            "rules diff",
             "config",
             "config check",
             "plane check",

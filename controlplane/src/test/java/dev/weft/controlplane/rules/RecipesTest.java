@@ -17,6 +17,7 @@ class RecipesTest {
 
     /** The expected results of each recipe: from, to, ports. */
     private static final List<List<String>> EXPECTED = List.of(
+            List.of("laptop server all", "anna server none"),
             List.of("ben server 443", "anna server all", "ben anna all", "anna ben all"),
             List.of("anna teacher all", "teacher anna all", "anna ben none", "ben anna none"),
             List.of("runner1 cache 8080", "runner1 laptop none", "runner1 runner2 none", "anna runner1 all"),

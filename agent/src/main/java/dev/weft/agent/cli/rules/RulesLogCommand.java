@@ -11,7 +11,7 @@ import picocli.CommandLine.Mixin;
 /** Lists the versions of the rules. */
 @Command(
         name = "log",
-        description = "List the versions of the rules: who changed what, and when.",
+        description = "Show the history of the rules: who changed what, and when.",
         footer = {
             "",
             "Each signer keeps up to 20 replaced versions.",
