@@ -1,7 +1,7 @@
 // The agent's findings. Where a task can be done on this page, a link to it stands in the place of the command.
 
 import { button, byId, el } from './dom.js';
-import { redraw } from './parts.js';
+import { PHONE, redraw } from './parts.js';
 import { withCommands } from './sheet.js';
 import { linkTo } from './tabs.js';
 import * as words from './words.js';
@@ -43,9 +43,9 @@ function notice(finding, open) {
 
 /** Each opens to its cause and remedy; `open(id)` shows a member's details. */
 export function showFindings(findings, open) {
-  redraw(byId('notices'), findings, () => {
+  redraw(byId('notices'), [findings, PHONE.matches], () => {
     const items = findings.filter(({ code }) => !IN_VERDICT.includes(code)).map((finding) => notice(finding, open));
-    const rest = items.splice(MAX_SHOWN);
+    const rest = items.splice(PHONE.matches ? 1 : MAX_SHOWN);
     return [...items, rest.length > 0
       && el('li', 'rest', el('details', '', el('summary', '', words.count(rest.length, 'more finding')), el('ul', 'notices', ...rest)))];
   });

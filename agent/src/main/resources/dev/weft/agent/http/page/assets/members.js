@@ -73,11 +73,13 @@ export class MemberTable {
   }
 
   #draw() {
+    // A filter that nobody fits is hidden: "Problems 0" would contradict a finding that concerns no member.
+    if (!this.#members.some(VIEWS[this.#view].fits)) this.#view = 'here';
     for (const [key, view] of Object.entries(VIEWS)) {
       const number = this.#members.filter(view.fits).length;
       say(this.#buttons[key].querySelector('.count'), `${number}`);
       this.#buttons[key].ariaPressed = `${key === this.#view}`;
-      this.#buttons[key].hidden = key === 'gone' && number === 0 && this.#view !== key;
+      this.#buttons[key].hidden = number === 0 && key !== 'here';
     }
     const asked = byId('query').value.trim().toLowerCase();
     const inView = this.#members.filter(VIEWS[this.#view].fits);

@@ -5,6 +5,8 @@ import { button, el, isolated } from './dom.js';
 import { paragraph } from './sheet.js';
 import * as words from './words.js';
 
+export const PHONE = matchMedia('(max-width: 40rem)');
+
 /** Rebuilds a box only when its data has changed, and leaves the focus on the same button. */
 export function redraw(box, data, build) {
   const text = JSON.stringify(data);
@@ -44,3 +46,8 @@ export function table(headings, rows) {
 }
 
 export const notes = (texts = []) => texts.map((text) => paragraph(words.sentence(text), 'note'));
+
+/** Notes that would push the rest of a view off a phone's screen. */
+export function foldedNotes(texts) {
+  return texts.length > 0 && Object.assign(el('details', 'rest', el('summary', '', words.count(texts.length, 'note')), ...notes(texts)), { open: !PHONE.matches });
+}

@@ -3,7 +3,7 @@
 import { send } from './admin.js';
 import { el, isolated, say } from './dom.js';
 import { Editor } from './editor.js';
-import { action, heading, locked, notes, redraw } from './parts.js';
+import { action, foldedNotes, heading, locked, notes, redraw } from './parts.js';
 import { Question } from './question.js';
 import { openSheet } from './sheet.js';
 import { report } from './signing.js';
@@ -30,7 +30,7 @@ function inForce(rules, members) {
   return [
     rules.trouble && el('p', 'problem', 'Not enforced on this machine: ', isolated(rules.trouble)),
     rules.rules.length === 0 && el('p', 'empty', 'There are no access rules: every member can reach every port of every other.'),
-    ...rules.rules.flatMap((signed) => [el('p', 'soft', isolated(origin(signed))), el('pre', '', signed.text || '(no lines)'), ...notes(signed.notes)]),
+    ...rules.rules.flatMap((signed) => [el('p', 'soft', isolated(origin(signed))), el('pre', '', signed.text || '(no lines)'), foldedNotes(signed.notes)]),
     ...notes([
       rules.open.length > 0 && `not enforced by ${words.some(rules.open)}`,
       unconfirmed.length > 0 && `not confirmed by ${words.some(unconfirmed)}, where earlier rules may still apply`,
