@@ -2,11 +2,12 @@
 
 const TOKEN_SHAPE = /^[A-Za-z0-9_-]{8,200}$/;
 
-/** The program answered, and said no. */
+/** The program answered, and said no. `field` names the part of the request that it objects to, if any. */
 export class Refused extends Error {
-  constructor(status, detail) {
+  constructor(status, detail, field) {
     super(detail);
     this.status = status;
+    this.field = field;
   }
 }
 
@@ -67,16 +68,16 @@ export class Session {
       cache: 'no-store',
       credentials: 'omit',
     });
-    if (!answer.ok) throw new Refused(answer.status, await problem(answer));
+    if (!answer.ok) throw await refusal(answer);
     return answer;
   }
 }
 
-async function problem(answer) {
+async function refusal(answer) {
   try {
     const told = await answer.json();
-    return told.detail ?? told.title ?? answer.statusText;
+    return new Refused(answer.status, told.detail ?? told.title ?? answer.statusText, told.field);
   } catch {
-    return answer.statusText || `answer ${answer.status}`;
+    return new Refused(answer.status, answer.statusText || `answer ${answer.status}`);
   }
 }

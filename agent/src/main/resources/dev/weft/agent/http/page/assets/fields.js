@@ -19,6 +19,9 @@ export function checkbox(name, label, checked = false) {
   return el('label', 'tick', Object.assign(el('input'), { name, type: 'checkbox', checked }), label);
 }
 
+/** A box that has to be ticked, so that neither habit nor a double click signs. */
+export const consent = (label) => el('label', 'tick', Object.assign(el('input'), { type: 'checkbox', required: true }), label);
+
 export const tagsField = (tags = [], hint = 'Words by which the access rules can name it, such as: servers, backup') => textField('tags', 'Tags', hint, { value: tags.join(', ') });
 
 /** The items of a field that holds a list. */

@@ -31,8 +31,8 @@ function invite() {
       tagsField([], 'The rules must have them already. You can also set tags once the machine has joined.'),
       textField('uses', 'Number of machines', '', { type: 'number', min: 1, max: 10_000, value: 1, required: true }),
       choice('absence', 'Remove them automatically', ABSENCES, '', 'For short-lived machines, such as CI runners.')),
-  ).offer('Create the invite', async (values) => {
-    const issued = await send('POST', '/v1/invites', {
+  ).offer('Create the invite', async (values, query) => {
+    const issued = await send('POST', `/v1/invites${query}`, {
       ...terms(values), uses: Number(values.uses), tags: items(values.tags), ephemeralSeconds: Number(values.absence) || undefined,
     });
     dispatchEvent(new Event('signed'));

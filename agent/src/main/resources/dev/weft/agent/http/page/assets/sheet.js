@@ -2,6 +2,7 @@
 
 import { copy } from './copy.js';
 import { button, byId, el, isolated, say } from './dom.js';
+import { consent } from './fields.js';
 import * as words from './words.js';
 
 const dialog = byId('sheet');
@@ -47,7 +48,7 @@ class Step {
     return current === this;
   }
 
-  /** Adds the button that goes on. `act` gets the fields' values by name; what it throws is shown. */
+  /** Adds the button that goes on. `act` gets the fields' values by name, and the query for a request that signs; what it throws is shown. */
   offer(label, act, className = 'primary') {
     const submit = el('button', className, label);
     say(this.#closer, 'Cancel');
@@ -58,10 +59,11 @@ class Step {
       this.isBusy = this.#closer.disabled = true;
       say(submit, 'Working …');
       this.#problem.replaceChildren();
+      const values = Object.fromEntries(new FormData(this.#form));
       try {
-        await act(Object.fromEntries(new FormData(this.#form)));
+        await act(values, '');
       } catch (error) {
-        this.complain(error);
+        this.complain(error, (query) => act(values, query));
       } finally {
         this.isBusy = this.#closer.disabled = false;
         say(submit, label);
@@ -70,8 +72,25 @@ class Step {
     return this;
   }
 
-  complain(error) {
-    this.#problem.replaceChildren(...withCommands(words.sentence(error.message)));
+  /** Shows a refusal with its way out, if it has one. `repeat(query)` makes the refused request again. */
+  complain(error, repeat) {
+    const reason = words.sentence(error.message);
+    if (error.field === 'override' && repeat) {
+      openSheet('This would break an expectation', paragraph(reason, 'note'), paragraph('Nothing is signed yet.'),
+        consent('Override the expectation. It is reported as a problem for as long as it is broken.'))
+        .offer('Sign anyway', () => repeat('?override=true'), 'primary danger');
+      return;
+    }
+    this.#problem.replaceChildren(...withCommands(reason));
+    const name = error.field === 'name' && this.#form.elements.namedItem('name');
+    const [, suggestion] = /did you mean '([^']+)'\?$/.exec(reason) ?? [];
+    if (name && suggestion) {
+      this.#problem.append(' ', button('plain', () => {
+        name.value = suggestion;
+        this.#form.requestSubmit();
+      }, 'Use ', isolated(suggestion)));
+    }
+    this.#problem.scrollIntoView({ block: 'center' });
   }
 
   close() {

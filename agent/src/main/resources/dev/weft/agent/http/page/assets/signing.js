@@ -22,27 +22,27 @@ const WAITING = {
 
 /** A request whose preview is the same one below /v1/previews. */
 export function mirrored(method, path, body) {
-  return { preview: () => send(method, path.replace('/v1/', '/v1/previews/'), body), sign: () => send(method, path, body) };
+  return { preview: () => send(method, path.replace('/v1/', '/v1/previews/'), body), sign: (query) => send(method, path + query, body) };
 }
 
 /** A request whose preview is a field of /v1/previews. */
 export function rehearsed(change, method, path, body) {
-  return { preview: () => send('POST', '/v1/previews', change), sign: () => send(method, path, body) };
+  return { preview: () => send('POST', '/v1/previews', change), sign: (query) => send(method, path + query, body) };
 }
 
 /**
- * Shows what `change.preview()` answers, and calls `change.sign()` once that is confirmed. `change.done(answer)` shows the result,
+ * Shows what `change.preview()` answers, and calls `change.sign(query, preview)` once that is confirmed. `change.done(answer)` shows the result,
  * `change.render(preview)` a preview of another shape, and `change.isFinal` marks what cannot be undone.
  */
 export async function review(title, label, change, preview = null) {
   const { render = differences, done = () => report(`Signed: ${title}`) } = change;
   const shown = preview ?? await change.preview();
   const again = preview && paragraph('The network has changed meanwhile, so nothing is signed yet. This is the new preview.', 'note');
-  openSheet(title, again ?? '', ...render(shown)).offer(label, async () => {
+  openSheet(title, again ?? '', ...render(shown)).offer(label, async (_, query) => {
     const now = await change.preview();
     const [before, after] = [shown, now].map(({ changes, keptOut }) => JSON.stringify([changes, keptOut]).replace(TIMES, ''));
     if (before !== after) await review(title, label, change, now);
-    else await done(await change.sign());
+    else await done(await change.sign(query, shown));
   }, change.isFinal ? 'primary danger' : 'primary');
 }
 
