@@ -18,6 +18,7 @@ import { ReachMatrix } from './reach.js';
 import * as routes from './routes.js';
 import * as rulesView from './rules.js';
 import { Tabs } from './tabs.js';
+import { mountTags } from './trust.js';
 import { showDisputes, showNoVerdict, showVerdict } from './verdict.js';
 import * as words from './words.js';
 
@@ -44,6 +45,7 @@ const tabs = new Tabs({
   machines: { title: 'Machines', mount: invites.mount },
   map: { title: 'Map', mount: map.mount },
   phones: { title: 'Phones', mount: guestsView.mount },
+  tags: { title: 'Tags', mount: mountTags },
   routes: { title: 'Routes', mount: routes.mount },
   rules: { title: 'Rules', mount: rulesView.mount },
   activity: { title: 'Activity', mount: activity.mount },

@@ -1,11 +1,13 @@
-// What an admin can decide about a member: its tags, its role, and whether it stays.
+// What an admin can decide about a member, or about all that share a tag: tags, roles, and who stays.
 
-import { el } from './dom.js';
+import { button, el, isolated } from './dom.js';
 import { checkbox, items, tagsField, textField } from './fields.js';
 import { roleField, showToken, terms, validityField } from './invites.js';
-import { action } from './parts.js';
+import { read } from './live.js';
+import { action, heading, locked, redraw, table } from './parts.js';
 import { openSheet, paragraph } from './sheet.js';
-import { rehearsed, report, review, reviewAtOnce } from './signing.js';
+import { mirrored, rehearsed, report, review, reviewAtOnce } from './signing.js';
+import * as words from './words.js';
 
 /** The buttons in a member's details. */
 export function memberActions(member) {
@@ -70,4 +72,32 @@ function replace(member) {
       done: (issued) => showToken(issued, (content) => report(`Paste this on the new ${member.name}`, content, '/v1/enforcement')),
     });
   });
+}
+
+function removeAll(tag) {
+  reviewAtOnce(`Remove everything with ${tag}`, 'Remove for good', { ...mirrored('POST', '/v1/removals', { names: [tag] }), isFinal: true });
+}
+
+/** The view of members and guests by tag. */
+export function mountTags(root, { open }) {
+  const box = Object.assign(el('div'), { id: 'tags' });
+  root.append(heading('Machines and phones by tag', "Give all of a person's devices one tag. When that person leaves, you can remove them, and the open invites with that tag, in one step.",
+    locked('owner', 'Remove')), box);
+  const cells = ({ machines, phones }) => [
+    machines.flatMap(({ id, name }) => [', ', button('plain', () => open(id), isolated(name))]).slice(1), phones.join(', ')];
+  return async ({ members, guests }) => {
+    const { tags } = await read('/v1/tags');
+    const machines = members.filter((member) => !words.isGone(member)).map(({ id, name }) => ({ id, name })).sort(words.byName);
+    const ids = new Set(members.map(({ id }) => id));
+    const split = (holders) => ({ machines: holders.filter(({ id }) => ids.has(id)), phones: holders.filter(({ id }) => !ids.has(id)).map(({ name }) => name) });
+    const tagged = split(tags.flatMap(({ holders }) => holders));
+    const rest = {
+      machines: machines.filter(({ id }) => !tagged.machines.some((one) => one.id === id)),
+      phones: guests.map(({ name }) => name).filter((name) => !tagged.phones.includes(name)),
+    };
+    redraw(box, [tags, rest, machines], () => [table(['Tag', 'Machines', 'Phones', ''], [
+      ...tags.map(({ name, used, holders }) => [[`tag:${name}`, ' ', el('span', 'tag', used ? '' : 'in no rule')], ...cells(split(holders)),
+        holders.length === 0 ? '' : action('owner', 'Remove these devices', `with tag:${name}`, () => removeAll(`tag:${name}`), 'quiet refused')]),
+      ...(rest.machines.length + rest.phones.length > 0 ? [['No tag', ...cells(rest), '']] : [])])]);
+  };
 }
