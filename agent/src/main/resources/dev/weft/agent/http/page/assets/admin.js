@@ -50,7 +50,9 @@ async function holds() {
     const { token, secondsLeft, role: given } = await answer.json();
     session.keep(token);
     if (explanation?.isShown) explanation.close();
+    const isNew = given !== role();
     byId('app').dataset.role = given;
+    if (isNew) dispatchEvent(new Event('session'));
     say(byId('session'), `${given === 'owner' ? 'Owner' : 'Admin'} for ${words.span(secondsLeft)}`);
     byId('ended').hidden = true;
     return true;

@@ -41,6 +41,7 @@ const table = new MemberTable(explain);
 const overview = new Overview(explain);
 const reach = new ReachMatrix(explain);
 const past = new Past(show, explain);
+const showTrial = rulesView.mountTrial(byId('trial'));
 const tabs = new Tabs({
   machines: { title: 'Machines', mount: invites.mount },
   map: { title: 'Map', mount: map.mount },
@@ -98,7 +99,7 @@ follow({
     tabs.show({ members, status, rules, guests });
     const offers = status.findings.filter(({ code }) => code === 'route-unapproved').length;
     tabs.mark('routes', offers > 0 ? `${offers}` : '', 'Waiting for approval');
-    tabs.mark('rules', rules?.rules.some((signed) => signed.trialSecondsLeft > 0) ? 'trial' : '', 'The rules lapse unless they are kept');
+    if (rules !== null) showTrial(rules, status.node.id);
     past.heard(status.ledger.digest);
     if (isFirst) restore();
   },

@@ -1,91 +1,197 @@
 // The editor of access rules. The agent checks the text as one types, and the faults are marked on their lines.
 
-import { send } from './admin.js';
-import { button, el } from './dom.js';
-import { heading, notes } from './parts.js';
-import { openSheet, paragraph, withCommands } from './sheet.js';
+import { role, send } from './admin.js';
+import { button, el, say } from './dom.js';
+import { consent } from './fields.js';
+import { read } from './live.js';
+import { heading, notes, redraw } from './parts.js';
+import { closeSheet, openSheet, paragraph, withCommands } from './sheet.js';
 import { report, review } from './signing.js';
 import * as words from './words.js';
 
 const CHECK_AFTER_MILLIS = 250;
 const TRIAL_SECONDS = 300;
-const EXAMPLE = '# One rule on each line, for example:\nallow laptop to server port 22\nallow all to nas port 445\ndeny printer to all';
+const OVERTAKEN = 'The rules have changed since you began. Merge to keep both those changes and yours.';
+const FROM_TRIAL = 'You began from a trial that has not been kept. Merge to move your own changes to the permanent rules.';
+const EXAMPLE = '# One rule on each line, for example:\nallow laptop to server port 22\nallow all to nas port 445\ndeny printer to all\nexpect laptop reaches server port 22';
 
-const check = (text) => send('POST', '/v1/rules/check?faults=true', { text });
+export function accessChanges(changes) {
+  return changes.length === 0 ? paragraph("Nobody's access changes.", 'soft')
+    : el('ul', 'effects', ...changes.map(({ kind, text }) => el('li', kind, ...withCommands(text))));
+}
 
 /** Who gains and who loses access, and what else to know. */
-function effects({ changes, open, cut, notes: remarks }) {
+function effects({ changes, warnings, open, cut, notes: remarks }) {
   return [
-    changes.length === 0 ? paragraph("Nobody's access changes.", 'soft')
-      : el('ul', 'effects', ...changes.map(({ kind, text }) => el('li', kind, ...withCommands(text)))),
+    accessChanges(changes),
     ...notes([
+      ...warnings,
       ...cut.map((connection) => `an open connection would end: ${connection}`),
       ...(open.length > 0 ? [`${words.some(open)} would not enforce these rules, and stay open`] : []),
       ...remarks]),
   ];
 }
 
+/** The agent's check of a request that is about to be signed. */
+async function preview(request) {
+  const answer = await send('POST', '/v1/rules/check', request);
+  if (answer.refusal) throw new Error(answer.refusal);
+  return answer;
+}
+
+const outcome = (answer) => [...answer.broken.map(({ message }) => paragraph(words.sentence(message), 'note refused')), ...effects(answer)];
+
 export class Editor {
-  #text = Object.assign(el('textarea'), { id: 'rules-text', ariaLabel: 'Access rules', placeholder: EXAMPLE, spellcheck: false, autocapitalize: 'off' });
+  #text = Object.assign(el('textarea'), { id: 'rules-text', ariaLabel: 'Access rules', placeholder: EXAMPLE, spellcheck: false, autocapitalize: 'off', readOnly: true });
   /** Lies behind the text, with the same lines: it has their numbers and the marks. */
   #lines = Object.assign(el('div', 'lines'), { ariaHidden: 'true' });
-  #overtaken = el('p', 'note');
+  #overtaken = el('div');
+  #clashes = el('div');
+  #unsigned = el('p', 'note unless-admin');
   #verdict = Object.assign(el('div'), { id: 'rules-verdict', role: 'status' });
-  #buttons = [
-    button('primary', () => this.#sign(TRIAL_SECONDS), `Try for ${words.span(TRIAL_SECONDS)}`),
-    button('quiet', () => this.#sign(null), 'Sign without a trial'),
-    button('quiet', () => this.#load(), 'Discard my changes'),
-  ];
-  /** The text in force, and the one with which the editing began. */
-  #signed = '';
-  #base = '';
+  #trier = button('primary', () => this.#sign(TRIAL_SECONDS), `Try for ${words.span(TRIAL_SECONDS)}`);
+  #signer = button('quiet', () => this.#sign(null), 'Sign without a trial');
+  #discarder = button('quiet', () => this.#keep(null), 'Discard my draft');
+  /** The answer of /v1/rules/draft: what the editor holds until somebody types. */
+  #start = { text: '', version: null, clashes: [] };
+  /** The edited `text`, the `base` version that it began from, the `clashes` of its merge, and whether it `wasTried`; or null. */
+  #draft = null;
+  #storageKey = null;
+  /** The version in force; null during a trial. */
+  #permanent = null;
   #timer = 0;
 
   constructor() {
-    this.element = el('section', 'part for-admin',
+    this.element = el('div', '', this.#unsigned, el('section', 'part for-admin',
       heading('Change the rules', 'Once a line allows something to a machine, that machine accepts only what some line allows. A line about a host behind a router closes the rest of its network too.'),
-      this.#overtaken, el('div', 'editor', this.#lines, this.#text), this.#verdict, el('div', 'actions', ...this.#buttons));
+      el('div', 'editor', this.#lines, this.#text), this.#overtaken, this.#clashes, this.#verdict, el('div', 'actions', this.#trier, this.#signer, this.#discarder)));
     this.#text.setAttribute('aria-describedby', this.#verdict.id);
-    this.#text.addEventListener('input', () => this.#edited());
-    this.#load();
+    this.#text.addEventListener('input', () => {
+      const { base, clashes } = this.#content;
+      const text = this.#text.value;
+      this.#keep(text === this.#start.text && base === this.#start.version ? null : { text, base, clashes });
+    });
+    addEventListener('session', () => this.#draw());
+    addEventListener('storage', ({ key }) => key === this.#storageKey && this.#recall());
+    this.#trier.disabled = this.#signer.disabled = this.#discarder.disabled = true;
   }
 
-  /** `signed` is the text that signing would replace. */
-  show(signed) {
-    if (signed === this.#signed) return;
-    this.#signed = signed;
-    if ([this.#base.trim(), signed.trim()].includes(this.#text.value.trim())) {
-      this.#load();
+  /** `start` and `rules` are the answers of /v1/rules/draft and /v1/rules, and `self` is this machine's id. */
+  show(start, rules, self) {
+    this.#start = start;
+    this.#permanent = rules.rules.some((signed) => signed.self && signed.trialSecondsLeft > 0) ? null : rules.version;
+    this.#text.readOnly = false;
+    // Through a forwarded port, the pages of different machines have the same origin.
+    const key = `weft-rules-draft-${self}`;
+    if (key === this.#storageKey) {
+      this.#draw();
     } else {
-      this.#overtaken.replaceChildren('The rules in force have changed since you began. Signing your text would replace them.');
-      this.#edited();
+      this.#storageKey = key;
+      this.#recall();
     }
   }
 
-  #load() {
-    this.#text.value = this.#base = this.#signed;
-    this.#overtaken.replaceChildren();
-    this.#edited();
+  /** Previews and signs an earlier version. The draft stays as it is. */
+  async restore(version, title) {
+    let earlier;
+    try {
+      await review(title, 'Restore', {
+        async preview() {
+          earlier = await read(`/v1/rules/draft?restore=${encodeURIComponent(version)}`);
+          return preview({ text: earlier.text });
+        },
+        render: outcome,
+        sign: (query) => send('POST', `/v1/rules${query}`, { text: earlier.text, ifVersion: earlier.version }),
+        done: () => report('The earlier rules are signed again', [], '/v1/enforcement'),
+      });
+    } catch (error) {
+      const step = openSheet(title);
+      step.complain(error);
+      // Those rules may name a machine that has gone since.
+      if (error.field === 'text') step.offer(this.#draft ? 'Edit them in place of my draft' : 'Edit them', () => this.#adopt(earlier));
+    }
   }
 
-  #edited() {
-    const text = this.#text.value;
-    const isChanged = text !== this.#signed;
-    this.#lines.replaceChildren(...text.split('\n').map((line) => el('div', '', line)));
-    for (const one of this.#buttons) one.disabled = !isChanged;
+  get #content() {
+    return this.#draft ?? { ...this.#start, base: this.#start.version };
+  }
+
+  #recall() {
+    try {
+      this.#draft = JSON.parse(localStorage.getItem(this.#storageKey));
+    } catch {
+      this.#draft = null;
+    }
+    this.#draw();
+  }
+
+  #keep(draft) {
+    this.#draft = draft;
+    try {
+      if (draft === null) localStorage.removeItem(this.#storageKey);
+      else localStorage.setItem(this.#storageKey, JSON.stringify(draft));
+    } catch {
+      // Storage is switched off or full, so the draft lasts as long as the page.
+    }
+    this.#draw();
+  }
+
+  /** Makes a text from the agent the draft. */
+  #adopt({ text, version, clashes }) {
+    closeSheet();
+    this.#keep({ text, base: version, clashes });
+    this.#text.focus();
+  }
+
+  #draw() {
+    const { text, base, clashes } = this.#content;
+    if (this.#text.value !== text) this.#text.value = text;
+    redraw(this.#lines, text, () => text.split('\n').map((line) => el('div', '', line)));
+    this.#clashes.replaceChildren(...notes(/^<{7}/m.test(text) ? clashes : []));
+    say(this.#unsigned, this.#draft ? "Your draft is still here. You can go on with it in an admin's session." : '');
+    this.#discarder.disabled = this.#draft === null;
     clearTimeout(this.#timer);
-    if (isChanged) this.#timer = setTimeout(() => this.#check(text), CHECK_AFTER_MILLIS);
-    else this.#verdict.replaceChildren();
+    if (base !== null && role() !== 'none') this.#timer = setTimeout(() => this.#check(text, base), CHECK_AFTER_MILLIS);
   }
 
-  async #check(text) {
-    const answer = await check(text).catch((error) => ({ faults: [{ line: 0, message: error.message }] }));
-    if (text !== this.#text.value) return;
-    for (const { line } of answer.faults) this.#lines.children[line - 1]?.classList.add('fault');
-    for (const signer of this.#buttons.slice(0, -1)) signer.disabled = answer.faults.some(({ line }) => line > 0);
-    this.#text.ariaInvalid = `${answer.faults.length > 0}`;
-    this.#verdict.replaceChildren(...(answer.faults.length === 0 ? effects(answer) : answer.faults.map(({ line, message }) =>
-      el('p', 'problem', line > 0 ? button('plain', () => this.#select(line), `Line ${line}:`) : '', ' ', ...withCommands(message)))));
+  async #check(text, base) {
+    const timer = this.#timer;
+    const answer = await send('POST', '/v1/rules/check?faults=true', { text, base }).catch((error) => ({ faults: [{ line: 0, message: error.message }] }));
+    if (timer !== this.#timer) return;
+    const { faults, broken = [], changed, stale, refusal, version } = answer;
+    const isValid = faults.length === 0;
+    // Its trial was kept, here or in a terminal.
+    if (this.#draft?.wasTried && isValid && !changed && version === this.#permanent) {
+      this.#keep(null);
+      return;
+    }
+    // Even untouched, the text may be worth signing: it joins the versions that owners signed at the same time.
+    const isIdle = isValid && this.#draft === null && (!changed || this.#permanent === null);
+    const marked = isIdle ? [] : [...faults, ...broken];
+    [...this.#lines.children].forEach((row, place) => row.classList.toggle('fault', marked.some(({ line }) => line === place + 1)));
+    this.#trier.disabled = isIdle || faults.some(({ line }) => line > 0);
+    this.#signer.disabled = this.#trier.disabled || Boolean(refusal);
+    this.#text.ariaInvalid = `${!isValid}`;
+    // A check that finds faults says nothing about staleness, and the merge may be what mends them.
+    const isBehind = isValid ? stale : base !== this.#start.version && this.#permanent !== null;
+    const why = isIdle ? '' : refusal ? FROM_TRIAL : isBehind ? OVERTAKEN : '';
+    redraw(this.#overtaken, why, () => [why && this.#mergeOffer(why)]);
+    this.#verdict.replaceChildren(...marked.map(({ line, message }) =>
+      el('p', 'problem', line > 0 ? button('plain', () => this.#select(line), `Line ${line}:`) : '', ' ', ...withCommands(message))),
+    ...(isValid && !isIdle ? effects(answer) : []));
+  }
+
+  #mergeOffer(why) {
+    return el('div', 'overtaken', paragraph(why), button('primary', async () => {
+      const { text, base } = this.#content;
+      try {
+        const merged = await send('POST', '/v1/rules/merge', { text, base });
+        // What was typed meanwhile must not be lost.
+        if (text === this.#content.text) this.#adopt(merged);
+      } catch (error) {
+        openSheet('Merge').complain(error);
+      }
+    }, 'Merge'));
   }
 
   #select(line) {
@@ -96,15 +202,19 @@ export class Editor {
   }
 
   #sign(trialSeconds) {
-    const text = this.#text.value;
+    const { text, base } = this.#content;
+    const request = { text, base, trialSeconds };
     const title = trialSeconds ? `Try these rules for ${words.span(trialSeconds)}` : 'Sign these rules';
     const lapse = 'Unless you keep them, the earlier rules return by themselves, even on a machine that you can no longer reach.';
     review(title, trialSeconds ? 'Start the trial' : 'Sign', {
-      preview: () => send('POST', '/v1/rules/check', { text }),
-      render: (answer) => [...effects(answer), trialSeconds ? paragraph(lapse, 'soft') : ''],
-      sign: () => send('POST', '/v1/rules', { text, trialSeconds }),
-      done: () => {
-        this.#base = text;
+      preview: () => preview(request),
+      render: (answer) => [answer.stale ? this.#mergeOffer(OVERTAKEN) : '', ...outcome(answer), trialSeconds ? paragraph(lapse, 'soft') : '',
+        answer.stale ? consent('Do not merge: replace the changes that were made since I began.') : ''],
+      sign: (query, { version }) => send('POST', `/v1/rules${query}`, { ...request, ifVersion: version }),
+      done: ({ version }) => {
+        if (!trialSeconds) this.#start = { text, version, clashes: [] };
+        // A tried draft keeps its base, because those rules return if the trial lapses. Another tab may have edited on.
+        if (text === this.#content.text) this.#keep(trialSeconds ? { text, base, clashes: [], wasTried: true } : null);
         report(trialSeconds ? 'The trial has begun' : 'The rules are signed',
           trialSeconds ? [paragraph('Check that you still reach what you need. Then choose "Keep these rules" at the top of this page.')] : [], '/v1/enforcement');
       },

@@ -17,6 +17,7 @@ const COMMAND = /(;|:|\.) (an owner approves it with: |')(sudo )?weft .*$/;
 const ON_PAGE = {
   'route-unapproved': ['routes', 'Review the offer', 'An owner approves it under Routes.'],
   'rules-ineffective': ['rules', 'Open the rules', 'Correct and sign the rules under Rules, or upgrade the members that are named.'],
+  'expectation-broken': ['rules', 'Open the rules', 'Under Rules, undo the change that broke it, or edit the rules or the expectation.'],
   'name-reserved': ['routes', 'Open the names', "Change the setting 'name' on that member, or remove the name under Routes or the guest under Phones. If the member took the name on purpose, revoke it."],
 };
 

@@ -1,13 +1,18 @@
-// The view of the access rules, and whether each member enforces those that apply to it.
+// The view of the access rules with their history and their trial, and whether each member enforces those that apply to it.
 
-import { send } from './admin.js';
-import { el, isolated, say } from './dom.js';
-import { Editor } from './editor.js';
-import { action, foldedNotes, heading, locked, notes, redraw } from './parts.js';
+import { explainSession, send } from './admin.js';
+import { button, el, isolated, say } from './dom.js';
+import { accessChanges, Editor } from './editor.js';
+import { read } from './live.js';
+import { action, foldedNotes, heading, locked, notes, redraw, table } from './parts.js';
 import { Question } from './question.js';
-import { openSheet } from './sheet.js';
+import { openSheet, paragraph } from './sheet.js';
 import { report } from './signing.js';
 import * as words from './words.js';
+
+const TICK_MILLIS = 1_000;
+/** Older versions are folded away. */
+const MAX_RECENT = 5;
 
 /** Rules name a member by its id when its name is ambiguous. */
 const lists = (names, member) => names.some((name) => name === member.name || (name.length >= 8 && member.id.startsWith(name)));
@@ -38,33 +43,91 @@ function inForce(rules, members) {
   ];
 }
 
-function keep() {
-  send('POST', '/v1/rules/keep').then(
-    () => report('The rules are kept', [], '/v1/enforcement'),
-    (error) => openSheet('Keep these rules').complain(error));
+async function keep(query = '') {
+  await send('POST', `/v1/rules/keep${query}`);
+  report('The rules are kept', [], '/v1/enforcement');
+}
+
+/** The bar that stands above every view during a trial. Returns its `show(rules, self)`. */
+export function mountTrial(bar) {
+  const label = 'Keep these rules';
+  const text = Object.assign(el('p'), { role: 'timer' });
+  const keeper = action('admin', label, '', () => keep().catch((error) => openSheet(label).complain(error, keep)), 'primary');
+  const buttons = el('div', 'keeper', keeper, button('quiet unless-admin', explainSession, 'Log in to keep'));
+  bar.append(text, buttons);
+  let timer = 0;
+  return ({ rules }, self) => {
+    const trials = rules.filter((signed) => signed.trialSecondsLeft > 0);
+    const tried = trials.findLast(({ id }) => id === self) ?? trials[0];
+    clearInterval(timer);
+    bar.hidden = !tried;
+    if (!tried) return;
+    buttons.hidden = tried.id !== self;
+    const end = Date.now() + tried.trialSecondsLeft * 1_000;
+    const tick = () => {
+      const left = Math.round((end - Date.now()) / 1_000);
+      const span = left > 60 && left < 3_600 ? `${words.span(left)} ${left % 60} s` : words.span(left);
+      say(text, left <= 0 ? "The trial's time is up."
+        : `Rules are on trial. They lapse in ${span} unless ${buttons.hidden ? `they are kept on ${tried.author}` : 'you keep them'}.`);
+    };
+    tick();
+    timer = setInterval(tick, TICK_MILLIS);
+  };
+}
+
+async function showDiff({ version, author, since }) {
+  const title = `What ${author} changed on ${words.time(since)}`;
+  try {
+    const { lines, changes } = await read(`/v1/rules/diff?to=${encodeURIComponent(version)}`);
+    openSheet(title, el('pre', 'diff', ...lines.map((line) => el({ '+': 'ins', '-': 'del' }[line[0]] ?? 'span', '', line[0], ' ', isolated(line.slice(1))))),
+      accessChanges(changes));
+  } catch (error) {
+    openSheet(title).complain(error);
+  }
+}
+
+function history(versions, editor) {
+  if (versions.length === 0) return [];
+  const list = (some) => table(['Signed', 'By', 'Change', ''], some.map((one) => {
+    const subject = `the rules of ${words.time(one.since)}`;
+    return [[words.time(one.since), ' ', el('span', 'tag', [one.trialSeconds > 0 && 'trial', one.inForce && 'in force'].filter(Boolean).join(' · '))],
+      one.author, one.summary,
+      [one.inForce ? '' : action('admin', 'Restore', subject, () => editor.restore(one.version, `Restore ${subject}`)),
+        Object.assign(button('quiet', () => showDiff(one), 'Show changes'), { ariaLabel: `Show changes in ${subject}` })]];
+  }));
+  const older = versions.slice(MAX_RECENT);
+  const undo = 'Undo the last change';
+  return [heading('History', '', action('admin', undo, '', () => editor.restore('previous', undo))), list(versions.slice(0, MAX_RECENT)),
+    older.length > 0 && el('details', 'rest', el('summary', '', words.count(older.length, 'older version')), list(older))];
 }
 
 export function mount(root) {
-  const remaining = el('p');
-  const keeper = action('admin', 'Keep these rules', '', keep, 'primary');
-  const trial = el('div', 'trial', remaining, keeper);
   const box = Object.assign(el('div', 'rules'), { id: 'rules' });
+  const log = Object.assign(el('section', 'part'), { id: 'rules-log' });
   const editor = new Editor();
   const question = new Question();
-  root.append(trial, heading('Rules in force', '', locked('admin', 'Change the rules')), box, editor.element, question.element);
-  return ({ rules, members, guests }) => {
+  root.append(heading('Rules in force', '', locked('admin', 'Change the rules')), box, editor.element, question.element, log);
+  let shown = '';
+  return async ({ rules, members, guests, status }) => {
     if (rules === null) return;
-    const tried = rules.rules.find((signed) => signed.trialSecondsLeft > 0);
-    trial.hidden = !tried;
-    keeper.hidden = !tried?.self;
-    say(remaining, tried ? `These rules are on trial. Unless they are kept, the earlier ones return in ${words.span(tried.trialSecondsLeft)}.` : '');
     const signed = rules.rules.map((one) => ({ ...one, trialSecondsLeft: 0 }));
     redraw(box, [signed, rules.trouble, rules.open, rules.unconfirmed], () => {
       question.forget();
       return inForce(rules, members);
     });
-    // Versions that owners signed at the same time are merged by editing them as one.
-    editor.show(rules.rules.filter((one) => one.self).map((one) => one.text).join('\n'));
     question.show([...members.filter((member) => !words.isGone(member)), ...guests].map(({ name }) => name).sort());
+    // Names and guests also bear on a draft, and a trial lapses without an entry in the ledger.
+    const state = `${rules.version} ${status.ledger.digest}`;
+    if (state === shown) return;
+    shown = state;
+    try {
+      const [start, { versions }] = await Promise.all([read('/v1/rules/draft'), read('/v1/rules/log')]);
+      if (state !== shown) return;
+      editor.show(start, rules, status.node.id);
+      redraw(log, versions, () => history(versions, editor));
+    } catch (error) {
+      shown = '';
+      redraw(log, error.message, () => [paragraph(`Could not load the text to edit and its history: ${error.message}.`, 'problem')]);
+    }
   };
 }

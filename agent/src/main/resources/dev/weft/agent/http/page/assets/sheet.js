@@ -28,6 +28,8 @@ export function openSheet(title, ...content) {
   return current;
 }
 
+export const closeSheet = () => dialog.close();
+
 class Step {
   #form = el('form');
   #problem = el('p', 'problem');

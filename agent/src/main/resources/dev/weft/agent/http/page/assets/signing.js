@@ -40,7 +40,7 @@ export async function review(title, label, change, preview = null) {
   const again = preview && paragraph('The network has changed meanwhile, so nothing is signed yet. This is the new preview.', 'note');
   openSheet(title, again ?? '', ...render(shown)).offer(label, async (_, query) => {
     const now = await change.preview();
-    const [before, after] = [shown, now].map(({ changes, keptOut }) => JSON.stringify([changes, keptOut]).replace(TIMES, ''));
+    const [before, after] = [shown, now].map(({ changes, keptOut, version, broken }) => JSON.stringify([changes, keptOut, version, broken]).replace(TIMES, ''));
     if (before !== after) await review(title, label, change, now);
     else await done(await change.sign(query, shown));
   }, change.isFinal ? 'primary danger' : 'primary');
