@@ -14,6 +14,7 @@ import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.MembershipEvent;
 import dev.weft.controlplane.Service;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -177,11 +178,25 @@ class AgentPageTest extends PageInBrowser {
         agent.findings = List.of(Code.DISK_FULL.found("5 KiB are left"));
         open("");
         browser.awaitText("#headline", "1 problem found");
+        assertThat(browser.text("#views")).doesNotContain("Problems");
         browser.click("#notices summary");
         assertThat(browser.text("#notices")).contains("5 KiB are left [disk-full]", Code.DISK_FULL.remedy());
         assertThat(browser.run("return document.querySelector('#notices details a').href")
                         .asText())
                 .endsWith("/manual/4-troubleshoot/troubleshooting.html#disk-full");
+    }
+
+    @Test
+    void findingsLeaveRoomForTheMembersOnAPhone() throws Exception {
+        agent.controlPlane.snapshot = Samples.snapshot(Samples.member(1, "node1", MemberStatus.ALIVE));
+        agent.findings = Collections.nCopies(4, Code.DISK_FULL.found("only 5 KiB are left on the disk; ".repeat(9)));
+        browser.window(390, 660, true);
+        open("");
+        browser.awaitText("#notices", "3 more findings");
+        browser.picture("agent-findings-phone");
+        assertThat(browser.run("return document.querySelector('#members').getBoundingClientRect().bottom")
+                        .asInt())
+                .isLessThan(660);
     }
 
     @Test
