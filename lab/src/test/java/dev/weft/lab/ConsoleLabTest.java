@@ -37,6 +37,7 @@ class ConsoleLabTest {
     private LivingNetwork network;
     private Sites sites;
     private Browser browser;
+    private ConsoleUser console;
 
     @BeforeEach
     void build() throws IOException {
@@ -45,8 +46,8 @@ class ConsoleLabTest {
         sites.lan(NAS, "192.168.1.20/24");
         sites.serve(NAS, "nas", 80, 445);
         sites.serve(1, "node1", 80);
-        browser = Browser.start(scratch, network.lab.environment(), network.lab.inNode(1, List.of()));
-        browser.window(1_280, 860, false);
+        console = new ConsoleUser(network, 1, scratch);
+        browser = console.browser;
     }
 
     @AfterEach
@@ -77,9 +78,9 @@ class ConsoleLabTest {
     }
 
     private void inviteTheRouter() throws IOException {
-        press("Invite a machine");
+        console.press("Invite a machine");
         browser.picture("console-invite");
-        submit("Create the invite");
+        console.submit("Create the invite");
         browser.awaitText("#sheet", "Waiting for the machine");
         List<String> lines = browser.text("#sheet pre").lines().toList();
         assertThat(lines).hasSize(3).startsWith("sudo weft join - <<END").endsWith("END");
@@ -102,20 +103,20 @@ class ConsoleLabTest {
         browser.click("#notices a:not([target])");
         browser.awaitText("#waiting", "192.168.1.0/24");
         browser.picture("console-offer");
-        press("Approve 192.168.1.0/24 of node2");
+        console.press("Approve 192.168.1.0/24 of node2");
         browser.awaitText("#sheet", "This changes");
         assertThat(sites.fetch(1, "192.168.1.20")).as("a preview opens nothing").isEmpty();
 
-        sign("Approve");
+        console.sign("Approve");
 
         sites.awaitPage(1, "192.168.1.20", "nas");
         browser.awaitText("#routes", "Carries it");
     }
 
     private void nameTheNas() throws IOException {
-        press("Name a host");
+        console.press("Name a host");
         browser.type("nas" + Browser.TAB + "192.168.1.20" + Browser.ENTER);
-        sign("Give the name");
+        console.sign("Give the name");
         sites.awaitPage(1, "nas.weft", "nas");
         browser.awaitText("#names", "nas.weft");
         browser.picture("console-routes");
@@ -123,11 +124,11 @@ class ConsoleLabTest {
 
     private void addAPhone() throws IOException, ReaderException {
         browser.click("#tabs [data-view=phones]");
-        press("Add a phone");
+        console.press("Add a phone");
         browser.type("phone");
         browser.picture("console-add-phone");
-        submit("Preview");
-        submit("Add and show the code");
+        console.submit("Preview");
+        console.submit("Add and show the code");
         browser.awaitText("#sheet", "In force on 2 of 2 machines");
 
         String configuration = scan(browser.picture("console-code"));
@@ -165,8 +166,7 @@ class ConsoleLabTest {
 
     private void tightenTheRules() throws IOException {
         browser.click("#tabs [data-view=rules]");
-        browser.click("#rules-text");
-        browser.type("allow node1 to nas" + Browser.ENTER + "allow phone to nas port 80x");
+        console.append("allow node1 to nas" + Browser.ENTER + "allow phone to nas port 80x");
         browser.awaitText("#rules-verdict", "Line 2:");
         assertThat(browser.count(".lines .fault:nth-child(2)")).isOne();
         browser.picture("console-fault");
@@ -175,7 +175,7 @@ class ConsoleLabTest {
         browser.picture("console-effects");
 
         browser.click("#view-rules .actions .primary");
-        sign("Start the trial");
+        console.sign("Start the trial");
 
         sites.awaitClosed(PHONE, "192.168.1.20:445");
         sites.awaitPage(PHONE, "192.168.1.20", "nas");
@@ -186,9 +186,9 @@ class ConsoleLabTest {
         assertThat(browser.text("#answer")).startsWith("Yes");
         browser.picture("console-trial");
 
-        press("Keep these rules");
-        closeWhenInForce();
-        browser.awaitNoText(".trial", "on trial");
+        console.press("Keep these rules");
+        console.closeWhenInForce();
+        browser.awaitNoText(".trial:not([hidden])", "on trial");
         assertThat(sites.fetch(PHONE, "192.168.1.20:445")).isEmpty();
     }
 
@@ -207,11 +207,7 @@ class ConsoleLabTest {
                 browser.click("#tabs [data-view=" + view.getKey() + "]");
                 browser.awaitText("#view-" + view.getKey(), view.getValue());
                 browser.picture("console-" + view.getKey() + "-" + width);
-                assertThat(browser.run(
-                                        "const main = document.querySelector('main'); return main.scrollWidth - main.clientWidth")
-                                .asInt())
-                        .as("%s at %d px", view.getKey(), width)
-                        .isZero();
+                console.assertFits();
             }
         }
     }
@@ -219,20 +215,20 @@ class ConsoleLabTest {
     private void tagTheRouter() {
         browser.click("#tabs [data-view=machines]");
         browser.click("#members tbody tr:nth-child(2) .state");
-        press("Set tags of node2");
+        console.press("Set tags of node2");
         browser.type("routers" + Browser.ENTER);
-        sign("Set the tags");
+        console.sign("Set the tags");
         browser.awaitText("#members", "tag:routers");
     }
 
     private void revokeTheRouter() throws IOException {
         String owner = String.valueOf(network.identity(1).meshIp4());
         sites.awaitPage(ROUTER, owner, "node1");
-        press("Revoke node2");
+        console.press("Revoke node2");
         browser.awaitText("#sheet", "192.168.1.0/24");
         browser.picture("console-revoke");
 
-        sign("Revoke");
+        console.sign("Revoke");
 
         sites.awaitClosed(ROUTER, owner);
         sites.awaitClosed(PHONE, "192.168.1.20");
@@ -270,31 +266,5 @@ class ConsoleLabTest {
         assertThat(network.weft(1, "page", "--end")).contains("Ended 1 session");
         browser.awaitText("#ended", "The admin session has ended");
         assertThat(network.weft(1, "name")).doesNotContain("forged");
-    }
-
-    private void press(String label) {
-        String selector = "button[aria-label='" + label + "']";
-        network.await(1, "the button " + label, () -> browser.count(selector) > 0);
-        browser.click(selector);
-    }
-
-    private void submit(String label) {
-        network.await(
-                1,
-                "the step that offers " + label,
-                () -> browser.text("#sheet .primary").equals(label)
-                        || !browser.text("#sheet .problem").isEmpty());
-        assertThat(browser.text("#sheet .problem")).isEmpty();
-        browser.click("#sheet .primary");
-    }
-
-    private void sign(String label) {
-        submit(label);
-        closeWhenInForce();
-    }
-
-    private void closeWhenInForce() {
-        browser.awaitText("#sheet .confirmations .good", "In force on");
-        browser.click("#sheet .actions button");
     }
 }
