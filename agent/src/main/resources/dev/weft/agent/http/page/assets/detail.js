@@ -18,6 +18,8 @@ export class Detail {
   #facts = el('dl', 'both');
   #more = el('dl', 'more');
   #chain = el('div', 'why');
+  /** Filled with the cause, since only the explanation knows how long a member has been online. */
+  #since = el('span');
   #id = null;
   #told = '';
   #explained = '';
@@ -49,6 +51,7 @@ export class Detail {
       if (NARROW.matches) this.#dialog.showModal();
       else this.#dialog.show();
     }
+    if (this.#id !== member.id) this.#since.replaceChildren();
     this.#id = member.id;
     this.update(member, told);
     this.#dialog.scrollTop = 0;
@@ -77,7 +80,7 @@ export class Detail {
     if (text !== this.#told) {
       this.#told = text;
       this.#warnings.replaceChildren(...member.warnings.map((warning) => el('p', 'text', isolated(words.dated(warning)))));
-      this.#facts.replaceChildren(...facts(member, told).map(({ name, className, state, means, when }) => el('div', '',
+      this.#facts.replaceChildren(...facts(member, told).map(({ name, className, state, means, when = [this.#since] }) => el('div', '',
         el('dt', '', name), el('dd', '', el('strong', className, state), el('p', '', means), el('p', 'soft', ...when)))));
       this.#more.replaceChildren(...whereabouts(member).flatMap(([name, values, canCopy]) =>
         [el('dt', '', name), el('dd', '', ...values.map((value) => (canCopy ? copyable(value) : isolated(value))))]));
@@ -92,15 +95,18 @@ export class Detail {
   async #explain(member, told, state) {
     let reasons;
     let entries = [];
+    let since = member.status === 'alive' ? null : member.since;
     try {
       const explanation = await read(`/v1/members/${encodeURIComponent(member.id)}/explain`);
-      reasons = cause(member, explanation, told);
+      if (told === null) since ??= explanation.onlineSince;
+      reasons = cause({ ...member, since: since ?? member.since }, explanation, told);
       entries = chain(explanation, told);
     } catch (error) {
       this.#explained = ''; // the next news asks again
       reasons = [el('p', 'refused', `Could not load the cause: ${error.message}.`)];
     }
     if (this.#id !== member.id || (this.#explained !== state && this.#explained !== '')) return;
+    this.#since.replaceChildren(...(since ? ['since ', time(since)] : []));
     this.#cause.replaceChildren(...reasons);
     this.#chain.replaceChildren(...entries);
   }
@@ -110,14 +116,13 @@ const time = (text) => el('time', '', words.time(text));
 
 /** What is known of the member, and of the tunnel to it. */
 function facts(member, told) {
-  const { status, since, tunnel } = member;
+  const { status, tunnel } = member;
   const own = {
     name: 'Status',
     className: `mark ${status}`,
     state: words.status(member),
     // What this machine itself found then is not recorded.
     means: told === null ? words.statusMeans(member) : '',
-    when: ['since ', time(since)],
   };
   return !tunnel ? [own] : [own, {
     name: 'Tunnel from this machine',

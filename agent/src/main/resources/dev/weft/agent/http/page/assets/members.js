@@ -167,7 +167,7 @@ class Row {
     set('received', traffic ? words.bytes(traffic.receivedBytes) : '', 'traffic number');
     set('sent', traffic ? words.bytes(traffic.sentBytes) : '', 'traffic number');
     set('since', words.lastSeen(member), 'since number');
-    this.#cells.since.title = `${words.status(member)} since ${words.time(member.since)}`;
+    this.#cells.since.title = member.status === 'alive' ? '' : `${words.status(member)} since ${words.time(member.since)}`;
     if (this.element.className !== judged) this.element.className = judged;
   }
 
