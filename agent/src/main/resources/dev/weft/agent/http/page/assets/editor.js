@@ -91,18 +91,19 @@ export class Editor {
     }
   }
 
-  /** Previews and signs an earlier version. The draft stays as it is. */
-  async restore(version, title) {
+  /** Previews and signs an earlier version; a trial returns only as a trial. The draft stays as it is. */
+  async restore(version, title, wasTrial = false) {
     let earlier;
+    const request = () => ({ text: earlier.text, base: earlier.version, trialSeconds: wasTrial ? TRIAL_SECONDS : null });
     try {
-      await review(title, 'Restore', {
+      await review(title, wasTrial ? `Try for ${words.span(TRIAL_SECONDS)}` : 'Restore', {
         async preview() {
           earlier = await read(`/v1/rules/draft?restore=${encodeURIComponent(version)}`);
-          return preview({ text: earlier.text });
+          return preview(request());
         },
         render: outcome,
-        sign: (query) => send('POST', `/v1/rules${query}`, { text: earlier.text, ifVersion: earlier.version }),
-        done: () => report('The earlier rules are signed again', [], '/v1/enforcement'),
+        sign: (query) => send('POST', `/v1/rules${query}`, { ...request(), ifVersion: earlier.version }),
+        done: () => report(wasTrial ? 'The trial has begun' : 'The earlier rules are signed again', [], '/v1/enforcement'),
       });
     } catch (error) {
       const step = openSheet(title);
@@ -167,6 +168,7 @@ export class Editor {
     }
     // Even untouched, the text may be worth signing: it joins the versions that owners signed at the same time.
     const isIdle = isValid && this.#draft === null && (!changed || this.#permanent === null);
+    const isOnTrial = this.#draft?.wasTried && this.#permanent === null;
     const marked = isIdle ? [] : [...faults, ...broken];
     [...this.#lines.children].forEach((row, place) => row.classList.toggle('fault', marked.some(({ line }) => line === place + 1)));
     this.#trier.disabled = isIdle || faults.some(({ line }) => line > 0);
@@ -178,7 +180,7 @@ export class Editor {
     redraw(this.#overtaken, why, () => [why && this.#mergeOffer(why)]);
     this.#verdict.replaceChildren(...marked.map(({ line, message }) =>
       el('p', 'problem', line > 0 ? button('plain', () => this.#select(line), `Line ${line}:`) : '', ' ', ...withCommands(message))),
-    ...(isValid && !isIdle ? effects(answer) : []));
+    ...(isValid && !isIdle && !isOnTrial ? effects(answer) : []));
   }
 
   #mergeOffer(why) {

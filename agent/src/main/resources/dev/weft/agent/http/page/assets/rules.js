@@ -43,16 +43,16 @@ function inForce(rules, members) {
   ];
 }
 
-async function keep(query = '') {
-  await send('POST', `/v1/rules/keep${query}`);
-  report('The rules are kept', [], '/v1/enforcement');
+function keep() {
+  send('POST', '/v1/rules/keep').then(
+    () => report('The rules are kept', [], '/v1/enforcement'),
+    (error) => openSheet('Keep these rules').complain(error));
 }
 
 /** The bar that stands above every view during a trial. Returns its `show(rules, self)`. */
 export function mountTrial(bar) {
-  const label = 'Keep these rules';
   const text = Object.assign(el('p'), { role: 'timer' });
-  const keeper = action('admin', label, '', () => keep().catch((error) => openSheet(label).complain(error, keep)), 'primary');
+  const keeper = action('admin', 'Keep these rules', '', keep, 'primary');
   const buttons = el('div', 'keeper', keeper, button('quiet unless-admin', explainSession, 'Log in to keep'));
   bar.append(text, buttons);
   let timer = 0;
@@ -68,7 +68,7 @@ export function mountTrial(bar) {
       const left = Math.round((end - Date.now()) / 1_000);
       const span = left > 60 && left < 3_600 ? `${words.span(left)} ${left % 60} s` : words.span(left);
       say(text, left <= 0 ? "The trial's time is up."
-        : `Rules are on trial. They lapse in ${span} unless ${buttons.hidden ? `they are kept on ${tried.author}` : 'you keep them'}.`);
+        : `Rules on trial lapse in ${span}${buttons.hidden ? `, unless they are kept on ${tried.author}` : ''}.`);
     };
     tick();
     timer = setInterval(tick, TICK_MILLIS);
@@ -92,7 +92,7 @@ function history(versions, editor) {
     const subject = `the rules of ${words.time(one.since)}`;
     return [[words.time(one.since), ' ', el('span', 'tag', [one.trialSeconds > 0 && 'trial', one.inForce && 'in force'].filter(Boolean).join(' · '))],
       one.author, one.summary,
-      [one.inForce ? '' : action('admin', 'Restore', subject, () => editor.restore(one.version, `Restore ${subject}`)),
+      [one.inForce ? '' : action('admin', 'Restore', subject, () => editor.restore(one.version, `Restore ${subject}`, one.trialSeconds > 0)),
         Object.assign(button('quiet', () => showDiff(one), 'Show changes'), { ariaLabel: `Show changes in ${subject}` })]];
   }));
   const older = versions.slice(MAX_RECENT);

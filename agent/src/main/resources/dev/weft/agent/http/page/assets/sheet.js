@@ -84,9 +84,9 @@ class Step {
       return;
     }
     this.#problem.replaceChildren(...withCommands(reason));
-    const name = error.field === 'name' && this.#form.elements.namedItem('name');
+    const name = this.#form.elements.namedItem('name');
     const [, suggestion] = /did you mean '([^']+)'\?$/.exec(reason) ?? [];
-    if (name && suggestion) {
+    if (suggestion && name && (error.field === 'name' || reason.includes(`'${name.value.trim()}'`))) {
       this.#problem.append(' ', button('plain', () => {
         name.value = suggestion;
         this.#form.requestSubmit();

@@ -1,12 +1,13 @@
 // What an admin can decide about a member, or about all that share a tag: tags, roles, and who stays.
 
+import { send } from './admin.js';
 import { button, el, isolated } from './dom.js';
 import { checkbox, items, tagsField, textField } from './fields.js';
 import { roleField, showToken, terms, validityField } from './invites.js';
 import { read } from './live.js';
-import { action, heading, locked, redraw, table } from './parts.js';
+import { action, heading, locked, notes, redraw, table } from './parts.js';
 import { openSheet, paragraph } from './sheet.js';
-import { mirrored, rehearsed, report, review, reviewAtOnce } from './signing.js';
+import { rehearsed, report, review, reviewAtOnce } from './signing.js';
 import * as words from './words.js';
 
 /** The buttons in a member's details. */
@@ -75,7 +76,12 @@ function replace(member) {
 }
 
 function removeAll(tag) {
-  reviewAtOnce(`Remove everything with ${tag}`, 'Remove for good', { ...mirrored('POST', '/v1/removals', { names: [tag] }), isFinal: true });
+  reviewAtOnce(`Remove everything with ${tag}`, 'Remove for good', {
+    preview: () => send('POST', '/v1/previews/removals', { names: [tag] }),
+    sign: (query, { changes }) => send('POST', `/v1/removals${query}`, { names: [tag], shown: changes.map(({ id }) => id) }),
+    isFinal: true,
+    done: (removed) => report(`Signed: Remove everything with ${tag}`, notes(removed.notes)),
+  });
 }
 
 /** The view of members and guests by tag. */
