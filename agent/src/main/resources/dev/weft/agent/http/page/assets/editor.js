@@ -1,7 +1,7 @@
 // The editor of access rules. The agent checks the text as one types, and the faults are marked on their lines.
 
 import { role, send } from './admin.js';
-import { button, el, say } from './dom.js';
+import { button, el, isolated, say } from './dom.js';
 import { consent } from './fields.js';
 import { read } from './live.js';
 import { heading, notes, redraw } from './parts.js';
@@ -19,6 +19,9 @@ export function accessChanges(changes) {
   return changes.length === 0 ? paragraph("Nobody's access changes.", 'soft')
     : el('ul', 'effects', ...changes.map(({ kind, text }) => el('li', kind, ...withCommands(text))));
 }
+
+/** The `lines` of /v1/rules/diff. */
+export const diff = (lines) => el('pre', 'diff', ...lines.map((line) => el({ '+': 'ins', '-': 'del' }[line[0]] ?? 'span', '', line[0], ' ', isolated(line.slice(1)))));
 
 /** Who gains and who loses access, and what else to know. */
 function effects({ changes, warnings, open, cut, notes: remarks }) {
@@ -46,15 +49,14 @@ export class Editor {
   /** Lies behind the text, with the same lines: it has their numbers and the marks. */
   #lines = Object.assign(el('div', 'lines'), { ariaHidden: 'true' });
   #overtaken = el('div');
-  #clashes = el('div');
   #unsigned = el('p', 'note unless-admin');
   #verdict = Object.assign(el('div'), { id: 'rules-verdict', role: 'status' });
   #trier = button('primary', () => this.#sign(TRIAL_SECONDS), `Try for ${words.span(TRIAL_SECONDS)}`);
   #signer = button('quiet', () => this.#sign(null), 'Sign without a trial');
   #discarder = button('quiet', () => this.#keep(null), 'Discard my draft');
   /** The answer of /v1/rules/draft: what the editor holds until somebody types. */
-  #start = { text: '', version: null, clashes: [] };
-  /** The edited `text`, the `base` version that it began from, the `clashes` of its merge, and whether it `wasTried`; or null. */
+  #start = { text: '', version: null };
+  /** The edited `text`, the `base` version that it began from, and whether it `wasTried`; or null. */
   #draft = null;
   #storageKey = null;
   /** The version in force; null during a trial. */
@@ -64,12 +66,12 @@ export class Editor {
   constructor() {
     this.element = el('div', '', this.#unsigned, el('section', 'part for-admin',
       heading('Change the rules', 'Once a line allows something to a machine, that machine accepts only what some line allows. A line about a host behind a router closes the rest of its network too.'),
-      el('div', 'editor', this.#lines, this.#text), this.#overtaken, this.#clashes, this.#verdict, el('div', 'actions', this.#trier, this.#signer, this.#discarder)));
+      el('div', 'editor', this.#lines, this.#text), this.#overtaken, this.#verdict, el('div', 'actions', this.#trier, this.#signer, this.#discarder)));
     this.#text.setAttribute('aria-describedby', this.#verdict.id);
     this.#text.addEventListener('input', () => {
-      const { base, clashes } = this.#content;
+      const { base } = this.#content;
       const text = this.#text.value;
-      this.#keep(text === this.#start.text && base === this.#start.version ? null : { text, base, clashes });
+      this.#keep(text === this.#start.text && base === this.#start.version ? null : { text, base });
     });
     addEventListener('session', () => this.#draw());
     addEventListener('storage', ({ key }) => key === this.#storageKey && this.#recall());
@@ -99,9 +101,10 @@ export class Editor {
       await review(title, wasTrial ? `Try for ${words.span(TRIAL_SECONDS)}` : 'Restore', {
         async preview() {
           earlier = await read(`/v1/rules/draft?restore=${encodeURIComponent(version)}`);
-          return preview(request());
+          const { lines } = await read(`/v1/rules/diff?${new URLSearchParams({ from: earlier.version, to: earlier.restores })}`);
+          return { ...await preview(request()), lines };
         },
-        render: outcome,
+        render: (answer) => [...outcome(answer), diff(answer.lines)],
         sign: (query) => send('POST', `/v1/rules${query}`, { ...request(), ifVersion: earlier.version }),
         done: () => report(wasTrial ? 'The trial has begun' : 'The earlier rules are signed again', [], '/v1/enforcement'),
       });
@@ -138,17 +141,16 @@ export class Editor {
   }
 
   /** Makes a text from the agent the draft. */
-  #adopt({ text, version, clashes }) {
+  #adopt({ text, version }) {
     closeSheet();
-    this.#keep({ text, base: version, clashes });
+    this.#keep({ text, base: version });
     this.#text.focus();
   }
 
   #draw() {
-    const { text, base, clashes } = this.#content;
+    const { text, base } = this.#content;
     if (this.#text.value !== text) this.#text.value = text;
     redraw(this.#lines, text, () => text.split('\n').map((line) => el('div', '', line)));
-    this.#clashes.replaceChildren(...notes(/^<{7}/m.test(text) ? clashes : []));
     say(this.#unsigned, this.#draft ? "Your draft is still here. You can go on with it in an admin's session." : '');
     this.#discarder.disabled = this.#draft === null;
     clearTimeout(this.#timer);
@@ -214,9 +216,9 @@ export class Editor {
         answer.stale ? consent('Do not merge: replace the changes that were made since I began.') : ''],
       sign: (query, { version }) => send('POST', `/v1/rules${query}`, { ...request, ifVersion: version }),
       done: ({ version }) => {
-        if (!trialSeconds) this.#start = { text, version, clashes: [] };
+        if (!trialSeconds) this.#start = { text, version };
         // A tried draft keeps its base, because those rules return if the trial lapses. Another tab may have edited on.
-        if (text === this.#content.text) this.#keep(trialSeconds ? { text, base, clashes: [], wasTried: true } : null);
+        if (text === this.#content.text) this.#keep(trialSeconds ? { text, base, wasTried: true } : null);
         report(trialSeconds ? 'The trial has begun' : 'The rules are signed',
           trialSeconds ? [paragraph('Check that you still reach what you need. Then choose "Keep these rules" at the top of this page.')] : [], '/v1/enforcement');
       },

@@ -2,7 +2,7 @@
 
 import { explainSession, send } from './admin.js';
 import { button, el, isolated, say } from './dom.js';
-import { accessChanges, Editor } from './editor.js';
+import { accessChanges, diff, Editor } from './editor.js';
 import { read } from './live.js';
 import { action, foldedNotes, heading, locked, notes, redraw, table } from './parts.js';
 import { Question } from './question.js';
@@ -79,8 +79,7 @@ async function showDiff({ version, author, since }) {
   const title = `What ${author} changed on ${words.time(since)}`;
   try {
     const { lines, changes } = await read(`/v1/rules/diff?to=${encodeURIComponent(version)}`);
-    openSheet(title, el('pre', 'diff', ...lines.map((line) => el({ '+': 'ins', '-': 'del' }[line[0]] ?? 'span', '', line[0], ' ', isolated(line.slice(1))))),
-      accessChanges(changes));
+    openSheet(title, accessChanges(changes), diff(lines));
   } catch (error) {
     openSheet(title).complain(error);
   }
@@ -90,7 +89,7 @@ function history(versions, editor) {
   if (versions.length === 0) return [];
   const list = (some) => table(['Signed', 'By', 'Change', ''], some.map((one) => {
     const subject = `the rules of ${words.time(one.since)}`;
-    return [[words.time(one.since), ' ', el('span', 'tag', [one.trialSeconds > 0 && 'trial', one.inForce && 'in force'].filter(Boolean).join(' · '))],
+    return [[el('time', '', words.time(one.since)), ' ', el('span', 'tag', one.version + (one.inForce ? ' · in force' : ''))],
       one.author, one.summary,
       [one.inForce ? '' : action('admin', 'Restore', subject, () => editor.restore(one.version, `Restore ${subject}`, one.trialSeconds > 0)),
         Object.assign(button('quiet', () => showDiff(one), 'Show changes'), { ariaLabel: `Show changes in ${subject}` })]];

@@ -43,7 +43,7 @@ class Step {
     this.#form.append(heading, ...content, this.#problem, this.#actions);
     dialog.replaceChildren(this.#form);
     if (!dialog.open) dialog.showModal();
-    (this.#form.querySelector('input, select') ?? heading).focus();
+    (this.#form.querySelector('.entry :is(input, select)') ?? heading).focus();
   }
 
   get isShown() {
@@ -78,8 +78,8 @@ class Step {
   complain(error, repeat) {
     const reason = words.sentence(error.message);
     if (error.field === 'override' && repeat) {
-      openSheet('This would break an expectation', paragraph(reason, 'note'), paragraph('Nothing is signed yet.'),
-        consent('Override the expectation. It is reported as a problem for as long as it is broken.'))
+      openSheet('This would break an expectation', paragraph(reason, 'note'),
+        consent('Override the expectation'))
         .offer('Sign anyway', () => repeat('?override=true'), 'primary danger');
       return;
     }

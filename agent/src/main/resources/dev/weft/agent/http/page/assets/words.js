@@ -83,7 +83,7 @@ export const dated = (text) => text.replace(TIMESTAMP, time);
 
 /** A ledger entry's text in the page's terms, without the references to other entries. */
 export function plain(text) {
-  return dated(text).replace(/declared (.+) dead, based on .*/, 'marked $1 as offline').replace(/ \(its entries count .*\)$/, '');
+  return dated(text).replace(/declared (.+) dead, based on .*/, 'marked $1 as offline');
 }
 
 /** `a, b, c and 5 more` */
@@ -125,7 +125,7 @@ export function span(seconds) {
 
 /** A clause from the agent as a sentence. A first word that may be a name keeps its case. */
 export function sentence(clause) {
-  const text = clause.replace(/^(an?|the|this|that|these|no|not|only|it|its|all|what|there) /, (word) => word[0].toUpperCase() + word.slice(1));
+  const text = clause.replace(/^(an?|the|this|that|these|no|not|nothing|another|only|it|its|all|what|there) /, (word) => word[0].toUpperCase() + word.slice(1));
   return /[.?]$/.test(text) ? text : `${text}.`;
 }
 
