@@ -101,11 +101,12 @@ export class Editor {
       await review(title, wasTrial ? `Try for ${words.span(TRIAL_SECONDS)}` : 'Restore', {
         async preview() {
           earlier = await read(`/v1/rules/draft?restore=${encodeURIComponent(version)}`);
-          const { lines } = await read(`/v1/rules/diff?${new URLSearchParams({ from: earlier.version, to: earlier.restores })}`);
-          return { ...await preview(request()), lines };
+          const answer = await preview(request());
+          const { lines } = await read(`/v1/rules/diff?${new URLSearchParams({ from: answer.version, to: earlier.restores })}`);
+          return { ...answer, lines };
         },
         render: (answer) => [...outcome(answer), diff(answer.lines)],
-        sign: (query) => send('POST', `/v1/rules${query}`, { ...request(), ifVersion: earlier.version }),
+        sign: (query, answer) => send('POST', `/v1/rules${query}`, { ...request(), ifVersion: answer.version }),
         done: () => report(wasTrial ? 'The trial has begun' : 'The earlier rules are signed again', [], '/v1/enforcement'),
       });
     } catch (error) {

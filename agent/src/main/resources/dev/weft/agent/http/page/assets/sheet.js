@@ -86,7 +86,7 @@ class Step {
     this.#problem.replaceChildren(...withCommands(reason));
     const name = this.#form.elements.namedItem('name');
     const [, suggestion] = /did you mean '([^']+)'\?$/.exec(reason) ?? [];
-    if (suggestion && name && (error.field === 'name' || reason.includes(`'${name.value.trim()}'`))) {
+    if (suggestion && name && (error.field === 'name' || reason.toLowerCase().startsWith(`'${name.value.trim().toLowerCase()}'`))) {
       this.#problem.append(' ', button('plain', () => {
         name.value = suggestion;
         this.#form.requestSubmit();
