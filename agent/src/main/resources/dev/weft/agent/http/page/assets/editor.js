@@ -49,6 +49,7 @@ export class Editor {
   /** Lies behind the text, with the same lines: it has their numbers and the marks. */
   #lines = Object.assign(el('div', 'lines'), { ariaHidden: 'true' });
   #overtaken = el('div');
+  #merged = el('p', 'note');
   #unsigned = el('p', 'note unless-admin');
   #verdict = Object.assign(el('div'), { id: 'rules-verdict', role: 'status' });
   #trier = button('primary', () => this.#sign(TRIAL_SECONDS), `Try for ${words.span(TRIAL_SECONDS)}`);
@@ -66,7 +67,7 @@ export class Editor {
   constructor() {
     this.element = el('div', '', this.#unsigned, el('section', 'part for-admin',
       heading('Change the rules', 'Once a line allows something to a machine, that machine accepts only what some line allows. A line about a host behind a router closes the rest of its network too.'),
-      el('div', 'editor', this.#lines, this.#text), this.#overtaken, this.#verdict, el('div', 'actions', this.#trier, this.#signer, this.#discarder)));
+      this.#merged, el('div', 'editor', this.#lines, this.#text), this.#overtaken, this.#verdict, el('div', 'actions', this.#trier, this.#signer, this.#discarder)));
     this.#text.setAttribute('aria-describedby', this.#verdict.id);
     this.#text.addEventListener('input', () => {
       const { base } = this.#content;
@@ -83,6 +84,8 @@ export class Editor {
     this.#start = start;
     this.#permanent = rules.rules.some((signed) => signed.self && signed.trialSecondsLeft > 0) ? null : rules.version;
     this.#text.readOnly = false;
+    const isSplit = rules.rules.filter((signed) => signed.self && signed.entry !== '').length > 1;
+    say(this.#merged, isSplit ? 'Several versions apply. This text merges them, and signing it replaces them all.' : '');
     // Through a forwarded port, the pages of different machines have the same origin.
     const key = `weft-rules-draft-${self}`;
     if (key === this.#storageKey) {
@@ -153,6 +156,7 @@ export class Editor {
     if (this.#text.value !== text) this.#text.value = text;
     redraw(this.#lines, text, () => text.split('\n').map((line) => el('div', '', line)));
     say(this.#unsigned, this.#draft ? "Your draft is still here. You can go on with it in an admin's session." : '');
+    this.#merged.hidden = base !== this.#start.version;
     this.#discarder.disabled = this.#draft === null;
     clearTimeout(this.#timer);
     if (base !== null && role() !== 'none') this.#timer = setTimeout(() => this.#check(text, base), CHECK_AFTER_MILLIS);

@@ -68,7 +68,7 @@ export function mountTrial(bar) {
       const left = Math.round((end - Date.now()) / 1_000);
       const span = left > 60 && left < 3_600 ? `${words.span(left)} ${left % 60} s` : words.span(left);
       say(text, left <= 0 ? "The trial's time is up."
-        : `Rules on trial lapse in ${span}${buttons.hidden ? `, unless they are kept on ${tried.author}` : ''}.`);
+        : `Rules on trial lapse in ${span.replaceAll(' ', '\u00a0')}${buttons.hidden ? `, unless they are kept on ${tried.author}` : ''}.`);
     };
     tick();
     timer = setInterval(tick, TICK_MILLIS);

@@ -91,7 +91,7 @@ export function mountTags(root, { open }) {
     locked('owner', 'Remove')), box);
   const cells = ({ machines, phones }) => [
     machines.flatMap(({ id, name }) => [', ', button('plain', () => open(id), isolated(name))]).slice(1), phones.join(', ')];
-  return async ({ members, guests }) => {
+  return async ({ members, guests, status }) => {
     const { tags } = await read('/v1/tags');
     const machines = members.filter((member) => !words.isGone(member)).map(({ id, name }) => ({ id, name })).sort(words.byName);
     const ids = new Set(members.map(({ id }) => id));
@@ -103,7 +103,9 @@ export function mountTags(root, { open }) {
     };
     redraw(box, [tags, rest, machines], () => [table(['Tag', 'Machines', 'Phones', ''], [
       ...tags.map(({ name, used, holders }) => [[`tag:${name}`, ' ', el('span', 'tag', used ? '' : 'in no rule')], ...cells(split(holders)),
-        holders.length === 0 ? '' : action('owner', 'Remove these devices', `with tag:${name}`, () => removeAll(`tag:${name}`), 'quiet refused')]),
+        // A machine cannot revoke itself.
+        holders.length === 0 || holders.some(({ id }) => id === status.node.id) ? ''
+          : action('owner', 'Remove these devices', `with tag:${name}`, () => removeAll(`tag:${name}`), 'quiet refused')]),
       ...(rest.machines.length + rest.phones.length > 0 ? [['No tag', ...cells(rest), '']] : [])])]);
   };
 }
