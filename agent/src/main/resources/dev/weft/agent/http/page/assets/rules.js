@@ -25,9 +25,11 @@ export function access(member, rules) {
   return rules.rules.some((signed) => lists(signed.binds, member) || (member.self && signed.entry === '')) ? 'Enforced' : 'None';
 }
 
-function origin({ entry, author, since, binds }) {
+function origin({ id, entry, author, since, binds }, members) {
   if (entry === '') return "From this machine's settings. They apply only to this machine.";
-  return `Signed by ${author} on ${words.time(since)}.${binds.length > 0 ? ` They limit who reaches ${words.some(binds)}.` : ''}`;
+  // The agent gives the whole id of a signer that is gone, or whose name is ambiguous.
+  const signer = author === id ? `${members.find((member) => member.id === id)?.name ?? 'a former member'} (${id.slice(0, 8)})` : author;
+  return `Signed by ${signer} on ${words.time(since)}.${binds.length > 0 ? ` They limit who reaches ${words.some(binds)}.` : ''}`;
 }
 
 function inForce(rules, members) {
@@ -35,7 +37,7 @@ function inForce(rules, members) {
   return [
     rules.trouble && el('p', 'problem', 'Not enforced on this machine: ', isolated(rules.trouble)),
     rules.rules.length === 0 && el('p', 'empty', 'There are no access rules: every member can reach every port of every other.'),
-    ...rules.rules.flatMap((signed) => [el('p', 'soft', isolated(origin(signed))), el('pre', '', signed.text || '(no lines)'), foldedNotes(signed.notes)]),
+    ...rules.rules.flatMap((signed) => [el('p', 'soft', isolated(origin(signed, members))), el('pre', '', signed.text || '(no lines)'), foldedNotes(signed.notes)]),
     ...notes([
       rules.open.length > 0 && `not enforced by ${words.some(rules.open)}`,
       unconfirmed.length > 0 && `not confirmed by ${words.some(unconfirmed)}, where earlier rules may still apply`,
