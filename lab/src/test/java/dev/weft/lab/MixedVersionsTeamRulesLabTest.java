@@ -174,6 +174,18 @@ class MixedVersionsTeamRulesLabTest {
     }
 
     @Test
+    void aDraftThatWasNotSignedRemembersItsVersion() {
+        String advice = office.refused(OWNER, "VISUAL='sed -i s/node3/nod3/' weft rules edit")
+                .strip();
+        assertThat(advice).contains("line 3", "did you mean 'node3'");
+        sign(RULES + UNRELATED);
+
+        office.type(OWNER, "VISUAL='sed -i s/nod3/all/' " + advice.substring(advice.lastIndexOf("weft rules edit")));
+
+        assertThat(rules()).contains("allow tag:staff to all", UNRELATED);
+    }
+
+    @Test
     void remarksAreNotSignedAndTheJsonAgreesWithItself() throws IOException {
         String signed = office.get(OWNER, "/v1/rules").path("rules").toString();
         office.type(SECOND, "weft rules | weft rules apply - && weft rules | weft rules apply -");

@@ -5,6 +5,7 @@ import dev.weft.agent.http.client.RefusedException;
 import dev.weft.agent.os.ProcessRunner;
 import dev.weft.agent.rules.RulesDraftJson;
 import dev.weft.agent.rules.edit.Remarks;
+import dev.weft.controlplane.encoding.SavedText;
 import dev.weft.controlplane.ledger.inquiry.RulesLog;
 import dev.weft.program.command.CliException;
 import java.io.IOException;
@@ -40,6 +41,9 @@ final class RulesEditCommand extends SigningCommand {
 
     private Path draft;
 
+    /** Stays out of the file while that is edited, because editors continue a comment on the next line. */
+    private String base;
+
     @Override
     protected void run() {
         List<String> editor = editor();
@@ -53,10 +57,10 @@ final class RulesEditCommand extends SigningCommand {
         try {
             draft = Files.createTempFile("weft-", ".rules");
             save(text, present.version());
-            if (!edit(editor, present.version())) {
-                throw new CliException("nothing was signed. " + resumption());
+            if (!edit(editor)) {
+                throw new CliException("nothing was signed. " + keepDraft());
             } else if (dryRun) {
-                err().println(resumption());
+                err().println(keepDraft());
             } else {
                 Files.delete(draft);
             }
@@ -65,12 +69,16 @@ final class RulesEditCommand extends SigningCommand {
         }
     }
 
-    private String resumption() {
+    /** Keeps the draft, and says how to go on. */
+    private String keepDraft() throws IOException {
+        String text = SavedText.decode(Files.readAllBytes(draft));
+        if (!Remarks.namesVersion(text)) {
+            save(Remarks.version(base) + "\n" + text, base);
+        }
         return "To go on with your draft: " + command() + " rules edit " + own.words() + draft;
     }
 
-    /** @param base counts if the line that names it gets deleted */
-    private boolean edit(List<String> editor, String base) {
+    private boolean edit(List<String> editor) {
         Person person = person();
         do {
             int exitCode = ProcessRunner.attend(
@@ -92,9 +100,10 @@ final class RulesEditCommand extends SigningCommand {
         return false;
     }
 
-    private void save(String text, String base) {
+    private void save(String text, String version) {
+        base = version;
         try {
-            Files.writeString(draft, Remarks.namesVersion(text) ? text : Remarks.version(base) + "\n" + text);
+            Files.writeString(draft, text);
         } catch (IOException e) {
             throw new CliException("cannot write " + draft + ": " + e.getMessage(), e);
         }

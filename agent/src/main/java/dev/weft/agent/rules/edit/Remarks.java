@@ -35,7 +35,7 @@ public final class Remarks {
 
     /** Whether the text has such a line. */
     public static boolean namesVersion(String text) {
-        return VERSION.matcher(text).find();
+        return VERSION.matcher(text.replaceAll("\\h", " ")).find();
     }
 
     /** The version from which a file was edited, if it says so. */

@@ -26,7 +26,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -129,7 +128,7 @@ public record RemovalPlan(
 
         private String tag(String word) {
             List<String> tag = Tags.parse(List.of(word));
-            SortedSet<String> all = Tags.inRules(view);
+            TreeSet<String> all = new TreeSet<>(Tags.inRules(view));
             held.values().forEach(all::addAll);
             open.forEach(item -> all.addAll(item.tags()));
             Tags.requireKnown(tag, all, unknown -> "nobody has it; 'weft tag' lists who has which");
