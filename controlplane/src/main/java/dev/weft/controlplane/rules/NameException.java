@@ -6,7 +6,7 @@ public final class NameException extends IllegalArgumentException {
 
     private final boolean ambiguous;
 
-    NameException(String message, boolean ambiguous) {
+    public NameException(String message, boolean ambiguous) {
         super(message);
         this.ambiguous = ambiguous;
     }

@@ -12,6 +12,7 @@ import dev.weft.controlplane.rules.AccessMatrix;
 import dev.weft.controlplane.rules.AuthorRules;
 import dev.weft.controlplane.rules.MemberFinder;
 import dev.weft.controlplane.rules.MemberNames;
+import dev.weft.controlplane.rules.NameException;
 import dev.weft.controlplane.rules.RuleFile;
 import dev.weft.controlplane.rules.Rulebook;
 import dev.weft.controlplane.rules.RulesInForce;
@@ -160,8 +161,8 @@ public final class Versions {
     /** The same for a name that a user has typed. */
     public Named require(String typed) {
         return find(typed.strip().toLowerCase(Locale.ROOT))
-                .orElseThrow(() -> new ControlPlaneException(
-                        "the history has no version '" + typed + "'; 'weft rules log' lists what it has"));
+                .orElseThrow(() -> new NameException(
+                        "the history has no version '" + typed + "'; 'weft rules log' lists what it has", false));
     }
 
     /** What a version has replaced, or what several have diverged from; empty if that is not in the history. */
