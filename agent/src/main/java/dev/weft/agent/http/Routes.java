@@ -78,6 +78,8 @@ final class Routes {
         routes.post("/v1/leave", this::leave);
         routes.post("/v1/down", this::down);
         operations.register(routes);
+        // A mistyped value is refused even where no expectation is at stake.
+        routes.before(Guard::isOverridden);
         ProblemAnswers.register(routes);
         routes.exception(
                 ExpectationGuard.OverridableException.class,

@@ -132,7 +132,7 @@ class BadRequestsTest {
                     asked++;
                 }
                 for (String parameter : route.parameters()) {
-                    if (parameter.equals("confirm") && nonsense.equals("true")) {
+                    if (List.of("confirm", "override").contains(parameter) && nonsense.equals("true")) {
                         continue; // makes sense
                     }
                     String query = route.with("node2") + "?" + parameter + "=" + escape(nonsense);
