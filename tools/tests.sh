@@ -100,7 +100,7 @@ long_pass() { # its name, options of Maven
     case $name in
         unit) pass unit "$(unit_forks)" "!lab & $tags" "$classes,!dev/weft/simulator/**/*" "$@" ;;
         simulator)
-            pass simulator 1 "!lab & $tags" "$classes,!dev/weft/controlplane/**/*,!dev/weft/program/**/*,!dev/weft/chat/**/*" \
+            pass simulator "$(unit_forks)" "!lab & $tags" "$classes,!dev/weft/controlplane/**/*,!dev/weft/program/**/*,!dev/weft/chat/**/*" \
                 -pl simulator -am "$@"
             ;;
         lab) lab_pass lab "$jobs" "lab & !timing & $tags" "$classes" "$@" ;;
