@@ -1,5 +1,6 @@
 package dev.weft.agent.announcement;
 
+import dev.weft.controlplane.routing.LostAddresses;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.PublicEndpoint;
 import dev.weft.agent.diagnosis.CloneWatch;
@@ -33,7 +34,7 @@ public final class FactsSource {
             FeatureLevel.ATTRIBUTE,
             Service.MESH_RULES,
             CloneWatch.ATTRIBUTE,
-            Service.MESH_APPLIED,
+            Service.MESH_APPLIED, LostAddresses.ATTRIBUTE,
             Service.MESH_VERSION);
 
     private final AgentConfig config;

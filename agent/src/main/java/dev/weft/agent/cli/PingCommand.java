@@ -120,7 +120,7 @@ final class PingCommand extends WeftCommand {
             throw new CliException("this machine has no tunnel to " + member.name() + " (" + member.status() + "); '"
                     + command() + " status' and '" + command() + " explain " + member.name() + "' say why");
         }
-        String address = Objects.requireNonNullElse(member.meshIp4(), member.meshIp6());
+        String address = member.meshAddress();
         List<Double> roundTrips = roundTripsMillis(address);
         // The requests may have woken the tunnel.
         MemberJson after = member(member.id());

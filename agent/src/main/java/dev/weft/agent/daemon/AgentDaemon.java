@@ -1,5 +1,6 @@
 package dev.weft.agent.daemon;
 
+import dev.weft.controlplane.ControlPlane.Subscription;
 import dev.weft.agent.announcement.FactsSource;
 import dev.weft.agent.announcement.OwnAddresses;
 import dev.weft.agent.announcement.OwnAnnouncement;
@@ -173,12 +174,12 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         parts.reconciler().onUnderlayChange(() -> {
             checkAddressesSoon();
             routesSoon.ask();
-        });
+namesSoon.ask(); });
         parts.reconciler().onStatusChange(() -> {
             announceNow.ask();
             namesSoon.ask();
             stateNow.ask();
-        });
+routesSoon.ask(); });
         parts.reconciler().onPaths(path -> {
             unreached = path.unreached();
             parts.hints().see(path);

@@ -184,8 +184,7 @@ public final class AgentLauncher {
                 new HostKeyPublisher(config.sshHostKey(), plane::governance),
                 () -> network.links().stream()
                         .filter(link -> link.name().equals(config.interfaceName()))
-                        .findFirst(),
-                health);
+                        .findFirst(), network::links, health);
     }
 
     private static NodePlane open(AgentPaths paths, AgentConfig config) {
@@ -208,7 +207,7 @@ public final class AgentLauncher {
         Histogram passes = new Histogram(0.005, 0.01, 0.02, 0.05, 0.1, 0.25, 0.5, 1, 2.5);
         reconciler.onPass(millis -> passes.add(millis / 1e3));
         Uplink uplink = new Uplink(
-                () -> settings.exit().get() != null, () -> plane.snapshot().view(), clock);
+                () -> settings.exit().get() != null, plane::snapshot, clock);
         PlaneKeeper keeper = new PlaneKeeper(
                 plane, config.planes(), paths.stateFolder(), uplink, () -> Instant.ofEpochSecond(clock.epochSeconds()));
         return new AgentDaemon.Parts(

@@ -1,5 +1,7 @@
 package dev.weft.agent.daemon;
 
+import dev.weft.agent.routing.RouteChoices;
+import java.util.function.UnaryOperator;
 import dev.weft.agent.diagnosis.RoutingFindings;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.finding.Health;
@@ -57,7 +59,11 @@ record LocalRouting(
         reconciler.settings().exit().set(exit);
     }
 
-    @Override
+    @Override public RouteChoices choices() { return reconciler.settings().choices().get(); }
+
+@Override public void choose(UnaryOperator<RouteChoices> change) { reconciler.settings().choices().change(change); }
+
+@Override
     public void catchUp() {
         reconciler.passNow();
     }

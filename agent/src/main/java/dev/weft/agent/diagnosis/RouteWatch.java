@@ -1,5 +1,7 @@
 package dev.weft.agent.diagnosis;
 
+import java.net.Inet6Address;
+import dev.weft.controlplane.routing.LostAddresses;
 import dev.weft.agent.os.CommandException;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.MachineException;
@@ -108,7 +110,7 @@ public final class RouteWatch {
                 if (address != null
                         && member.status().isPresent()
                         && !member.equals(self)
-                        && !silent.contains(member.id())
+                        && !silent.contains(member.id()) && (address instanceof Inet6Address || address.equals(LostAddresses.reaching(member, self.id(), view)))
                         && !network.sourceTo(address).equals(Optional.of(source))) {
                     diverted.put(member, address);
                 }
@@ -124,10 +126,10 @@ public final class RouteWatch {
         return overlap(view);
     }
 
-    /** A route inside the range that no member is behind yet. */
+    /** A route inside the IPv6 range that no member is behind yet. */
     private Result overlap(View view) {
         List<IpPrefix> ranges = List.of(
-                IpPrefix.parse(view.ipv4Range().toString()),
+                
                 new IpPrefix(view.ipv6Range().first(), Ipv6Range.PREFIX_LENGTH));
         List<Route> routes = network.routes();
         try {

@@ -36,7 +36,9 @@ public final class NameService implements AutoCloseable {
     private final HostKeyPublisher hostKey;
     private final Supplier<Optional<Link>> meshInterface;
     private final DnsServer server = new DnsServer(Upstream.ofThisMachine(Clock.system()), Clock.system());
-    private final Health.Part findings;
+    private final Supplier<List<Link>> links;
+private final ExitForwarder toExit = new ExitForwarder(Clock.system());
+private final Health.Part findings;
     private boolean gone;
 
     /**
@@ -48,8 +50,8 @@ public final class NameService implements AutoCloseable {
             HostsKeeper hosts,
             @Nullable MachineNames machine,
             HostKeyPublisher hostKey,
-            Supplier<Optional<Link>> meshInterface,
-            Health health) {
+            Supplier<Optional<Link>> meshInterface, Supplier<List<Link>> links, Health health) {
+this.links = links;
         this.findings = health.register();
         this.hosts = hosts;
         this.machine = machine;
@@ -69,6 +71,7 @@ public final class NameService implements AutoCloseable {
         }
         try {
             serve(snapshot, duties, meshInterface.get().orElse(null));
+toExit.update(snapshot, duties, links);
         } catch (MachineException e) {
             LOG.debug("cannot read the mesh interface", e);
         }
@@ -106,7 +109,7 @@ public final class NameService implements AutoCloseable {
     /** What keeps the resolver from answering this machine's programs, and SSH from knowing the members. */
     private List<Finding> currentFindings() {
         List<Finding> found = new ArrayList<>(List.of(
-                Code.RESOLVER_PORT_TAKEN.found(server.problem()), Code.SSH_KEY_UNUSABLE.found(hostKey.problem())));
+                Code.RESOLVER_PORT_TAKEN.found(server.problem()), Code.RESOLVER_PORT_TAKEN.found(toExit.problem()), Code.SSH_KEY_UNUSABLE.found(hostKey.problem())));
         if (machine != null) {
             found.add(Code.RESOLVER_UNREGISTERED.found(machine.resolved().problem()));
             found.add(Code.DNS_OVER_TLS_SUSPENDED.found(machine.resolved().lostTls()));
@@ -122,13 +125,12 @@ public final class NameService implements AutoCloseable {
             machine.resolved().update(null, null);
             machine.knownHosts().remove(snapshot.view().network());
         }
-        hosts.remove(snapshot);
-        server.close();
+        hosts.remove(snapshot); close();
     }
 
     /** Stops the resolver, and leaves the files as they are. */
     @Override
     public void close() {
-        server.close();
+        server.close(); toExit.close();
     }
 }

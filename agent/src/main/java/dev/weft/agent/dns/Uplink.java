@@ -1,5 +1,7 @@
 package dev.weft.agent.dns;
 
+import dev.weft.controlplane.routing.LostAddresses;
+import dev.weft.controlplane.Snapshot;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.UnderlayUser;
 import dev.weft.controlplane.View;
@@ -26,11 +28,11 @@ public final class Uplink implements Underlay {
     private final UplinkResolver resolver;
 
     /** @param usesExit whether an exit is chosen, working or not */
-    public Uplink(BooleanSupplier usesExit, Supplier<View> view, Clock clock) {
+    public Uplink(BooleanSupplier usesExit, Supplier<Snapshot> snapshot, Clock clock) {
         this.usesExit = usesExit;
         this.resolver = new UplinkResolver(
                 new ResolverFiles(Path.of("/")),
-                address -> !isOwn(address) && !isInMesh(address, view.get()),
+                address -> !isOwn(address) && !isInMesh(address, snapshot.get()),
                 servers -> new Upstream(() -> servers, Upstream.PORT, this, clock)::ask,
                 SYSTEM::resolve,
                 clock);
@@ -76,9 +78,9 @@ public final class Uplink implements Underlay {
         }
     }
 
-    private static boolean isInMesh(InetAddress address, View view) {
-        return address instanceof Inet4Address ipv4
-                ? view.ipv4Range().contains(ipv4)
-                : view.ipv6Range().contains((Inet6Address) address);
-    }
+    /** The machine's own network may lie in the mesh's range, so only the members' addresses count. */
+private static boolean isInMesh(InetAddress address, Snapshot snapshot) {
+View view = snapshot.view();
+return view.members().stream().anyMatch(member -> address.equals(member.meshIp6()) || address.equals(LostAddresses.reaching(member, snapshot.self(), view)));
+}
 }

@@ -39,7 +39,7 @@ public record KnownMember(
                 Arrays.stream(MemberStatus.values())
                         .anyMatch(status -> status.isPresent() && status.word().equals(member.status())),
                 Instant.parse(member.since()),
-                Endpoint.parseAddress(member.meshIp4() == null ? member.meshIp6() : member.meshIp4()),
+                Endpoint.parseAddress(member.meshAddress()),
                 addresses(member.endpoints().stream().map(Endpoint::parse).toList()));
     }
 

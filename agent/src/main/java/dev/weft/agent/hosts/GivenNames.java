@@ -30,7 +30,7 @@ public final class GivenNames {
 
     private GivenNames() {}
 
-    static List<NamedHost> of(View view) {
+    public static List<NamedHost> of(View view) {
         return view.facts().of(TOPIC).stream().map(Fact::value).toList();
     }
 

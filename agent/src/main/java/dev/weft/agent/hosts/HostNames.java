@@ -1,5 +1,7 @@
 package dev.weft.agent.hosts;
 
+import java.net.Inet4Address;
+import dev.weft.controlplane.routing.LostAddresses;
 import dev.weft.agent.wireguard.RelayPorts;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
@@ -94,7 +96,7 @@ public record HostNames(
 
     /**
      * The members' names for this node's machine. Omits an IPv6 address if either end lacks IPv6, or if a firewall or
-     * relay on the path drops it, because programs would try that address first.
+     * relay on the path drops it, because programs would try that address first. Omits an IPv4 address that either end has lost to another network.
      */
     public static HostNames of(Snapshot snapshot) {
         View view = snapshot.view();
@@ -102,8 +104,7 @@ public record HostNames(
                 .map(self -> Service.carriesIpv6(self.services()))
                 .orElse(true);
         return of(
-                view,
-                member -> member.meshIp4() == null
+                view, member -> LostAddresses.reaching(member, snapshot.self(), view) instanceof Inet4Address, member -> member.meshIp4() == null
                         || (hasIpv6
                                 && Service.carriesIpv6(member.services())
                                 && !snapshot.reach().ipv4Only().contains(member.id())
@@ -128,7 +129,7 @@ public record HostNames(
 
     /** The names of the members in a view. */
     public static HostNames of(View view) {
-        return of(view, member -> true);
+        return of(view, member -> true, member -> true);
     }
 
     /** Each member's shorter name, such as {@code node2.weft}, by its id. */
@@ -146,7 +147,7 @@ public record HostNames(
                 .toList();
     }
 
-    private static HostNames of(View view, Predicate<Member> isReachedByIpv6) {
+    private static HostNames of(View view, Predicate<Member> isReachedByIpv4, Predicate<Member> isReachedByIpv6) {
         // A newcomer has no tunnel before it has a name, and its short id would change the hosts file a second time.
         List<Member> members = named(view).stream().filter(Member::hasAnnounced).toList();
         ReservedNames reserved = ReservedNames.in(view);
@@ -161,7 +162,7 @@ public record HostNames(
                         .add(label);
             }
             List<InetAddress> addresses = new ArrayList<>();
-            if (member.meshIp4() != null) {
+            if (member.meshIp4() != null && isReachedByIpv4.test(member)) {
                 addresses.add(member.meshIp4());
             }
             if (isReachedByIpv6.test(member)) {

@@ -1,5 +1,6 @@
 package dev.weft.agent.hosts;
 
+import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.IpPrefix;
 import java.net.InetAddress;
 import java.util.List;
@@ -22,7 +23,10 @@ public record NameDuties(
      */
     public static final int DNS_PORT = 61053;
 
-    public static final NameDuties NONE = new NameDuties(List.of(), List.of(), null);
+    /** Where the agent takes the questions that are sent by IPv4, while it reaches its exit by IPv6 only. */
+public static final InetAddress LOOPBACK = Endpoint.parseAddress("127.0.0.1");
+
+public static final NameDuties NONE = new NameDuties(List.of(), List.of(), null);
 
     public NameDuties {
         guests = List.copyOf(guests);

@@ -32,7 +32,10 @@ final class InterfaceDiff {
     /** Set its MTU and addresses, and bring it up. */
     final List<Step> link = new ArrayList<>();
 
-    /** @param narrowsFirst whether peers lose addresses in a step of their own, because a table changes in between */
+    /** Remove the addresses that stay with another prefix length, once other routes have taken over from theirs. */
+final List<Step> formerPrefixes = new ArrayList<>();
+
+/** @param narrowsFirst whether peers lose addresses in a step of their own, because a table changes in between */
     InterfaceDiff(DesiredInterface desired, ActualInterface actual, PeerPolicy policy, boolean narrowsFirst) {
         InterfaceConfig config = desired.config();
         if (!actual.exists()) {
@@ -51,13 +54,14 @@ final class InterfaceDiff {
         }
         for (IpPrefix address : actual.addresses()) {
             if (!desired.addresses().contains(address)) {
-                link.add(new Step.RemoveAddress(address));
+                boolean stays = address.isIpv4() && desired.addresses().stream().map(IpPrefix::address).anyMatch(address.address()::equals);
+(stays ? formerPrefixes : link).add(new Step.RemoveAddress(address));
             }
         }
         for (IpPrefix address : desired.addresses()) {
             if (!actual.addresses().contains(address)) {
                 link.add(new Step.AddAddress(address));
-            } else if (actual.up() && !actual.routes().contains(address.network())) {
+            } else if (actual.up() && !address.isHost() && !actual.routes().contains(address.network())) {
                 // Adding an address or bringing the link up creates the route automatically.
                 link.add(new Step.AddRoute(address));
             }

@@ -77,8 +77,10 @@ public record Ownership(List<Footprint> footprints, List<IpPrefix> mesh, List<Ip
                             .anyMatch(own -> route.table() == own.routesTable() || route.table() == own.exitTable()));
         } else if (!route.isUnreachable() && guests.stream().anyMatch(range -> range.contains(destination))) {
             return Optional.of(interfaces().get(route.device()) == Feature.GUESTS ? Feature.GUESTS : Feature.ROUTING);
-        }
-        boolean isOfMember = destination.equals(IpPrefix.host(destination.address()))
+        } else if (footprints.stream().anyMatch(own -> route.metric() == own.sharingMetric())) {
+return Optional.of(Feature.MESH);
+}
+boolean isOfMember = destination.equals(IpPrefix.host(destination.address()))
                 && mesh.stream().anyMatch(range -> range.contains(destination));
         return Optional.of(Feature.HOST_ROUTES)
                 .filter(any -> isOfMember && route.metric() == (route.isUnreachable() ? 0 : Footprint.METRIC));

@@ -1,5 +1,6 @@
 package dev.weft.agent.reconcile;
 
+import java.util.stream.Collectors;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.machine.Machine;
@@ -23,7 +24,12 @@ final class HostNetwork {
     /** A router's routes change all the time, and there may be very many. */
     static final long MIN_REFRESH_INTERVAL_MILLIS = 5_000;
 
-    /** No event reports a smaller path MTU, so the kernel is polled for the values it has learned. */
+    /** A machine with few routes may be a laptop, whose user waits for the mesh after each move. */
+private static final long QUICK_REFRESH_INTERVAL_MILLIS = 1_000;
+
+private static final int MAX_ROUTES_FOR_QUICK_REFRESH = 64;
+
+/** No event reports a smaller path MTU, so the kernel is polled for the values it has learned. */
     static final long PATH_MTU_POLL_MILLIS = 30_000;
 
     static final int MAX_PATHS = 32;
@@ -48,7 +54,8 @@ final class HostNetwork {
 
     private long pathMtuPolledMillis = Long.MIN_VALUE / 2;
     private Set<String> ownInterfaces = Set.of();
-    private List<IpPrefix> onLink = List.of();
+    private Set<IpPrefix> addresses = Set.of();
+private List<IpPrefix> onLink = List.of();
     private List<Route> routes = List.of();
     private List<IpPrefix> widestRoutes = List.of();
 
@@ -100,7 +107,10 @@ final class HostNetwork {
         }
     }
 
-    /** The networks of all addresses but those of the interface itself. */
+    /** The addresses of the other interfaces, as single hosts. */
+Set<IpPrefix> addresses() { refreshIfChanged(); return addresses; }
+
+/** The networks of all addresses but those of the interface itself. */
     List<IpPrefix> onLink() {
         refreshIfChanged();
         return onLink;
@@ -126,7 +136,8 @@ final class HostNetwork {
 
     private void refreshIfChanged() {
         long now = clock.monotonicMillis();
-        if (changed && now - refreshedMillis >= MIN_REFRESH_INTERVAL_MILLIS) {
+        long interval = routes.size() > MAX_ROUTES_FOR_QUICK_REFRESH ? MIN_REFRESH_INTERVAL_MILLIS : QUICK_REFRESH_INTERVAL_MILLIS;
+if (changed && now - refreshedMillis >= interval) {
             changed = false;
             refreshedMillis = now;
             isPathMtuStale = true;
@@ -151,12 +162,14 @@ final class HostNetwork {
                     .limit(MAX_ROUTES_SEARCHED)
                     .toList();
             mtu = UnderlayRoutes.mtu(links, all, interfaceName);
-            onLink = links.stream()
+            List<IpPrefix> held = links.stream()
                     .filter(link ->
                             link.up() && !link.loopback() && !link.name().equals(interfaceName))
                     .flatMap(link -> link.addresses().stream())
                     .filter(prefix -> !prefix.address().isLinkLocalAddress())
-                    .map(IpPrefix::network)
+                    .toList();
+addresses = held.stream().map(own -> IpPrefix.host(own.address())).collect(Collectors.toSet());
+onLink = held.stream().map(IpPrefix::network)
                     .distinct()
                     .sorted()
                     .toList();

@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out, before the agent's first change, which interfaces are its own, and that its ranges are free. */
+/** Finds out, before the agent's first change, which interfaces are its own, and that its IPv6 range is free. */
 final class InterfaceGuard {
     private final Machine machine;
     private final LocalSettings settings;
@@ -77,7 +77,7 @@ final class InterfaceGuard {
         }
     }
 
-    /** @throws MachineException when the interface is not ours, or a mesh range is in use on this machine */
+    /** @throws MachineException when the interface is not ours, or the IPv6 range is in use on this machine */
     void check(Snapshot snapshot, ActualInterface actual) {
         if (!isOurs(snapshot, actual)) {
             throw new MachineException(
@@ -91,8 +91,8 @@ final class InterfaceGuard {
         }
         if (!rangesChecked) {
             Ownership own = ownership(snapshot.view());
-            RouteOverlap.check(
-                    own.mesh(),
+            // That range follows from the network's id, so no other network has it by chance.
+RouteOverlap.check(own.mesh().stream().filter(range -> !range.isIpv4()).toList(),
                     machine.routes().stream()
                             .filter(route -> !own.interfaces().containsKey(route.device()))
                             .toList(),

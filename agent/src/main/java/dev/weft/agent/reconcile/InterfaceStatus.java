@@ -1,5 +1,6 @@
 package dev.weft.agent.reconcile;
 
+import dev.weft.controlplane.routing.LostAddresses;
 import dev.weft.agent.reconcile.tunnel.StandingWish;
 import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.controlplane.Service;
@@ -16,13 +17,14 @@ import org.jspecify.annotations.Nullable;
  * @param routing null before the first pass
  * @param wish the tunnels that this machine needs to be standing; null before the first pass
  * @param skipped human-readable reasons why members with invalid records have no peer
+ * @param lostAddresses in the words of {@link LostAddresses}
  */
 public record InterfaceStatus(
         Applied applied,
         Rules rules,
         @Nullable RoutingStatus routing,
         @Nullable StandingWish wish,
-        List<String> skipped) {
+        List<String> skipped, String lostAddresses) {
     /** Whether this machine enforces the rules that bind it. */
     public enum Rules {
         /** No rules bind it, and it could enforce some. */
@@ -39,6 +41,7 @@ public record InterfaceStatus(
         if (rules != Rules.UNABLE) {
             attributes.put(Service.MESH_RULES, rules == Rules.ENFORCED ? Service.RULES_ENFORCED : Service.RULES_ABLE);
         }
-        return attributes;
+        if (!lostAddresses.isEmpty()) { attributes.put(LostAddresses.ATTRIBUTE, lostAddresses); }
+return attributes;
     }
 }

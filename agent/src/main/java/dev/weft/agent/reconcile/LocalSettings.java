@@ -26,6 +26,7 @@ public final class LocalSettings {
     private final int guestPort;
     private final SettingsRules rules;
     private final ExitChoice exit;
+private final RouteChoicesFile choices;
     private final GuestsKey guestsKey;
 
     private InterfaceConfig mesh;
@@ -45,6 +46,7 @@ public final class LocalSettings {
         this.guestPort = guestPort;
         this.rules = rules;
         this.exit = new ExitChoice(stateFolder);
+this.choices = new RouteChoicesFile(stateFolder);
         this.guestsKey = new GuestsKey(mesh.privateKeyFile().resolveSibling(IdentityKeys.GUESTS_FILE));
     }
 
@@ -60,7 +62,9 @@ public final class LocalSettings {
         return exit;
     }
 
-    public GuestsKey guestsKey() {
+    public RouteChoicesFile choices() { return choices; }
+
+public GuestsKey guestsKey() {
         return guestsKey;
     }
 
@@ -118,6 +122,6 @@ public final class LocalSettings {
     }
 
     synchronized Inputs.Settings current() {
-        return new Inputs.Settings(mesh, guests, controlPort, guestPort, exit.get(), UnderlayUser.id());
+        return new Inputs.Settings(mesh, guests, controlPort, guestPort, exit.get(), choices.get(), UnderlayUser.id());
     }
 }

@@ -1,5 +1,6 @@
 package dev.weft.agent.reconcile;
 
+import dev.weft.controlplane.routing.Ranges;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.kernel.ActualInterface;
@@ -46,7 +47,7 @@ final class RoutingReport {
                 layout.topology(),
                 carriers,
                 layout.carriers().keySet().stream().filter(layout::isLocal).collect(Collectors.toSet()),
-                exit != null && hasRoute(Offer.EXIT.range()) ? exit.addresses().get(0) : null,
+                result.isInPlace(Feature.ROUTING) ? layout.preferredHosts() : List.of(), layout.inputs().host().essentials(), exit != null && hasRoute(Offer.EXIT.range()) ? exit.addresses().get(0) : null,
                 result.isInPlace(Feature.ROUTING),
                 gateway(),
                 ForwardingFaults.of(layout.inputs().topology(), layout.disconnected(), this::cause));
@@ -112,7 +113,9 @@ final class RoutingReport {
                     "this machine forwards nothing, because it cannot use nftables; if nft is missing: "
                             + InstallHint.of("nft")));
         }
-        layout.disconnected()
+        layout.inputs().settings().choices().preferred().stream().filter(host -> layout.inputs().host().essentials().contains(host))
+.forEach(host -> findings.add(Code.PREFERENCE_IGNORED.found(Ranges.text(host) + " stays in the local network, because it is this machine's gateway or its own address")));
+layout.disconnected()
                 .forEach(
                         route -> findings.add(
                                 Code.NETWORK_UNREACHABLE.found(

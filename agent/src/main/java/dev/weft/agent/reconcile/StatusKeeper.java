@@ -50,7 +50,7 @@ final class StatusKeeper {
 
     private InterfaceStatus before(String decisions) {
         return new InterfaceStatus(
-                new Applied(decisions, "", hasOwnRules, false), withoutRules(), null, null, List.of());
+                new Applied(decisions, "", hasOwnRules, false), withoutRules(), null, null, List.of(), "");
     }
 
     private InterfaceStatus.Rules withoutRules() {
@@ -82,7 +82,9 @@ final class StatusKeeper {
                 .ifPresent(reason -> findings.add(
                         Code.RELAY_FAILED.found("this relay cannot pass on the members' tunnels: " + reason)));
         findings.addAll(routing.findings(() -> RouterAdvertisements.local().endedByForwarding(List.of())));
-        fileFailures.forEach(failure -> findings.add(Code.ROUTING_FAILED.found(failure)));
+        CollisionReport collision = new CollisionReport(result.desired().routing());
+findings.addAll(collision.findings());
+fileFailures.forEach(failure -> findings.add(Code.ROUTING_FAILED.found(failure)));
 
         boolean isBound = !result.desired().access().equals(AccessTable.NONE);
         InterfaceStatus.Rules bound =
@@ -92,7 +94,7 @@ final class StatusKeeper {
                 isBound ? bound : withoutRules(),
                 routing.status(),
                 wish,
-                result.desired().mesh().skipped());
+                result.desired().mesh().skipped(), collision.announced());
         readBack.set(findings).forEach(finding -> log(finding, result));
         interrupted.clear();
     }

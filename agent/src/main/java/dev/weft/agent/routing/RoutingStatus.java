@@ -1,5 +1,6 @@
 package dev.weft.agent.routing;
 
+import java.util.List;
 import dev.weft.agent.hosts.NameDuties;
 import dev.weft.agent.hosts.NamedHost;
 import dev.weft.controlplane.identity.IpPrefix;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param topology the routes and guests that it takes part in
  * @param carriers the router of each range that leads into the mesh
  * @param local the ranges of other routers that its own networks win against
+ * @param preferred the hosts that it reaches through a router in spite of that
+ * @param essentials its own addresses and those of its gateways, which never lead into the mesh
  * @param exit the exit's address while the default route leads there; otherwise null
  * @param isSetUp whether its rules, routes and table are all as desired
  * @param gateway null unless it receives guests
@@ -24,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public record RoutingStatus(
         Topology topology,
         Map<IpPrefix, NodeId> carriers,
-        Set<IpPrefix> local,
+        Set<IpPrefix> local, List<IpPrefix> preferred, Set<IpPrefix> essentials,
         @Nullable InetAddress exit,
         boolean isSetUp,
         @Nullable Gateway gateway,
@@ -40,7 +43,7 @@ public record RoutingStatus(
                 topology.guests().entrySet().stream()
                         .map(guest -> new NamedHost(
                                 guest.getKey().name(),
-                                guest.getValue().stream().map(IpPrefix::address).toList()))
+                                guest.getValue().stream().filter(address -> !essentials.contains(address)).map(IpPrefix::address).toList()))
                         .toList(),
                 Stream.concat(
                                 topology.addresses(topology.ownGuests()).stream(),

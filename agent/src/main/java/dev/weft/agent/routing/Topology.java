@@ -1,5 +1,6 @@
 package dev.weft.agent.routing;
 
+import java.util.Set;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
@@ -66,7 +67,12 @@ public record Topology(
         return new Topology(self, mesh, guestRanges, List.of(), Map.of());
     }
 
-    /** The networks that this machine routes; not its exit. */
+    /** Without the routes of other members to these ranges. */
+public Topology without(Set<IpPrefix> declined) {
+return new Topology(self, mesh, guestRanges, routes.stream().filter(route -> route.router().equals(self) || !declined.contains(route.offer().range())).toList(), guests);
+}
+
+/** The networks that this machine routes; not its exit. */
     public List<Offer> ownRoutes() {
         return own().filter(offer -> !offer.isExit()).toList();
     }

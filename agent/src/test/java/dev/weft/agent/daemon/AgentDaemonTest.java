@@ -102,7 +102,7 @@ class AgentDaemonTest {
                                 new HostsKeeper(folder.resolve("hosts"), folder.resolve("run/hosts"), Clock.system()),
                                 null,
                                 new HostKeyPublisher(null, controlPlane::governance),
-                                Optional::empty,
+                                Optional::empty, List::of,
                                 health),
                         new EndpointHints(
                                 List::of,

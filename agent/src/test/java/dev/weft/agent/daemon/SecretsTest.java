@@ -96,7 +96,7 @@ class SecretsTest {
                                 new HostsKeeper(null, state, Clock.system()),
                                 null,
                                 new HostKeyPublisher(null, plane::governance),
-                                Optional::empty,
+                                Optional::empty, List::of,
                                 health),
                         new EndpointHints(
                                 List::of,

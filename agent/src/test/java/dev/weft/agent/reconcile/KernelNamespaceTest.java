@@ -114,7 +114,7 @@ class KernelNamespaceTest {
         node.run("ip", "link", "set", "farlan0", "down");
         fake.setCarrier("lan0", false);
 
-        Route dead = new Route(Role.OWN_LAN.lan(), "lan0", TableRoute.MAIN, false);
+        Route dead = new Route(Role.OWN_LAN.lan(), "lan0", TableRoute.MAIN, false, 0, null);
         assertThat(fake.routes()).contains(dead);
         Eventually.within(
                 5_000, "the route has no carrier", () -> node.network().routes().contains(dead));

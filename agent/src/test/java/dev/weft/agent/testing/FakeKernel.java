@@ -1,5 +1,6 @@
 package dev.weft.agent.testing;
 
+import dev.weft.controlplane.Endpoint;
 import dev.weft.agent.os.CommandException;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.MachineException;
@@ -68,7 +69,8 @@ public final class FakeKernel implements NetworkState, CommandRunner {
     private int generation;
     private int lastIndex;
     private final Map<TableRoute, InetAddress> sources = new HashMap<>();
-    private boolean forwardsEverywhere;
+    private final Map<TableRoute, InetAddress> gateways = new HashMap<>();
+private boolean forwardsEverywhere;
     private Consumer<NetworkChange> watcher = change -> {};
 
     private final class Device {
@@ -273,7 +275,7 @@ public final class FakeKernel implements NetworkState, CommandRunner {
     private void connect(String name) {
         for (IpPrefix address : device(name).addresses) {
             TableRoute route = connected(address, name);
-            if (device(name).isUp && routes.stream().noneMatch(entry -> entry.equals(route))) {
+            if (device(name).isUp && !(address.isIpv4() && address.isHost()) && routes.stream().noneMatch(entry -> entry.equals(route))) {
                 routes.add(route);
             }
         }
@@ -314,6 +316,7 @@ public final class FakeKernel implements NetworkState, CommandRunner {
         routes.removeIf(same);
         routes.add(route);
         sources.compute(route, (key, before) -> source);
+gateways.compute(route, (key, before) -> after(words, "via").map(Endpoint::parseAddress).orElse(null));
     }
 
     private boolean mayBeSource(@Nullable InetAddress source) {
@@ -403,7 +406,7 @@ public final class FakeKernel implements NetworkState, CommandRunner {
         return routes.stream()
                 .filter(route -> !route.isUnreachable())
                 .map(route -> new Route(
-                        route.destination(), route.device(), route.table(), device(route.device()).hasCarrier))
+                        route.destination(), route.device(), route.table(), device(route.device()).hasCarrier, route.metric(), gateways.get(route)))
                 .toList();
     }
 

@@ -1,5 +1,7 @@
 package dev.weft.agent.testing;
 
+import dev.weft.agent.routing.RouteChoices;
+import java.util.function.UnaryOperator;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.http.routing.RoutingMachine;
 import dev.weft.agent.routing.RoutingStatus;
@@ -9,10 +11,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A machine that only remembers which exit was chosen. */
+/** A machine that only remembers what was chosen. */
 public final class FakeRouting implements RoutingMachine {
     public volatile Map<PublicKey32, Long> guestHandshakes = Map.of();
     private volatile @Nullable NodeId exit;
+private RouteChoices choices = RouteChoices.NONE;
 
     @Override
     public @Nullable RoutingStatus status() {
@@ -39,7 +42,11 @@ public final class FakeRouting implements RoutingMachine {
         exit = chosen;
     }
 
-    @Override
+    @Override public synchronized RouteChoices choices() { return choices; }
+
+@Override public synchronized void choose(UnaryOperator<RouteChoices> change) { choices = change.apply(choices); }
+
+@Override
     public void catchUp() {}
 
     @Override

@@ -36,7 +36,10 @@ public record IpPrefix(InetAddress address, int prefixLength) implements Compara
         return new IpPrefix(address, address.getAddress().length * Byte.SIZE);
     }
 
-    public boolean isIpv4() {
+    /** Whether it holds a single address. */
+public boolean isHost() { return equals(host(address)); }
+
+public boolean isIpv4() {
         return address instanceof Inet4Address;
     }
 

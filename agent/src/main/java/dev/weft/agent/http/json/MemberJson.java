@@ -1,5 +1,6 @@
 package dev.weft.agent.http.json;
 
+import dev.weft.controlplane.routing.LostAddresses;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param since RFC 3339, by the clock of the node that recorded the status
  * @param meshIp4 null when the range has no address left
  * @param meshIp6 address inside the mesh
+ * @param meshAddress the one of these two at which the responding node reaches it
  * @param wireguardKey base64
  * @param endpoints {@code ADDRESS:PORT}, best first
  * @param services the services that it offers
@@ -40,7 +42,7 @@ public record MemberJson(
         long incarnation,
         String since,
         @Nullable String meshIp4,
-        String meshIp6,
+        String meshIp6, String meshAddress,
         String wireguardKey,
         List<String> endpoints,
         List<ServiceJson> services,
@@ -52,8 +54,8 @@ public record MemberJson(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> tags,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long ephemeralSeconds) {
 
-    /** An older agent omits the role. */
-    public MemberJson {
+    /** An older agent omits the role and the choice of address. */ public MemberJson {
+meshAddress = Objects.requireNonNullElse(meshAddress, Objects.requireNonNullElse(meshIp4, meshIp6));
         role = Objects.requireNonNullElse(role, (admin ? Role.ADMIN : Role.MEMBER).word());
         tags = Objects.requireNonNullElse(tags, List.of());
     }
@@ -70,7 +72,7 @@ public record MemberJson(
                 member.incarnation(),
                 member.since().toString(),
                 meshIp4 == null ? null : meshIp4.getHostAddress(),
-                member.meshIp6().getHostAddress(),
+                member.meshIp6().getHostAddress(), LostAddresses.reaching(member, snapshot.self(), snapshot.view()).getHostAddress(),
                 member.wireguardKey().toString(),
                 member.endpoints().stream().map(Endpoint::toString).toList(),
                 member.services().stream().map(ServiceJson::of).toList(),

@@ -1,5 +1,6 @@
 package dev.weft.agent.http.json;
 
+import java.util.Objects;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -7,9 +8,11 @@ import org.jspecify.annotations.Nullable;
  * The offered routes and exits.
  *
  * @param exit the exit that this machine has chosen; null for none
+ * @param declined the ranges and addresses that this machine has declined
+ * @param preferred the hosts for which it prefers a route to its own network
  * @param notes what keeps any of this from working
  */
-public record RoutesJson(List<RouteJson> routes, @Nullable NamedNodeJson exit, List<String> notes) {
+public record RoutesJson(List<RouteJson> routes, @Nullable NamedNodeJson exit, List<String> declined, List<String> preferred, List<String> notes) {
     public static final String UNAPPROVED = "unapproved";
     public static final String CARRYING = "carrying";
     /** It would take over from the router that carries the range. */
@@ -22,6 +25,10 @@ public record RoutesJson(List<RouteJson> routes, @Nullable NamedNodeJson exit, L
     public static final String BLOCKED = "blocked";
     public static final String OWN = "own";
     public static final String LOCAL = "local";
+public static final String DECLINED = "declined";
+
+/** An older agent omits the choices. */
+public RoutesJson { declined = Objects.requireNonNullElse(declined, List.of()); preferred = Objects.requireNonNullElse(preferred, List.of()); }
 
     /**
      * One member's offer.

@@ -1,5 +1,8 @@
 package dev.weft.agent.http.routing;
 
+import java.util.Objects;
+import dev.weft.agent.routing.RouteChoices;
+import java.util.function.UnaryOperator;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.RoutesJson;
@@ -44,7 +47,8 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
         if (!routes.isEmpty()) {
             OldMembers.routingNote(view).ifPresent(notes::add);
         }
-        return new RoutesJson(routes, exit == null ? null : NamedNodeJson.of(exit, view), notes);
+        RouteChoices choices = machine.choices();
+return new RoutesJson(routes, exit == null ? null : NamedNodeJson.of(exit, view), choices.declined().stream().map(Ranges::text).toList(), choices.preferred().stream().map(Ranges::text).toList(), notes);
     }
 
     /** Signs what {@link #offer}, {@link #approve} or {@link #remove} has returned. */
@@ -92,7 +96,7 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
                 : ForwardingFaults.statedBy(route.router(), snapshot.view());
         if (!route.isApproved()) {
             return RoutesJson.UNAPPROVED;
-        } else if (!route.router().equals(self)
+        } else if (!route.router().equals(self) && machine.choices().declined().contains(range)) { return routing != null && routing.isSetUp() ? RoutesJson.DECLINED : RoutesJson.PENDING; } else if (!route.router().equals(self)
                 && routing != null
                 && routing.local().contains(range)) {
             return RoutesJson.LOCAL;
@@ -135,7 +139,16 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
         return listAfterChange();
     }
 
-    private RoutePlan plan() {
+    public RoutesJson decline(@Nullable String range) { return choose(choices -> choices.declining(Objects.requireNonNullElse(range, ""), controlPlane.snapshot())); }
+
+public RoutesJson prefer(@Nullable String host) { return choose(choices -> choices.preferring(Objects.requireNonNullElse(host, ""), controlPlane.snapshot())); }
+
+/** @param range null for all choices */
+public RoutesJson reset(@Nullable String range) { return choose(choices -> range == null ? RouteChoices.NONE : choices.resetting(range, controlPlane.snapshot().view())); }
+
+private RoutesJson choose(UnaryOperator<RouteChoices> change) { machine.choose(change); return listAfterChange(); }
+
+private RoutePlan plan() {
         Snapshot snapshot = controlPlane.snapshot();
         return new RoutePlan(snapshot.view(), snapshot.self());
     }

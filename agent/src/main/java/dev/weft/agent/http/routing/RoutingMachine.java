@@ -1,5 +1,7 @@
 package dev.weft.agent.http.routing;
 
+import dev.weft.agent.routing.RouteChoices;
+import java.util.function.UnaryOperator;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.controlplane.identity.NodeId;
@@ -27,7 +29,11 @@ public interface RoutingMachine {
     /** Chooses an exit, or none. */
     void useExit(@Nullable NodeId exit);
 
-    /** Returns once the kernel has followed the latest decisions as far as it can. */
+    RouteChoices choices();
+
+void choose(UnaryOperator<RouteChoices> change);
+
+/** Returns once the kernel has followed the latest decisions as far as it can. */
     void catchUp();
 
     long epochSeconds();

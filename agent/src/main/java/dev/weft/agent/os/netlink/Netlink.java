@@ -52,8 +52,7 @@ public final class Netlink implements NetworkState {
                 .map(RouteMessage.OfLink.class::cast)
                 .collect(Collectors.toMap(RouteMessage.OfLink::index, RouteMessage.OfLink::name, (one, other) -> one));
         return routes(0)
-                .map(route -> new Route(
-                        route.destination(), names.getOrDefault(route.index(), ""), route.table(), route.hasCarrier()))
+                .map(route -> route.through(names.getOrDefault(route.index(), "")))
                 .toList();
     }
 
@@ -130,7 +129,7 @@ public final class Netlink implements NetworkState {
                             one,
                             routes(one.index())
                                     .map(route ->
-                                            new Route(route.destination(), name, route.table(), route.hasCarrier()))
+                                            route.through(name))
                                     .toList()));
         } catch (NetlinkException e) {
             // The interface may vanish between two requests. The kernel returns ERANGE for an invalid interface name.

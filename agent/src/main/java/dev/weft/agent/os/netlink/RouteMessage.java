@@ -24,6 +24,7 @@ sealed interface RouteMessage {
     int LINK_NAME = 3;
     int ROUTE_TO = 1;
     int ROUTE_OUT = 4;
+int ROUTE_GATEWAY = 5;
     int ROUTE_METRIC = 6;
     int ROUTE_SOURCE = 7;
 
@@ -86,8 +87,8 @@ sealed interface RouteMessage {
             int table,
             int mtu,
             int metric,
-            boolean hasCarrier)
-            implements RouteMessage {}
+            boolean hasCarrier, Optional<InetAddress> gateway) implements RouteMessage {
+Route through(String device) { return new Route(destination, device, table, hasCarrier, metric, gateway.orElse(null)); } }
 
     /** Reads one message. */
     static Optional<RouteMessage> read(NetlinkMessage message) {
@@ -336,7 +337,7 @@ sealed interface RouteMessage {
                         table(message, attributes),
                         mtu(attributes),
                         !range.isIpv4() && metric == DEFAULT_IPV6_METRIC ? 0 : metric,
-                        !isLinkDown));
+                        !isLinkDown, prefix(message, attributes.get(ROUTE_GATEWAY), 0).map(IpPrefix::address)));
     }
 
     private static Optional<IpPrefix> prefix(

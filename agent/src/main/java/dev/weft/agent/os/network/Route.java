@@ -1,5 +1,7 @@
 package dev.weft.agent.os.network;
 
+import java.net.InetAddress;
+import org.jspecify.annotations.Nullable;
 import dev.weft.controlplane.identity.IpPrefix;
 
 /**
@@ -8,11 +10,13 @@ import dev.weft.controlplane.identity.IpPrefix;
  * @param destination the range; prefix length 0 for a default route
  * @param device the outgoing interface; empty if there are several
  * @param hasCarrier false while that interface's cable is out, which leaves the route in place
+ * @param metric of two routes to the same range, the one with the lower metric wins
+ * @param gateway null if the range is reached directly
  */
-public record Route(IpPrefix destination, String device, int table, boolean hasCarrier) {
+public record Route(IpPrefix destination, String device, int table, boolean hasCarrier, int metric, @Nullable InetAddress gateway) {
     /** A working route of the main table. */
     public Route(IpPrefix destination, String device) {
-        this(destination, device, TableRoute.MAIN, true);
+        this(destination, device, TableRoute.MAIN, true, 0, null);
     }
 
     /** Whether it is the default route, or one of the very wide ones with which other VPNs override that. */

@@ -51,12 +51,14 @@ public final class Derivation {
                 && inputs.snapshot().standing() != Snapshot.Standing.LEFT;
         AccessTable access = isMember ? accessTable(inputs) : AccessTable.NONE;
         boolean isCutOff = !access.equals(AccessTable.NONE) && !inputs.canWrite(Feature.ACCESS);
-        DesiredInterface members = isMember
+        DesiredInterface alone = isMember
                 ? members(inputs, config, isCutOff ? access.restricted() : Set.of())
                 : DesiredInterface.of(config, new TreeMap<>());
-        Topology topology =
+        Collision collision = Collision.of(inputs, alone);
+DesiredInterface members = collision.narrow(alone);
+Topology topology =
                 members.addresses().isEmpty() || isCutOff ? inputs.topology().empty() : inputs.topology();
-        RoutingLayout layout = RoutingLayout.of(inputs, topology, members.addresses(), paths(inputs));
+        RoutingLayout layout = RoutingLayout.of(inputs, topology, members.addresses(), collision, paths(inputs));
         DesiredInterface mesh =
                 members.carrying(rangesByPeer(layout, inputs.snapshot().view(), members));
 
@@ -73,7 +75,7 @@ public final class Derivation {
         tables.values().removeIf(table -> table.text().isEmpty());
 
         Map<TableRoute, Optional<InetAddress>> routes = layout.routes();
-        HostRoutes.of(inputs, mesh).forEach(route -> routes.put(route, Optional.empty()));
+        HostRoutes.of(inputs, mesh, collision).forEach(route -> routes.put(route, Optional.empty()));
 
         KernelState kernel = new KernelState(
                 interfaces,

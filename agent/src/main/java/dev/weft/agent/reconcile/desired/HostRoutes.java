@@ -1,5 +1,6 @@
 package dev.weft.agent.reconcile.desired;
 
+import java.util.TreeMap;
 import dev.weft.agent.kernel.DesiredInterface;
 import dev.weft.agent.kernel.DesiredPeer;
 import dev.weft.agent.kernel.Footprint;
@@ -18,15 +19,21 @@ import java.util.stream.Stream;
 final class HostRoutes {
     private HostRoutes() {}
 
-    static List<TableRoute> of(Inputs inputs, DesiredInterface mesh) {
+    static List<TableRoute> of(Inputs inputs, DesiredInterface mesh, Collision collision) {
         Inputs.Tunnels tunnels = inputs.tunnels();
         Map<NodeId, Integer> limits = inputs.snapshot().reach().packetLimits();
         List<TableRoute> routes = new ArrayList<>();
-        if (tunnels.silent().isEmpty() && tunnels.nested().isEmpty() && limits.isEmpty()) {
+        if (!collision.exists() && tunnels.silent().isEmpty() && tunnels.nested().isEmpty() && limits.isEmpty()) {
             return routes;
         }
         int full = mesh.config().mtu();
-        for (Member member : inputs.snapshot().view().members()) {
+        String device = mesh.config().name();
+int sharing = inputs.footprint().sharingMetric();
+if (collision.keepsTheRest()) { routes.add(new TableRoute(collision.range(), device, TableRoute.MAIN, 0, sharing)); }
+// Also for a member without a peer, whose packets would otherwise go to the other network.
+Map<IpPrefix, Integer> keptMtus = new TreeMap<>();
+collision.kept().stream().filter(address -> !mesh.addresses().contains(address)).forEach(address -> keptMtus.put(address, 0));
+for (Member member : inputs.snapshot().view().members()) {
             DesiredPeer peer = mesh.peers().get(member.wireguardKey());
             if (peer == null) {
                 continue;
@@ -47,15 +54,16 @@ final class HostRoutes {
                     tunnels.nested().contains(peer.key()) ? DataPath.NESTED_MTU : full,
                     limits.getOrDefault(member.id(), full));
             if (mtu < full) {
+peer.allowedIps().forEach(address -> keptMtus.replace(address, mtu));
                 inMesh(peer.allowedIps().stream(), mesh)
                         .forEach(host -> routes.add(
-                                new TableRoute(host, mesh.config().name(), TableRoute.MAIN, mtu, Footprint.METRIC)));
-            }
-        }
-        return routes;
+                                new TableRoute(host, device, TableRoute.MAIN, mtu, Footprint.METRIC)));
+            } }
+keptMtus.forEach((address, mtu) -> routes.add(new TableRoute(address, device, TableRoute.MAIN, mtu, sharing)));
+return routes;
     }
 
-    /** The addresses of members, in the families that the interface has. */
+    /** The addresses of members, that a connected route of the interface covers. */
     private static Stream<IpPrefix> inMesh(Stream<IpPrefix> ranges, DesiredInterface mesh) {
         return ranges.filter(
                 range -> mesh.addresses().stream().anyMatch(own -> own.network().contains(range)));

@@ -1,5 +1,8 @@
 package dev.weft.agent.reconcile.desired;
 
+import java.util.stream.Collectors;
+import dev.weft.agent.routing.RouteChoices;
+import java.util.stream.Stream;
 import dev.weft.agent.kernel.ActualKernel;
 import dev.weft.agent.kernel.Feature;
 import dev.weft.agent.kernel.Footprint;
@@ -43,7 +46,7 @@ public record Inputs(
             @Nullable InterfaceConfig guests,
             int controlPort,
             int guestPort,
-            @Nullable NodeId exit,
+            @Nullable NodeId exit, RouteChoices choices,
             int user) {}
 
     /**
@@ -57,20 +60,29 @@ public record Inputs(
      * What the machine has apart from Weft.
      *
      * @param mtu the largest that the paths to the peers allow the interface
-     * @param onLink the networks that its other interfaces are in
+     * @param addresses those of its other interfaces, as single hosts
+ * @param onLink the networks that its other interfaces are in
      * @param routes those of its other interfaces
      * @param attached the ranges that it routes, and to which it has or once had a route of their own
      * @param hasIpv6 whether the mesh interface may have IPv6 addresses
      */
     public record Host(
             int mtu,
-            List<IpPrefix> onLink,
+            Set<IpPrefix> addresses, List<IpPrefix> onLink,
             List<Route> routes,
             Set<IpPrefix> attached,
             ActualKernel.Routing routing,
             boolean hasNft,
             boolean hasIpv6,
-            boolean forwardsIpv6) {}
+            boolean forwardsIpv6) {
+
+Set<IpPrefix> gateways() {
+return routes.stream().flatMap(route -> Stream.ofNullable(route.gateway())).map(IpPrefix::host).collect(Collectors.toSet());
+}
+
+/** The addresses that the machine's own connection depends on, and that no route into the mesh may take. */
+public Set<IpPrefix> essentials() { return Stream.concat(addresses.stream(), gateways().stream()).collect(Collectors.toSet()); }
+}
 
     /**
      * What the tunnels' history has decided.

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * {@link RoutingTable table} all follow from this.
  *
  * @param topology empty if the machine must not take part
- * @param addresses its mesh addresses, with the prefix length of the range; none if it is no member
+ * @param addresses its mesh addresses, as the interface has them; none if it is no member
  * @param carriers the member that carries each remote range
  * @param exit the exit that it has chosen, whether or not that still is one; null for none
  * @param neighbours the addresses that members have inside its site-to-site networks
@@ -48,8 +48,7 @@ import org.jspecify.annotations.Nullable;
 public record RoutingLayout(
         Inputs inputs,
         Topology topology,
-        Set<IpPrefix> addresses,
-        Map<IpPrefix, NodeId> carriers,
+        Set<IpPrefix> addresses, Collision collision, Map<IpPrefix, NodeId> carriers,
         @Nullable Exit exit,
         List<IpPrefix> neighbours) {
     /** A host of containers may have an interface for each, and every receipt is a routing rule. */
@@ -58,7 +57,7 @@ public record RoutingLayout(
     /** @param addresses its mesh addresses; none if it is no longer an exit, so that nothing gets out */
     public record Exit(NodeId member, List<InetAddress> addresses) {}
 
-    static RoutingLayout of(Inputs inputs, Topology topology, Set<IpPrefix> addresses, Paths paths) {
+    static RoutingLayout of(Inputs inputs, Topology topology, Set<IpPrefix> addresses, Collision collision, Paths paths) {
         View view = inputs.snapshot().view();
         Map<IpPrefix, NodeId> carriers = new TreeMap<>();
         topology.remoteRoutes()
@@ -75,7 +74,7 @@ public record RoutingLayout(
                 .orElse(null);
         Exit exit = chosen == null
                 ? null
-                : new Exit(chosen, topology.isExit(chosen) ? Topology.meshAddresses(view, chosen) : List.of());
+                : new Exit(chosen, topology.isExit(chosen) ? Topology.meshAddresses(view, chosen).stream().filter(address -> !collision.lost().contains(IpPrefix.host(address))).toList() : List.of());
         List<IpPrefix> neighbours = topology.ownRoutes().stream()
                 .filter(route -> !route.masquerade())
                 .flatMap(site -> view.members().stream()
@@ -87,7 +86,7 @@ public record RoutingLayout(
                         .filter(site.lan()::contains))
                 .sorted()
                 .toList();
-        return new RoutingLayout(inputs, topology, addresses, carriers, exit, neighbours);
+        return new RoutingLayout(inputs, topology, addresses, collision, carriers, exit, neighbours);
     }
 
     public Footprint names() {
@@ -108,7 +107,13 @@ public record RoutingLayout(
         return addresses.isEmpty() ? Set.of() : inputs.topology().remoteRoutes().keySet();
     }
 
-    private boolean hasFamilyOf(IpPrefix range) {
+    /** The hosts that a route leads to even if the machine's own network has the same range. */
+public List<IpPrefix> preferredHosts() {
+return inputs.settings().choices().preferred().stream()
+ .filter(address -> !host().essentials().contains(address) && remoteRanges().stream().anyMatch(range -> range.contains(address))).toList();
+}
+
+private boolean hasFamilyOf(IpPrefix range) {
         return range.isIpv4() || host().hasIpv6();
     }
 
@@ -242,9 +247,8 @@ public record RoutingLayout(
         if (exit != null && !exit.addresses().isEmpty()) {
             Ranges.EVERYTHING.forEach(all -> routes.add(through(exit.member(), all, names().exitTable())));
         }
-        topology.guests()
-                .forEach((guest, own) -> own.forEach(address -> {
-                    if (!guest.gateway().equals(topology.self())) {
+        Set<IpPrefix> essentials = host().essentials();
+topology.guests().forEach((guest, own) -> own.stream().filter(address -> !essentials.contains(address)).forEach(address -> { if (!guest.gateway().equals(topology.self())) {
                         routes.add(through(guest.gateway(), address, TableRoute.MAIN));
                     } else if (hasGuestInterface()) {
                         routes.add(new TableRoute(address, names().guestInterface(), TableRoute.MAIN, 0));

@@ -1,5 +1,6 @@
 package dev.weft.controlplane.nodeplane.delivery;
 
+import dev.weft.controlplane.routing.LostAddresses;
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
@@ -92,10 +93,7 @@ public final class TunnelPaths {
                 ledger.view().member(peer).map(member -> new InetSocketAddress(member.meshIp6(), target.getPort())));
     }
 
-    private static InetAddress address(Member member) {
-        Inet4Address ipv4 = member.meshIp4();
-        return ipv4 == null ? member.meshIp6() : ipv4;
-    }
+    private InetAddress address(Member member) { return LostAddresses.reaching(member, ledger.self(), ledger.view()); }
 
     /** A node announces its local interface addresses last, and those have the real port regardless of NAT. */
     private Optional<Integer> port(NodeId peer) {

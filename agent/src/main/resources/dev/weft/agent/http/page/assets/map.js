@@ -31,6 +31,7 @@ const ROUTES = {
   carrying: ['good', 'in use'],
   standby: ['neutral', 'stands by'],
   local: ['neutral', 'reached locally'],
+  declined: ['neutral', 'declined here'],
 };
 const GUESTS = { expired: 'expired', stranded: 'gateway lost its key' };
 const LEVELS = ['doubt', 'bad', 'good', 'neutral'];

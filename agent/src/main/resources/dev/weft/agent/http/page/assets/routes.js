@@ -17,6 +17,7 @@ const STATES = {
   blocked: 'Blocked',
   own: 'This machine carries it',
   local: 'Unused: this machine is in that network',
+  declined: 'Unused: this machine has declined it',
 };
 
 const isExit = (route) => route.range === 'exit';
