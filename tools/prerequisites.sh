@@ -74,8 +74,9 @@ kernel_has_wireguard() { # asked inside a throw-away network namespace
     as_root unshare --net ip link add name probe0 type wireguard 2>/dev/null
 }
 
+# apt waits for dpkg's lock, but fails at once on those of its lists and downloads.
 apt_get() {
-    as_root env DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 \
+    as_root flock --close /var/lib/apt env DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 \
         apt-get -y -o DPkg::Lock::Timeout=600 -o APT::Install-Recommends=false "$@"
 }
 

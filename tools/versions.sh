@@ -37,6 +37,13 @@ build_version() { # name
     (cd "$work" && cp --parents -r agent/src/main/dist agent/target/weft.jar messaging-app/target/weft-chat.jar built)
     mv "$work/built" "$folder"
     rm -rf "$work"
+    [[ $1 != @(0.3|0.4) ]] || (step "Preparing its quick starts" "prepare-$1" "all works without, only slower" prepare_version "$folder") || true
+}
+
+# The tests start the later versions hundreds of times.
+prepare_version() { # folder
+    local dist=$1/${launcher%/*}
+    tool native "$1/$jar" "$1/${jar%.jar}.native" && "$dist/prepare" "$1/$launcher" "$1/$jar" "$dist/classes"
 }
 
 # It runs in the background, and so may outlive a run whose own build failed.

@@ -11,6 +11,7 @@ Usage: ./run vm [--one | --containers] [--json FILE] [--from PACKAGE] [PART…]
   --one            only node2 is a virtual machine, and the others are booted containers: the quickest way to the kernel's WireGuard
   --containers     booted containers instead of virtual machines, which take minutes to boot where the processor has to be
                    emulated; with this machine's kernel, so without the parts that ask for one of their own
+  --prepare        only makes the systems that the machines and containers boot
   --json FILE      the figures, for programs
   --from PACKAGE   the .deb that is installed first; the part upgrade goes from there to this build
 
@@ -72,6 +73,7 @@ vm() {
                 shift
                 ;;
             --one) virtual=node2 ;;
+            --prepare) require_vm_image; give_back; return ;;
             --containers) virtual="" ;;
             --help | -h) vm_usage; return ;;
             *)
