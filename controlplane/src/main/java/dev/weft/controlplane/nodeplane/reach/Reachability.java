@@ -172,6 +172,8 @@ public final class Reachability {
         observed.control().forEach(own::remove);
         if (!announced.isEmpty() && !own.equals(ownEndpoints)) {
             observed.moved(announced);
+            // A peer behind a NAT cannot follow, and waiting for unanswered traffic would only delay the relay.
+            tunnels.path().sessions().keySet().forEach(peer -> probes.soon(peer, clock.millis()));
         }
         ownEndpoints = own;
         // A machine may briefly have no address at all; keep the previous ones.
