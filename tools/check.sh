@@ -2,7 +2,7 @@
 # ./run check: everything that has to pass before a release, with the long forms of the tests.
 
 long_forms=(-Dplanted.all=true -Dsimulator.seeds=300 -Dlab.absenceSeconds=300 -Dlab.chatRepeats=5 -Dlab.walkSteps=120 -Dwalk.seeds=1000
-    -Dproduct.seeds=300 -Dlaws.seeds=300 -Dlab.long=true -Dlab.productRounds=6
+    -Dproduct.seeds=300 -Dlaws.seeds=300 -Dlab.long=true -Dlab.productRounds=6 -Dlab.journeyMoves=40
     -Dlab.nginx=../target/nginx/usr/sbin/nginx -Dlab.removal=true -Dlab.large=true -Dsimulator.runners=25000 -Dlab.routers=true)
 long_labs=(ProductWalkLabTest AccessWalkLabTest LostMachineLabTest RestoredKeysLabTest AlertsLabTest ChatFailuresLabTest AgentDownLabTest)
 
@@ -132,7 +132,7 @@ check() { # --continue, parts…
         fi
         read -ra arguments <<<"$(arguments_for "$part")"
         # The seeds of the walks are drawn here, so that the second try of a failed walk repeats it.
-        [[ $part != test-lab* ]] || arguments+=("-Dlab.productSeed=$RANDOM" "-Dlab.walkSeed=$RANDOM")
+        [[ $part != test-lab* ]] || arguments+=("-Dlab.productSeed=$RANDOM" "-Dlab.walkSeed=$RANDOM" "-Dlab.journeySeed=$RANDOM")
         started=$SECONDS hash=$(inputs_hash "$part") log=$logs/check-$part.log result=passed
         (step "./run ${arguments[*]}" "check-$part" "the other parts go on" "$root/run" "${arguments[@]}") ||
             result=FAILED failed+=("$part")

@@ -47,7 +47,10 @@ class GrammarTest {
             "take-over",
             "rotate-key",
             "exit use",
-            "exit off", "route decline", "route prefer", "route reset",
+            "exit off",
+            "route decline",
+            "route prefer",
+            "route reset",
             "coordinator",
             // Every plane reads the same signed ledger.
             "plane use");

@@ -29,7 +29,7 @@ class OtherRoutesLabTest {
         assertThat(status()).doesNotContain("route");
 
         shell("ip route add " + other + "/32 dev vpn0");
-        await("traffic for node2 does not enter wg0: the route " + other + " dev vpn0 takes it");
+        await(other + "/32 dev vpn0 of this machine; that network takes the IPv4 address of node2");
 
         shell("ip route delete " + other + "/32; ip rule add lookup 52; ip route add 10.0.0.0/8 dev vpn0 table 52");
         await("the route 10.0.0.0/8 dev vpn0 of table 52 takes it");

@@ -53,20 +53,6 @@ class RefusedStartLabTest {
     }
 
     @Test
-    void agentRefusesAMeshRangeThatALocalRouteUses() {
-        assertThat(inNode("ip", "route", "add", "10.86.7.0/24", "dev", "eth0").exitCode())
-                .isZero();
-        try {
-            LabTool.Outcome outcome = inNode("weft", "agent");
-            assertThat(outcome.exitCode()).isEqualTo(1);
-            assertThat(outcome.errors()).contains("10.86.7.0/24").contains("eth0");
-            assertNothingHasChanged();
-        } finally {
-            inNode("ip", "route", "del", "10.86.7.0/24");
-        }
-    }
-
-    @Test
     void agentRefusesAKeyFileThatOthersMayRead() {
         assertThat(inNode("chmod", "644", "/var/lib/weft/weft/keys/identity.key")
                         .exitCode())

@@ -1,6 +1,5 @@
 package dev.weft.agent.announcement;
 
-import dev.weft.controlplane.routing.LostAddresses;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.PublicEndpoint;
 import dev.weft.agent.diagnosis.CloneWatch;
@@ -13,6 +12,7 @@ import dev.weft.controlplane.Service;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.invite.NamedEndpoint;
 import dev.weft.controlplane.nodeplane.NodePlane;
+import dev.weft.controlplane.routing.LostAddresses;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,7 +34,8 @@ public final class FactsSource {
             FeatureLevel.ATTRIBUTE,
             Service.MESH_RULES,
             CloneWatch.ATTRIBUTE,
-            Service.MESH_APPLIED, LostAddresses.ATTRIBUTE,
+            Service.MESH_APPLIED,
+            LostAddresses.ATTRIBUTE,
             Service.MESH_VERSION);
 
     private final AgentConfig config;

@@ -1,6 +1,5 @@
 package dev.weft.agent.daemon;
 
-import dev.weft.controlplane.ControlPlane.Subscription;
 import dev.weft.agent.announcement.FactsSource;
 import dev.weft.agent.announcement.OwnAddresses;
 import dev.weft.agent.announcement.OwnAnnouncement;
@@ -174,12 +173,14 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         parts.reconciler().onUnderlayChange(() -> {
             checkAddressesSoon();
             routesSoon.ask();
-namesSoon.ask(); });
+            namesSoon.ask();
+        });
         parts.reconciler().onStatusChange(() -> {
             announceNow.ask();
             namesSoon.ask();
             stateNow.ask();
-routesSoon.ask(); });
+            routesSoon.ask();
+        });
         parts.reconciler().onPaths(path -> {
             unreached = path.unreached();
             parts.hints().see(path);

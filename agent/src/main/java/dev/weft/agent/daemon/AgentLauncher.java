@@ -184,7 +184,9 @@ public final class AgentLauncher {
                 new HostKeyPublisher(config.sshHostKey(), plane::governance),
                 () -> network.links().stream()
                         .filter(link -> link.name().equals(config.interfaceName()))
-                        .findFirst(), network::links, health);
+                        .findFirst(),
+                network::links,
+                health);
     }
 
     private static NodePlane open(AgentPaths paths, AgentConfig config) {
@@ -206,8 +208,7 @@ public final class AgentLauncher {
         Reconciler reconciler = new Reconciler(machine, settings, health, clock, Reconciler.DEFAULT_POLL_MILLIS);
         Histogram passes = new Histogram(0.005, 0.01, 0.02, 0.05, 0.1, 0.25, 0.5, 1, 2.5);
         reconciler.onPass(millis -> passes.add(millis / 1e3));
-        Uplink uplink = new Uplink(
-                () -> settings.exit().get() != null, plane::snapshot, clock);
+        Uplink uplink = new Uplink(() -> settings.exit().get() != null, plane::snapshot, clock);
         PlaneKeeper keeper = new PlaneKeeper(
                 plane, config.planes(), paths.stateFolder(), uplink, () -> Instant.ofEpochSecond(clock.epochSeconds()));
         return new AgentDaemon.Parts(

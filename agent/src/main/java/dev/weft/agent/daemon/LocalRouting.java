@@ -1,7 +1,5 @@
 package dev.weft.agent.daemon;
 
-import dev.weft.agent.routing.RouteChoices;
-import java.util.function.UnaryOperator;
 import dev.weft.agent.diagnosis.RoutingFindings;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.finding.Health;
@@ -11,6 +9,7 @@ import dev.weft.agent.http.routing.RoutingMachine;
 import dev.weft.agent.http.view.Views;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.reconcile.Reconciler;
+import dev.weft.agent.routing.RouteChoices;
 import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.ControlPlane;
@@ -19,6 +18,7 @@ import dev.weft.controlplane.identity.PublicKey32;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -59,11 +59,17 @@ record LocalRouting(
         reconciler.settings().exit().set(exit);
     }
 
-    @Override public RouteChoices choices() { return reconciler.settings().choices().get(); }
+    @Override
+    public RouteChoices choices() {
+        return reconciler.settings().choices().get();
+    }
 
-@Override public void choose(UnaryOperator<RouteChoices> change) { reconciler.settings().choices().change(change); }
+    @Override
+    public void choose(UnaryOperator<RouteChoices> change) {
+        reconciler.settings().choices().change(change);
+    }
 
-@Override
+    @Override
     public void catchUp() {
         reconciler.passNow();
     }

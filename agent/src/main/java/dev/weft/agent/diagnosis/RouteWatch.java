@@ -1,7 +1,5 @@
 package dev.weft.agent.diagnosis;
 
-import java.net.Inet6Address;
-import dev.weft.controlplane.routing.LostAddresses;
 import dev.weft.agent.os.CommandException;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.MachineException;
@@ -15,7 +13,9 @@ import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.Ipv6Range;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.routing.LostAddresses;
 import java.net.Inet4Address;
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -110,7 +110,9 @@ public final class RouteWatch {
                 if (address != null
                         && member.status().isPresent()
                         && !member.equals(self)
-                        && !silent.contains(member.id()) && (address instanceof Inet6Address || address.equals(LostAddresses.reaching(member, self.id(), view)))
+                        && !silent.contains(member.id())
+                        && (address instanceof Inet6Address
+                                || address.equals(LostAddresses.reaching(member, self.id(), view)))
                         && !network.sourceTo(address).equals(Optional.of(source))) {
                     diverted.put(member, address);
                 }
@@ -128,9 +130,8 @@ public final class RouteWatch {
 
     /** A route inside the IPv6 range that no member is behind yet. */
     private Result overlap(View view) {
-        List<IpPrefix> ranges = List.of(
-                
-                new IpPrefix(view.ipv6Range().first(), Ipv6Range.PREFIX_LENGTH));
+        List<IpPrefix> ranges = List.of(new IpPrefix(view.ipv6Range().first(), Ipv6Range.PREFIX_LENGTH));
+
         List<Route> routes = network.routes();
         try {
             RouteOverlap.check(ranges, routes, interfaceName);

@@ -37,8 +37,8 @@ public final class NameService implements AutoCloseable {
     private final Supplier<Optional<Link>> meshInterface;
     private final DnsServer server = new DnsServer(Upstream.ofThisMachine(Clock.system()), Clock.system());
     private final Supplier<List<Link>> links;
-private final ExitForwarder toExit = new ExitForwarder(Clock.system());
-private final Health.Part findings;
+    private final ExitForwarder toExit = new ExitForwarder(Clock.system());
+    private final Health.Part findings;
     private boolean gone;
 
     /**
@@ -50,8 +50,10 @@ private final Health.Part findings;
             HostsKeeper hosts,
             @Nullable MachineNames machine,
             HostKeyPublisher hostKey,
-            Supplier<Optional<Link>> meshInterface, Supplier<List<Link>> links, Health health) {
-this.links = links;
+            Supplier<Optional<Link>> meshInterface,
+            Supplier<List<Link>> links,
+            Health health) {
+        this.links = links;
         this.findings = health.register();
         this.hosts = hosts;
         this.machine = machine;
@@ -71,7 +73,7 @@ this.links = links;
         }
         try {
             serve(snapshot, duties, meshInterface.get().orElse(null));
-toExit.update(snapshot, duties, links);
+            toExit.update(snapshot, duties, links);
         } catch (MachineException e) {
             LOG.debug("cannot read the mesh interface", e);
         }
@@ -109,7 +111,9 @@ toExit.update(snapshot, duties, links);
     /** What keeps the resolver from answering this machine's programs, and SSH from knowing the members. */
     private List<Finding> currentFindings() {
         List<Finding> found = new ArrayList<>(List.of(
-                Code.RESOLVER_PORT_TAKEN.found(server.problem()), Code.RESOLVER_PORT_TAKEN.found(toExit.problem()), Code.SSH_KEY_UNUSABLE.found(hostKey.problem())));
+                Code.RESOLVER_PORT_TAKEN.found(server.problem()),
+                Code.RESOLVER_PORT_TAKEN.found(toExit.problem()),
+                Code.SSH_KEY_UNUSABLE.found(hostKey.problem())));
         if (machine != null) {
             found.add(Code.RESOLVER_UNREGISTERED.found(machine.resolved().problem()));
             found.add(Code.DNS_OVER_TLS_SUSPENDED.found(machine.resolved().lostTls()));
@@ -125,12 +129,14 @@ toExit.update(snapshot, duties, links);
             machine.resolved().update(null, null);
             machine.knownHosts().remove(snapshot.view().network());
         }
-        hosts.remove(snapshot); close();
+        hosts.remove(snapshot);
+        close();
     }
 
     /** Stops the resolver, and leaves the files as they are. */
     @Override
     public void close() {
-        server.close(); toExit.close();
+        server.close();
+        toExit.close();
     }
 }

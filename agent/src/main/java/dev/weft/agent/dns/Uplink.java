@@ -1,14 +1,12 @@
 package dev.weft.agent.dns;
 
-import dev.weft.controlplane.routing.LostAddresses;
-import dev.weft.controlplane.Snapshot;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.UnderlayUser;
+import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.routing.LostAddresses;
 import dev.weft.controlplane.underlay.Underlay;
 import java.io.IOException;
-import java.net.Inet4Address;
-import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.Socket;
@@ -79,8 +77,10 @@ public final class Uplink implements Underlay {
     }
 
     /** The machine's own network may lie in the mesh's range, so only the members' addresses count. */
-private static boolean isInMesh(InetAddress address, Snapshot snapshot) {
-View view = snapshot.view();
-return view.members().stream().anyMatch(member -> address.equals(member.meshIp6()) || address.equals(LostAddresses.reaching(member, snapshot.self(), view)));
-}
+    private static boolean isInMesh(InetAddress address, Snapshot snapshot) {
+        View view = snapshot.view();
+        return view.members().stream()
+                .anyMatch(member -> address.equals(member.meshIp6())
+                        || address.equals(LostAddresses.reaching(member, snapshot.self(), view)));
+    }
 }

@@ -197,8 +197,15 @@ public final class Doctor {
             return;
         }
         try {
-            RouteOverlap.check(ranges.stream().map(IpPrefix::parse).toList(), machine.routes(), config.interfaceName());
-            checks.add(Check.fine("routes", "no other route lies in " + String.join(" or ", ranges)));
+            List<IpPrefix> all = ranges.stream().map(IpPrefix::parse).toList();
+            List<Route> routes = machine.routes();
+            RouteOverlap.check(all.stream().filter(range -> !range.isIpv4()).toList(), routes, config.interfaceName());
+            checks.add(RouteOverlap.inside(all.get(0), routes, config.interfaceName())
+                    .map(route -> Check.found(
+                            "routes",
+                            Code.RANGE_SHARED,
+                            "the mesh shares its range " + all.get(0) + " with the route " + route))
+                    .orElseGet(() -> Check.fine("routes", "no other route lies in " + String.join(" or ", ranges))));
         } catch (MachineException e) {
             checks.add(Check.found("routes", Code.ROUTE_CONFLICT, String.valueOf(e.getMessage())));
         }

@@ -221,13 +221,17 @@ public enum Code {
             "A route or a routing rule of another program takes traffic that belongs to the mesh.",
             "Remove that route, exempt the mesh range in the program that made it, or give that network another"
                     + " range."),
-    RANGE_SHARED(Symptom.TUNNELS, Severity.NOTE,
-"Another network of this machine, such as a Wi-Fi or a second mesh, uses addresses from the mesh's IPv4 range. Where one of its hosts has a member's address, the member wins.",
-"None is needed. To reach such a host instead, run 'weft route decline ADDRESS'."),
-ADDRESS_LOST(Symptom.TUNNELS, Severity.WARNING,
-"Another network of this machine needs a member's IPv4 address, for example for its gateway. Packets for that address go to that network, outside the tunnel.",
-"Use the member's name, which stands for its IPv6 address for as long as this lasts."),
-FIREWALL_CLOSED(
+    RANGE_SHARED(
+            Symptom.TUNNELS,
+            Severity.NOTE,
+            "Another network of this machine, such as a Wi-Fi or a second mesh, uses addresses from the mesh's IPv4 range. Where one of its hosts has a member's address, the member wins.",
+            "None is needed. To reach such a host instead, run 'weft route decline ADDRESS'."),
+    ADDRESS_LOST(
+            Symptom.TUNNELS,
+            Severity.WARNING,
+            "Another network of this machine needs a member's IPv4 address, for example for its gateway. Packets for that address go to that network, outside the tunnel. That member cannot relay for this machine.",
+            "Use the member's name, which stands for its IPv6 address for as long as this lasts."),
+    FIREWALL_CLOSED(
             Symptom.TUNNELS,
             Severity.NOTE,
             "This machine's firewall drops incoming packets by default and has no rule for the agent's ports."
@@ -275,10 +279,12 @@ FIREWALL_CLOSED(
             Severity.NOTE,
             "This machine is an exit or a gateway, but its kernel forwards no IPv6. The programs of its users fall back to IPv4.",
             "None is needed. For IPv6, run 'sudo weft doctor --fix'."),
-    PREFERENCE_IGNORED(Symptom.ROUTES, Severity.WARNING,
-"This machine prefers a route for an address that its own connection depends on. Packets for that address stay in the local network.",
-"Offer the route under another range, with 'weft route add RANGE --as RANGE' on its router."),
-ADVERTISEMENTS_IGNORED(
+    PREFERENCE_IGNORED(
+            Symptom.ROUTES,
+            Severity.WARNING,
+            "This machine prefers a route for an address that its own connection depends on. Packets for that address stay in the local network.",
+            "Offer the route under another range, with 'weft route add RANGE --as RANGE' on its router."),
+    ADVERTISEMENTS_IGNORED(
             Symptom.ROUTES,
             Severity.WARNING,
             "The machine got its IPv6 address from router advertisements. While it forwards IPv6, the kernel ignores them unless accept_ra is 2, and removes the default route.",

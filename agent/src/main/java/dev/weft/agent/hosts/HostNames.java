@@ -1,7 +1,5 @@
 package dev.weft.agent.hosts;
 
-import java.net.Inet4Address;
-import dev.weft.controlplane.routing.LostAddresses;
 import dev.weft.agent.wireguard.RelayPorts;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
@@ -10,7 +8,9 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.NodeName;
+import dev.weft.controlplane.routing.LostAddresses;
 import dev.weft.controlplane.rules.ReservedNames;
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -96,7 +96,8 @@ public record HostNames(
 
     /**
      * The members' names for this node's machine. Omits an IPv6 address if either end lacks IPv6, or if a firewall or
-     * relay on the path drops it, because programs would try that address first. Omits an IPv4 address that either end has lost to another network.
+     * relay on the path drops it, because programs would try that address first. Omits an IPv4 address that either end
+     * has lost to another network.
      */
     public static HostNames of(Snapshot snapshot) {
         View view = snapshot.view();
@@ -104,7 +105,9 @@ public record HostNames(
                 .map(self -> Service.carriesIpv6(self.services()))
                 .orElse(true);
         return of(
-                view, member -> LostAddresses.reaching(member, snapshot.self(), view) instanceof Inet4Address, member -> member.meshIp4() == null
+                view,
+                member -> LostAddresses.reaching(member, snapshot.self(), view) instanceof Inet4Address,
+                member -> member.meshIp4() == null
                         || (hasIpv6
                                 && Service.carriesIpv6(member.services())
                                 && !snapshot.reach().ipv4Only().contains(member.id())

@@ -24,9 +24,9 @@ public record NameDuties(
     public static final int DNS_PORT = 61053;
 
     /** Where the agent takes the questions that are sent by IPv4, while it reaches its exit by IPv6 only. */
-public static final InetAddress LOOPBACK = Endpoint.parseAddress("127.0.0.1");
+    public static final InetAddress LOOPBACK = Endpoint.parseAddress("127.0.0.1");
 
-public static final NameDuties NONE = new NameDuties(List.of(), List.of(), null);
+    public static final NameDuties NONE = new NameDuties(List.of(), List.of(), null);
 
     public NameDuties {
         guests = List.copyOf(guests);

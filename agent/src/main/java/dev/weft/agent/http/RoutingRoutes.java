@@ -33,10 +33,22 @@ final class RoutingRoutes {
         decide(routes, "/routes", request -> routes().offer(request));
         decide(routes, "/routes/approve", request -> routes().approve(request));
         decide(routes, "/routes/remove", request -> routes().remove(request));
-        post(routes, "/v1/routes/decline", RoutesJson.Request.class, (context, request) -> routes().decline(request.range()));
-post(routes, "/v1/routes/prefer", RoutesJson.Request.class, (context, request) -> routes().prefer(request.range()));
-post(routes, "/v1/routes/reset", RoutesJson.Request.class, (context, request) -> routes().reset(request.range()));
-post(routes, "/v1/exit", RoutesJson.Request.class, (context, request) -> routes().useExit(request.node()));
+        post(
+                routes,
+                "/v1/routes/decline",
+                RoutesJson.Request.class,
+                (context, request) -> routes().decline(request.range()));
+        post(
+                routes,
+                "/v1/routes/prefer",
+                RoutesJson.Request.class,
+                (context, request) -> routes().prefer(request.range()));
+        post(
+                routes,
+                "/v1/routes/reset",
+                RoutesJson.Request.class,
+                (context, request) -> routes().reset(request.range()));
+        post(routes, "/v1/exit", RoutesJson.Request.class, (context, request) -> routes().useExit(request.node()));
         Answers.read(routes, "/v1/guests", context -> Answers.json(context, guests().list()));
         post(
                 routes,

@@ -56,12 +56,14 @@ public record Footprint(String meshInterface) {
     }
 
     /**
- * The metric of the routes within a range that the mesh has to share. It loses against those that network managers
- * give, and differs among a machine's networks, so that the same one always wins.
- */
-public int sharingMetric() { return routesTable(); }
+     * The metric of the routes within a range that the mesh has to share. It loses against those that network managers
+     * give, and differs among a machine's networks, so that the same one always wins.
+     */
+    public int sharingMetric() {
+        return routesTable();
+    }
 
-/** The effect of a rule that leads into the block from ahead of another program's rules. */
+    /** The effect of a rule that leads into the block from ahead of another program's rules. */
     public String jump() {
         return "goto " + priority(0);
     }

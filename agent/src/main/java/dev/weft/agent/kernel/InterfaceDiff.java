@@ -33,9 +33,9 @@ final class InterfaceDiff {
     final List<Step> link = new ArrayList<>();
 
     /** Remove the addresses that stay with another prefix length, once other routes have taken over from theirs. */
-final List<Step> formerPrefixes = new ArrayList<>();
+    final List<Step> formerPrefixes = new ArrayList<>();
 
-/** @param narrowsFirst whether peers lose addresses in a step of their own, because a table changes in between */
+    /** @param narrowsFirst whether peers lose addresses in a step of their own, because a table changes in between */
     InterfaceDiff(DesiredInterface desired, ActualInterface actual, PeerPolicy policy, boolean narrowsFirst) {
         InterfaceConfig config = desired.config();
         if (!actual.exists()) {
@@ -54,8 +54,9 @@ final List<Step> formerPrefixes = new ArrayList<>();
         }
         for (IpPrefix address : actual.addresses()) {
             if (!desired.addresses().contains(address)) {
-                boolean stays = address.isIpv4() && desired.addresses().stream().map(IpPrefix::address).anyMatch(address.address()::equals);
-(stays ? formerPrefixes : link).add(new Step.RemoveAddress(address));
+                boolean stays = address.isIpv4()
+                        && desired.addresses().stream().map(IpPrefix::address).anyMatch(address.address()::equals);
+                (stays ? formerPrefixes : link).add(new Step.RemoveAddress(address));
             }
         }
         for (IpPrefix address : desired.addresses()) {

@@ -78,9 +78,9 @@ public record Ownership(List<Footprint> footprints, List<IpPrefix> mesh, List<Ip
         } else if (!route.isUnreachable() && guests.stream().anyMatch(range -> range.contains(destination))) {
             return Optional.of(interfaces().get(route.device()) == Feature.GUESTS ? Feature.GUESTS : Feature.ROUTING);
         } else if (footprints.stream().anyMatch(own -> route.metric() == own.sharingMetric())) {
-return Optional.of(Feature.MESH);
-}
-boolean isOfMember = destination.equals(IpPrefix.host(destination.address()))
+            return Optional.of(Feature.MESH);
+        }
+        boolean isOfMember = destination.equals(IpPrefix.host(destination.address()))
                 && mesh.stream().anyMatch(range -> range.contains(destination));
         return Optional.of(Feature.HOST_ROUTES)
                 .filter(any -> isOfMember && route.metric() == (route.isUnreachable() ? 0 : Footprint.METRIC));

@@ -26,7 +26,7 @@ public final class Planner {
     private final ActualKernel actual;
     private final Ownership own;
     private final List<Action> actions = new ArrayList<>();
-private final List<Action> afterRoutes = new ArrayList<>();
+    private final List<Action> afterRoutes = new ArrayList<>();
 
     private Planner(KernelState desired, ActualKernel actual, Ownership own) {
         this.desired = desired;
@@ -49,7 +49,7 @@ private final List<Action> afterRoutes = new ArrayList<>();
                         name, feature, feature == Feature.MESH ? members : PeerPolicy.NONE, changesFilter));
         actions.addAll(routeRemovals);
         addRoutes();
-actions.addAll(afterRoutes);
+        actions.addAll(afterRoutes);
         missing(actual.routing().switchedOn(), desired.sysctls()).forEach(setting -> switchTo(false, setting, CLOSE));
         compareAdmittingRules();
         desired.sysctls().stream()
@@ -141,7 +141,7 @@ actions.addAll(afterRoutes);
             // Peers before the link goes up: WireGuard then begins its handshakes the moment it is up.
             Stream.concat(diff.peers.stream(), diff.link.stream())
                     .forEach(step -> actions.add(new Action(step, OPEN, feature, name, false)));
-diff.formerPrefixes.forEach(step -> afterRoutes.add(new Action(step, OPEN, feature, name, false)));
+            diff.formerPrefixes.forEach(step -> afterRoutes.add(new Action(step, OPEN, feature, name, false)));
         }
     }
 

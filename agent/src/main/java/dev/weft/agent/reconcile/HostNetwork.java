@@ -1,6 +1,5 @@
 package dev.weft.agent.reconcile;
 
-import java.util.stream.Collectors;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.machine.Machine;
@@ -14,6 +13,7 @@ import java.net.InetAddress;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,11 +25,11 @@ final class HostNetwork {
     static final long MIN_REFRESH_INTERVAL_MILLIS = 5_000;
 
     /** A machine with few routes may be a laptop, whose user waits for the mesh after each move. */
-private static final long QUICK_REFRESH_INTERVAL_MILLIS = 1_000;
+    private static final long QUICK_REFRESH_INTERVAL_MILLIS = 1_000;
 
-private static final int MAX_ROUTES_FOR_QUICK_REFRESH = 64;
+    private static final int MAX_ROUTES_FOR_QUICK_REFRESH = 64;
 
-/** No event reports a smaller path MTU, so the kernel is polled for the values it has learned. */
+    /** No event reports a smaller path MTU, so the kernel is polled for the values it has learned. */
     static final long PATH_MTU_POLL_MILLIS = 30_000;
 
     static final int MAX_PATHS = 32;
@@ -55,7 +55,7 @@ private static final int MAX_ROUTES_FOR_QUICK_REFRESH = 64;
     private long pathMtuPolledMillis = Long.MIN_VALUE / 2;
     private Set<String> ownInterfaces = Set.of();
     private Set<IpPrefix> addresses = Set.of();
-private List<IpPrefix> onLink = List.of();
+    private List<IpPrefix> onLink = List.of();
     private List<Route> routes = List.of();
     private List<IpPrefix> widestRoutes = List.of();
 
@@ -108,9 +108,12 @@ private List<IpPrefix> onLink = List.of();
     }
 
     /** The addresses of the other interfaces, as single hosts. */
-Set<IpPrefix> addresses() { refreshIfChanged(); return addresses; }
+    Set<IpPrefix> addresses() {
+        refreshIfChanged();
+        return addresses;
+    }
 
-/** The networks of all addresses but those of the interface itself. */
+    /** The networks of all addresses but those of the interface itself. */
     List<IpPrefix> onLink() {
         refreshIfChanged();
         return onLink;
@@ -136,8 +139,10 @@ Set<IpPrefix> addresses() { refreshIfChanged(); return addresses; }
 
     private void refreshIfChanged() {
         long now = clock.monotonicMillis();
-        long interval = routes.size() > MAX_ROUTES_FOR_QUICK_REFRESH ? MIN_REFRESH_INTERVAL_MILLIS : QUICK_REFRESH_INTERVAL_MILLIS;
-if (changed && now - refreshedMillis >= interval) {
+        long interval = routes.size() > MAX_ROUTES_FOR_QUICK_REFRESH
+                ? MIN_REFRESH_INTERVAL_MILLIS
+                : QUICK_REFRESH_INTERVAL_MILLIS;
+        if (changed && now - refreshedMillis >= interval) {
             changed = false;
             refreshedMillis = now;
             isPathMtuStale = true;
@@ -168,11 +173,8 @@ if (changed && now - refreshedMillis >= interval) {
                     .flatMap(link -> link.addresses().stream())
                     .filter(prefix -> !prefix.address().isLinkLocalAddress())
                     .toList();
-addresses = held.stream().map(own -> IpPrefix.host(own.address())).collect(Collectors.toSet());
-onLink = held.stream().map(IpPrefix::network)
-                    .distinct()
-                    .sorted()
-                    .toList();
+            addresses = held.stream().map(own -> IpPrefix.host(own.address())).collect(Collectors.toSet());
+            onLink = held.stream().map(IpPrefix::network).distinct().sorted().toList();
         } catch (MachineException e) {
             changed = true;
             LOG.atDebug().addKeyValue("error", e.getMessage()).log("underlay.unknown");

@@ -56,7 +56,8 @@ final class InputSource {
     }
 
     Topology topology(Snapshot snapshot) {
-        return Topology.of(snapshot.view(), snapshot.self(), clock.systemSeconds()).without(settings.choices().get().declined());
+        return Topology.of(snapshot.view(), snapshot.self(), clock.systemSeconds())
+                .without(settings.choices().get().declined());
     }
 
     Inputs read(Snapshot snapshot, ActualKernel actual, Inputs.Failures failures, boolean hasNft) {
@@ -70,7 +71,8 @@ final class InputSource {
                 access.rules(snapshot),
                 new Inputs.Host(
                         underlay.mtu(),
-                        underlay.addresses(), underlay.onLink(),
+                        underlay.addresses(),
+                        underlay.onLink(),
                         underlay.routes(),
                         attached,
                         actual.routing(),

@@ -92,7 +92,8 @@ final class InterfaceGuard {
         if (!rangesChecked) {
             Ownership own = ownership(snapshot.view());
             // That range follows from the network's id, so no other network has it by chance.
-RouteOverlap.check(own.mesh().stream().filter(range -> !range.isIpv4()).toList(),
+            RouteOverlap.check(
+                    own.mesh().stream().filter(range -> !range.isIpv4()).toList(),
                     machine.routes().stream()
                             .filter(route -> !own.interfaces().containsKey(route.device()))
                             .toList(),

@@ -1,9 +1,9 @@
 package dev.weft.agent.reconcile;
 
-import dev.weft.controlplane.routing.LostAddresses;
 import dev.weft.agent.reconcile.tunnel.StandingWish;
 import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.controlplane.Service;
+import dev.weft.controlplane.routing.LostAddresses;
 import dev.weft.controlplane.rules.Applied;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,8 @@ public record InterfaceStatus(
         Rules rules,
         @Nullable RoutingStatus routing,
         @Nullable StandingWish wish,
-        List<String> skipped, String lostAddresses) {
+        List<String> skipped,
+        String lostAddresses) {
     /** Whether this machine enforces the rules that bind it. */
     public enum Rules {
         /** No rules bind it, and it could enforce some. */
@@ -41,7 +42,9 @@ public record InterfaceStatus(
         if (rules != Rules.UNABLE) {
             attributes.put(Service.MESH_RULES, rules == Rules.ENFORCED ? Service.RULES_ENFORCED : Service.RULES_ABLE);
         }
-        if (!lostAddresses.isEmpty()) { attributes.put(LostAddresses.ATTRIBUTE, lostAddresses); }
-return attributes;
+        if (!lostAddresses.isEmpty()) {
+            attributes.put(LostAddresses.ATTRIBUTE, lostAddresses);
+        }
+        return attributes;
     }
 }

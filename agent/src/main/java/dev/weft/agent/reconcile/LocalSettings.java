@@ -26,7 +26,7 @@ public final class LocalSettings {
     private final int guestPort;
     private final SettingsRules rules;
     private final ExitChoice exit;
-private final RouteChoicesFile choices;
+    private final RouteChoicesFile choices;
     private final GuestsKey guestsKey;
 
     private InterfaceConfig mesh;
@@ -46,7 +46,7 @@ private final RouteChoicesFile choices;
         this.guestPort = guestPort;
         this.rules = rules;
         this.exit = new ExitChoice(stateFolder);
-this.choices = new RouteChoicesFile(stateFolder);
+        this.choices = new RouteChoicesFile(stateFolder);
         this.guestsKey = new GuestsKey(mesh.privateKeyFile().resolveSibling(IdentityKeys.GUESTS_FILE));
     }
 
@@ -62,9 +62,11 @@ this.choices = new RouteChoicesFile(stateFolder);
         return exit;
     }
 
-    public RouteChoicesFile choices() { return choices; }
+    public RouteChoicesFile choices() {
+        return choices;
+    }
 
-public GuestsKey guestsKey() {
+    public GuestsKey guestsKey() {
         return guestsKey;
     }
 

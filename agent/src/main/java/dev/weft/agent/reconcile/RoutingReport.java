@@ -1,6 +1,5 @@
 package dev.weft.agent.reconcile;
 
-import dev.weft.controlplane.routing.Ranges;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.kernel.ActualInterface;
@@ -15,6 +14,7 @@ import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.routing.Gateway;
 import dev.weft.controlplane.routing.Offer;
+import dev.weft.controlplane.routing.Ranges;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +47,9 @@ final class RoutingReport {
                 layout.topology(),
                 carriers,
                 layout.carriers().keySet().stream().filter(layout::isLocal).collect(Collectors.toSet()),
-                result.isInPlace(Feature.ROUTING) ? layout.preferredHosts() : List.of(), layout.inputs().host().essentials(), exit != null && hasRoute(Offer.EXIT.range()) ? exit.addresses().get(0) : null,
+                result.isInPlace(Feature.ROUTING) ? layout.preferredHosts() : List.of(),
+                layout.inputs().host().essentials(),
+                exit != null && hasRoute(Offer.EXIT.range()) ? exit.addresses().get(0) : null,
                 result.isInPlace(Feature.ROUTING),
                 gateway(),
                 ForwardingFaults.of(layout.inputs().topology(), layout.disconnected(), this::cause));
@@ -113,9 +115,11 @@ final class RoutingReport {
                     "this machine forwards nothing, because it cannot use nftables; if nft is missing: "
                             + InstallHint.of("nft")));
         }
-        layout.inputs().settings().choices().preferred().stream().filter(host -> layout.inputs().host().essentials().contains(host))
-.forEach(host -> findings.add(Code.PREFERENCE_IGNORED.found(Ranges.text(host) + " stays in the local network, because it is this machine's gateway or its own address")));
-layout.disconnected()
+        layout.inputs().settings().choices().preferred().stream()
+                .filter(host -> layout.inputs().host().essentials().contains(host))
+                .forEach(host -> findings.add(Code.PREFERENCE_IGNORED.found(Ranges.text(host)
+                        + " stays in the local network, because it is this machine's gateway or its own address")));
+        layout.disconnected()
                 .forEach(
                         route -> findings.add(
                                 Code.NETWORK_UNREACHABLE.found(

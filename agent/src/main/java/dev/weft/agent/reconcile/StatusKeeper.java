@@ -83,8 +83,8 @@ final class StatusKeeper {
                         Code.RELAY_FAILED.found("this relay cannot pass on the members' tunnels: " + reason)));
         findings.addAll(routing.findings(() -> RouterAdvertisements.local().endedByForwarding(List.of())));
         CollisionReport collision = new CollisionReport(result.desired().routing());
-findings.addAll(collision.findings());
-fileFailures.forEach(failure -> findings.add(Code.ROUTING_FAILED.found(failure)));
+        findings.addAll(collision.findings());
+        fileFailures.forEach(failure -> findings.add(Code.ROUTING_FAILED.found(failure)));
 
         boolean isBound = !result.desired().access().equals(AccessTable.NONE);
         InterfaceStatus.Rules bound =
@@ -94,7 +94,8 @@ fileFailures.forEach(failure -> findings.add(Code.ROUTING_FAILED.found(failure))
                 isBound ? bound : withoutRules(),
                 routing.status(),
                 wish,
-                result.desired().mesh().skipped(), collision.announced());
+                result.desired().mesh().skipped(),
+                collision.announced());
         readBack.set(findings).forEach(finding -> log(finding, result));
         interrupted.clear();
     }

@@ -40,6 +40,7 @@ import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.routing.OfferedRoute;
+import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -382,7 +383,8 @@ final class TunnelKeeper {
     }
 
     private void probe(View view, DesiredInterface desired, SortedMap<PublicKey32, PeerState> peers) {
-        machine.nudge(agentless.questions(view, idle.idle(), clock.monotonicMillis()));
+        machine.nudge(
+                agentless.questions(view, member -> addressOf(member, desired), idle.idle(), clock.monotonicMillis()));
         directTries.run(view, desired, peers);
         long seconds = clock.epochSeconds();
         long millis = clock.monotonicMillis();
@@ -398,6 +400,18 @@ final class TunnelKeeper {
             }
         }
         steadyUntilMillis = millis + Math.max(0, steadyMillis);
+    }
+
+    /** A peer lacks its IPv4 address if another network of this machine has taken that. */
+    private static InetAddress addressOf(Member member, DesiredInterface desired) {
+        InetAddress ipv4 = member.meshIp4();
+        DesiredPeer peer = desired.peers().get(member.wireguardKey());
+        return ipv4 == null
+                        || (peer != null
+                                && !peer.allowedIps().isEmpty()
+                                && !peer.meshAddresses().contains(ipv4))
+                ? member.meshIp6()
+                : ipv4;
     }
 
     private void endCalm() {

@@ -1,12 +1,12 @@
 package dev.weft.agent.routing;
 
-import java.util.List;
 import dev.weft.agent.hosts.NameDuties;
 import dev.weft.agent.hosts.NamedHost;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.routing.Gateway;
 import java.net.InetAddress;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -27,7 +27,9 @@ import org.jspecify.annotations.Nullable;
 public record RoutingStatus(
         Topology topology,
         Map<IpPrefix, NodeId> carriers,
-        Set<IpPrefix> local, List<IpPrefix> preferred, Set<IpPrefix> essentials,
+        Set<IpPrefix> local,
+        List<IpPrefix> preferred,
+        Set<IpPrefix> essentials,
         @Nullable InetAddress exit,
         boolean isSetUp,
         @Nullable Gateway gateway,
@@ -43,7 +45,10 @@ public record RoutingStatus(
                 topology.guests().entrySet().stream()
                         .map(guest -> new NamedHost(
                                 guest.getKey().name(),
-                                guest.getValue().stream().filter(address -> !essentials.contains(address)).map(IpPrefix::address).toList()))
+                                guest.getValue().stream()
+                                        .filter(address -> !essentials.contains(address))
+                                        .map(IpPrefix::address)
+                                        .toList()))
                         .toList(),
                 Stream.concat(
                                 topology.addresses(topology.ownGuests()).stream(),

@@ -1,6 +1,5 @@
 package dev.weft.agent.routing;
 
-import java.util.Set;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
@@ -16,6 +15,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -68,11 +68,19 @@ public record Topology(
     }
 
     /** Without the routes of other members to these ranges. */
-public Topology without(Set<IpPrefix> declined) {
-return new Topology(self, mesh, guestRanges, routes.stream().filter(route -> route.router().equals(self) || !declined.contains(route.offer().range())).toList(), guests);
-}
+    public Topology without(Set<IpPrefix> declined) {
+        return new Topology(
+                self,
+                mesh,
+                guestRanges,
+                routes.stream()
+                        .filter(route -> route.router().equals(self)
+                                || !declined.contains(route.offer().range()))
+                        .toList(),
+                guests);
+    }
 
-/** The networks that this machine routes; not its exit. */
+    /** The networks that this machine routes; not its exit. */
     public List<Offer> ownRoutes() {
         return own().filter(offer -> !offer.isExit()).toList();
     }

@@ -102,7 +102,8 @@ class AgentDaemonTest {
                                 new HostsKeeper(folder.resolve("hosts"), folder.resolve("run/hosts"), Clock.system()),
                                 null,
                                 new HostKeyPublisher(null, controlPlane::governance),
-                                Optional::empty, List::of,
+                                Optional::empty,
+                                List::of,
                                 health),
                         new EndpointHints(
                                 List::of,

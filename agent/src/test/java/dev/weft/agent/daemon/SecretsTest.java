@@ -96,7 +96,8 @@ class SecretsTest {
                                 new HostsKeeper(null, state, Clock.system()),
                                 null,
                                 new HostKeyPublisher(null, plane::governance),
-                                Optional::empty, List::of,
+                                Optional::empty,
+                                List::of,
                                 health),
                         new EndpointHints(
                                 List::of,

@@ -137,7 +137,10 @@ class ConsoleAccessTest {
                 "POST /v1/rotate-key",
                 "POST /v1/plane",
                 "POST /v1/routes",
-                "POST /v1/exit", "POST /v1/routes/decline", "POST /v1/routes/prefer", "POST /v1/routes/reset",
+                "POST /v1/exit",
+                "POST /v1/routes/decline",
+                "POST /v1/routes/prefer",
+                "POST /v1/routes/reset",
                 "PUT /v1/services/chat")) {
             assertThat(server.routes()).contains(route.replace("chat", "{name}"));
             TestHttp.problem(ask(route, session, "{}"), 403, "Unix socket");

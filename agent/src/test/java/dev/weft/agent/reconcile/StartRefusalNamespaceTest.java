@@ -53,11 +53,12 @@ class StartRefusalNamespaceTest extends NamespaceMesh {
     }
 
     @Test
-    void aRangeThatIsInUseIsRefusedAndTheRouteNamed() {
-        node(1).run("ip", "addr", "add", "10.86.0.1/24", "dev", "to2");
+    void anIpv6RangeThatIsInUseIsRefusedAndTheRouteNamed() {
+        node(1).run("ip", "route", "add", Worlds.IPV6.toString(), "dev", "to2");
         assertThatThrownBy(() -> reconciler(1).start())
                 .isInstanceOf(MachineException.class)
-                .hasMessageContaining("10.86.0.0/16 overlaps the route 10.86.0.0/24 dev to2");
+                .hasMessageContaining("/48 overlaps the route")
+                .hasMessageContaining("/48 dev to2");
         assertThat(node(1).hasInterface()).isFalse();
     }
 

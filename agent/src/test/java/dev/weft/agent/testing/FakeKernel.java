@@ -1,6 +1,5 @@
 package dev.weft.agent.testing;
 
-import dev.weft.controlplane.Endpoint;
 import dev.weft.agent.os.CommandException;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.MachineException;
@@ -15,6 +14,7 @@ import dev.weft.agent.os.network.NetworkState;
 import dev.weft.agent.os.network.Route;
 import dev.weft.agent.os.network.Rule;
 import dev.weft.agent.os.network.TableRoute;
+import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.PrivateKey32;
@@ -70,7 +70,7 @@ public final class FakeKernel implements NetworkState, CommandRunner {
     private int lastIndex;
     private final Map<TableRoute, InetAddress> sources = new HashMap<>();
     private final Map<TableRoute, InetAddress> gateways = new HashMap<>();
-private boolean forwardsEverywhere;
+    private boolean forwardsEverywhere;
     private Consumer<NetworkChange> watcher = change -> {};
 
     private final class Device {
@@ -275,7 +275,9 @@ private boolean forwardsEverywhere;
     private void connect(String name) {
         for (IpPrefix address : device(name).addresses) {
             TableRoute route = connected(address, name);
-            if (device(name).isUp && !(address.isIpv4() && address.isHost()) && routes.stream().noneMatch(entry -> entry.equals(route))) {
+            if (device(name).isUp
+                    && !(address.isIpv4() && address.isHost())
+                    && routes.stream().noneMatch(entry -> entry.equals(route))) {
                 routes.add(route);
             }
         }
@@ -316,7 +318,9 @@ private boolean forwardsEverywhere;
         routes.removeIf(same);
         routes.add(route);
         sources.compute(route, (key, before) -> source);
-gateways.compute(route, (key, before) -> after(words, "via").map(Endpoint::parseAddress).orElse(null));
+        gateways.compute(
+                route,
+                (key, before) -> after(words, "via").map(Endpoint::parseAddress).orElse(null));
     }
 
     private boolean mayBeSource(@Nullable InetAddress source) {
@@ -406,7 +410,12 @@ gateways.compute(route, (key, before) -> after(words, "via").map(Endpoint::parse
         return routes.stream()
                 .filter(route -> !route.isUnreachable())
                 .map(route -> new Route(
-                        route.destination(), route.device(), route.table(), device(route.device()).hasCarrier, route.metric(), gateways.get(route)))
+                        route.destination(),
+                        route.device(),
+                        route.table(),
+                        device(route.device()).hasCarrier,
+                        route.metric(),
+                        gateways.get(route)))
                 .toList();
     }
 

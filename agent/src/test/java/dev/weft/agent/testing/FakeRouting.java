@@ -1,21 +1,21 @@
 package dev.weft.agent.testing;
 
-import dev.weft.agent.routing.RouteChoices;
-import java.util.function.UnaryOperator;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.http.routing.RoutingMachine;
+import dev.weft.agent.routing.RouteChoices;
 import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A machine that only remembers what was chosen. */
 public final class FakeRouting implements RoutingMachine {
     public volatile Map<PublicKey32, Long> guestHandshakes = Map.of();
     private volatile @Nullable NodeId exit;
-private RouteChoices choices = RouteChoices.NONE;
+    private RouteChoices choices = RouteChoices.NONE;
 
     @Override
     public @Nullable RoutingStatus status() {
@@ -42,11 +42,17 @@ private RouteChoices choices = RouteChoices.NONE;
         exit = chosen;
     }
 
-    @Override public synchronized RouteChoices choices() { return choices; }
+    @Override
+    public synchronized RouteChoices choices() {
+        return choices;
+    }
 
-@Override public synchronized void choose(UnaryOperator<RouteChoices> change) { choices = change.apply(choices); }
+    @Override
+    public synchronized void choose(UnaryOperator<RouteChoices> change) {
+        choices = change.apply(choices);
+    }
 
-@Override
+    @Override
     public void catchUp() {}
 
     @Override

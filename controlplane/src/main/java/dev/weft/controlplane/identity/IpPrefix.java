@@ -37,9 +37,11 @@ public record IpPrefix(InetAddress address, int prefixLength) implements Compara
     }
 
     /** Whether it holds a single address. */
-public boolean isHost() { return equals(host(address)); }
+    public boolean isHost() {
+        return equals(host(address));
+    }
 
-public boolean isIpv4() {
+    public boolean isIpv4() {
         return address instanceof Inet4Address;
     }
 

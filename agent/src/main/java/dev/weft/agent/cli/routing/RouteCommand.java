@@ -11,10 +11,18 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "route",
         description = "List, offer, approve or remove routes to the networks behind members.",
-        subcommands = {RouteCommand.Add.class, RouteCommand.Approve.class, RouteCommand.Remove.class, RouteChoiceCommand.Decline.class, RouteChoiceCommand.Prefer.class, RouteChoiceCommand.Reset.class},
+        subcommands = {
+            RouteCommand.Add.class,
+            RouteCommand.Approve.class,
+            RouteCommand.Remove.class,
+            RouteChoiceCommand.Decline.class,
+            RouteChoiceCommand.Prefer.class,
+            RouteChoiceCommand.Reset.class
+        },
         footer = {
             "",
-            "If several members offer a range, one carries it and the others stand by. A machine's own networks win", "over a route, except for the hosts that it prefers. A route is pending until this machine has set it up.",
+            "If several members offer a range, one carries it and the others stand by. A machine's own networks win",
+            "over a route, except for the hosts that it prefers. A route is pending until this machine has set it up.",
             "",
             "Examples:",
             "  weft route",

@@ -53,9 +53,14 @@ abstract class RoutesCommand extends WeftCommand {
                         + (route.range().equals(Offer.EXIT_KEY)
                                 ? " exit approve " + route.router().name()
                                 : " route approve " + route.router().name() + " " + route.range())));
-        if (!onlyExits && !answer.declined().isEmpty()) { out().println("This machine declines: " + String.join(", ", answer.declined())); }
-if (!onlyExits && !answer.preferred().isEmpty()) { out().println("This machine prefers the route to its local network for: " + String.join(", ", answer.preferred())); }
-answer.notes().forEach(note -> out().println("Note: " + note));
+        if (!onlyExits && !answer.declined().isEmpty()) {
+            out().println("This machine declines: " + String.join(", ", answer.declined()));
+        }
+        if (!onlyExits && !answer.preferred().isEmpty()) {
+            out().println("This machine prefers the route to its local network for: "
+                    + String.join(", ", answer.preferred()));
+        }
+        answer.notes().forEach(note -> out().println("Note: " + note));
     }
 
     private static void add(Table table, RoutesJson.RouteJson route) {

@@ -1,12 +1,12 @@
 package dev.weft.agent.http.json;
 
-import dev.weft.controlplane.routing.LostAddresses;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.routing.LostAddresses;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +42,8 @@ public record MemberJson(
         long incarnation,
         String since,
         @Nullable String meshIp4,
-        String meshIp6, String meshAddress,
+        String meshIp6,
+        String meshAddress,
         String wireguardKey,
         List<String> endpoints,
         List<ServiceJson> services,
@@ -54,8 +55,9 @@ public record MemberJson(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> tags,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long ephemeralSeconds) {
 
-    /** An older agent omits the role and the choice of address. */ public MemberJson {
-meshAddress = Objects.requireNonNullElse(meshAddress, Objects.requireNonNullElse(meshIp4, meshIp6));
+    /** An older agent omits the role and the choice of address. */
+    public MemberJson {
+        meshAddress = Objects.requireNonNullElse(meshAddress, Objects.requireNonNullElse(meshIp4, meshIp6));
         role = Objects.requireNonNullElse(role, (admin ? Role.ADMIN : Role.MEMBER).word());
         tags = Objects.requireNonNullElse(tags, List.of());
     }
@@ -72,7 +74,8 @@ meshAddress = Objects.requireNonNullElse(meshAddress, Objects.requireNonNullElse
                 member.incarnation(),
                 member.since().toString(),
                 meshIp4 == null ? null : meshIp4.getHostAddress(),
-                member.meshIp6().getHostAddress(), LostAddresses.reaching(member, snapshot.self(), snapshot.view()).getHostAddress(),
+                member.meshIp6().getHostAddress(),
+                LostAddresses.reaching(member, snapshot.self(), snapshot.view()).getHostAddress(),
                 member.wireguardKey().toString(),
                 member.endpoints().stream().map(Endpoint::toString).toList(),
                 member.services().stream().map(ServiceJson::of).toList(),

@@ -1,7 +1,7 @@
 package dev.weft.agent.http.json;
 
-import java.util.Objects;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +12,12 @@ import org.jspecify.annotations.Nullable;
  * @param preferred the hosts for which it prefers a route to its own network
  * @param notes what keeps any of this from working
  */
-public record RoutesJson(List<RouteJson> routes, @Nullable NamedNodeJson exit, List<String> declined, List<String> preferred, List<String> notes) {
+public record RoutesJson(
+        List<RouteJson> routes,
+        @Nullable NamedNodeJson exit,
+        List<String> declined,
+        List<String> preferred,
+        List<String> notes) {
     public static final String UNAPPROVED = "unapproved";
     public static final String CARRYING = "carrying";
     /** It would take over from the router that carries the range. */
@@ -25,10 +30,13 @@ public record RoutesJson(List<RouteJson> routes, @Nullable NamedNodeJson exit, L
     public static final String BLOCKED = "blocked";
     public static final String OWN = "own";
     public static final String LOCAL = "local";
-public static final String DECLINED = "declined";
+    public static final String DECLINED = "declined";
 
-/** An older agent omits the choices. */
-public RoutesJson { declined = Objects.requireNonNullElse(declined, List.of()); preferred = Objects.requireNonNullElse(preferred, List.of()); }
+    /** An older agent omits the choices. */
+    public RoutesJson {
+        declined = Objects.requireNonNullElse(declined, List.of());
+        preferred = Objects.requireNonNullElse(preferred, List.of());
+    }
 
     /**
      * One member's offer.

@@ -4,6 +4,8 @@ import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.routing.LostAddresses;
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
@@ -42,14 +44,14 @@ final class PrometheusTargets {
     private static Optional<Group> group(Snapshot snapshot, Member member, @Nullable String service, int port) {
         Map<String, String> labels = labels(snapshot, member);
         if (service == null) {
-            return Optional.of(new Group(List.of(target(member, port)), labels));
+            return Optional.of(new Group(List.of(target(snapshot, member, port)), labels));
         }
         return member.services().stream()
                 .filter(offered -> offered.name().equals(service))
                 .findFirst()
                 .map(offered -> {
                     addAttributes(labels, offered);
-                    return new Group(List.of(target(member, offered.port())), labels);
+                    return new Group(List.of(target(snapshot, member, offered.port())), labels);
                 });
     }
 
@@ -70,10 +72,9 @@ final class PrometheusTargets {
                         labels.put("__meta_weft_attribute_" + key.replaceAll("[^a-zA-Z0-9_]", "_"), value));
     }
 
-    private static String target(Member member, int port) {
-        InetAddress meshIp4 = member.meshIp4();
-        return meshIp4 == null
-                ? "[" + member.meshIp6().getHostAddress() + "]:" + port
-                : meshIp4.getHostAddress() + ":" + port;
+    private static String target(Snapshot snapshot, Member member, int port) {
+        InetAddress address = LostAddresses.reaching(member, snapshot.self(), snapshot.view());
+        return (address instanceof Inet4Address ? address.getHostAddress() : "[" + address.getHostAddress() + "]") + ":"
+                + port;
     }
 }

@@ -1,13 +1,11 @@
 package dev.weft.agent.http.routing;
 
-import java.util.Objects;
-import dev.weft.agent.routing.RouteChoices;
-import java.util.function.UnaryOperator;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.RoutesJson;
 import dev.weft.agent.routing.Flow;
 import dev.weft.agent.routing.ForwardingFaults;
+import dev.weft.agent.routing.RouteChoices;
 import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.agent.routing.Statements;
 import dev.weft.agent.routing.Topology;
@@ -25,7 +23,9 @@ import dev.weft.controlplane.routing.OfferedRoute;
 import dev.weft.controlplane.routing.Ranges;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +48,12 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
             OldMembers.routingNote(view).ifPresent(notes::add);
         }
         RouteChoices choices = machine.choices();
-return new RoutesJson(routes, exit == null ? null : NamedNodeJson.of(exit, view), choices.declined().stream().map(Ranges::text).toList(), choices.preferred().stream().map(Ranges::text).toList(), notes);
+        return new RoutesJson(
+                routes,
+                exit == null ? null : NamedNodeJson.of(exit, view),
+                choices.declined().stream().map(Ranges::text).toList(),
+                choices.preferred().stream().map(Ranges::text).toList(),
+                notes);
     }
 
     /** Signs what {@link #offer}, {@link #approve} or {@link #remove} has returned. */
@@ -96,7 +101,9 @@ return new RoutesJson(routes, exit == null ? null : NamedNodeJson.of(exit, view)
                 : ForwardingFaults.statedBy(route.router(), snapshot.view());
         if (!route.isApproved()) {
             return RoutesJson.UNAPPROVED;
-        } else if (!route.router().equals(self) && machine.choices().declined().contains(range)) { return routing != null && routing.isSetUp() ? RoutesJson.DECLINED : RoutesJson.PENDING; } else if (!route.router().equals(self)
+        } else if (!route.router().equals(self) && machine.choices().declined().contains(range)) {
+            return routing != null && routing.isSetUp() ? RoutesJson.DECLINED : RoutesJson.PENDING;
+        } else if (!route.router().equals(self)
                 && routing != null
                 && routing.local().contains(range)) {
             return RoutesJson.LOCAL;
@@ -139,16 +146,27 @@ return new RoutesJson(routes, exit == null ? null : NamedNodeJson.of(exit, view)
         return listAfterChange();
     }
 
-    public RoutesJson decline(@Nullable String range) { return choose(choices -> choices.declining(Objects.requireNonNullElse(range, ""), controlPlane.snapshot())); }
+    public RoutesJson decline(@Nullable String range) {
+        return choose(choices -> choices.declining(Objects.requireNonNullElse(range, ""), controlPlane.snapshot()));
+    }
 
-public RoutesJson prefer(@Nullable String host) { return choose(choices -> choices.preferring(Objects.requireNonNullElse(host, ""), controlPlane.snapshot())); }
+    public RoutesJson prefer(@Nullable String host) {
+        return choose(choices -> choices.preferring(Objects.requireNonNullElse(host, ""), controlPlane.snapshot()));
+    }
 
-/** @param range null for all choices */
-public RoutesJson reset(@Nullable String range) { return choose(choices -> range == null ? RouteChoices.NONE : choices.resetting(range, controlPlane.snapshot().view())); }
+    /** @param range null for all choices */
+    public RoutesJson reset(@Nullable String range) {
+        return choose(choices -> range == null
+                ? RouteChoices.NONE
+                : choices.resetting(range, controlPlane.snapshot().view()));
+    }
 
-private RoutesJson choose(UnaryOperator<RouteChoices> change) { machine.choose(change); return listAfterChange(); }
+    private RoutesJson choose(UnaryOperator<RouteChoices> change) {
+        machine.choose(change);
+        return listAfterChange();
+    }
 
-private RoutePlan plan() {
+    private RoutePlan plan() {
         Snapshot snapshot = controlPlane.snapshot();
         return new RoutePlan(snapshot.view(), snapshot.self());
     }

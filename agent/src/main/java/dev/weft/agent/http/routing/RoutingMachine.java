@@ -1,13 +1,13 @@
 package dev.weft.agent.http.routing;
 
-import dev.weft.agent.routing.RouteChoices;
-import java.util.function.UnaryOperator;
 import dev.weft.agent.finding.Finding;
+import dev.weft.agent.routing.RouteChoices;
 import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** This machine's part in routes, exits and guests. */
@@ -31,9 +31,9 @@ public interface RoutingMachine {
 
     RouteChoices choices();
 
-void choose(UnaryOperator<RouteChoices> change);
+    void choose(UnaryOperator<RouteChoices> change);
 
-/** Returns once the kernel has followed the latest decisions as far as it can. */
+    /** Returns once the kernel has followed the latest decisions as far as it can. */
     void catchUp();
 
     long epochSeconds();

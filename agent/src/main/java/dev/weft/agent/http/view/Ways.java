@@ -93,7 +93,10 @@ final class Ways {
                 .filter(route -> route.offer().isExit()
                         ? isPublic
                         : route.offer().range().contains(host))
-                .min(Comparator.comparing((OfferedRoute route) -> !route.isApproved()).thenComparing(route -> machine.choices().declined().contains(route.offer().range()))
+                .min(Comparator.comparing((OfferedRoute route) -> !route.isApproved())
+                        .thenComparing(route -> machine.choices()
+                                .declined()
+                                .contains(route.offer().range()))
                         .thenComparingInt(route -> -route.offer().range().prefixLength())
                         .thenComparing(route -> !route.router().equals(self))
                         .thenComparing(route -> !isChosen(route))
@@ -125,13 +128,18 @@ final class Ways {
                                     ? "weft exit approve " + word
                                     : "weft route approve " + word + " " + what));
         } else if (!route.router().equals(self) && machine.choices().declined().contains(offer.range())) {
-return blocked(host, "this machine has declined the route to " + what + "; to use it again: weft route reset " + what);
-} else if (routing != null && routing.local().contains(offer.range()) && !routing.preferred().contains(host)) {
+            return blocked(
+                    host,
+                    "this machine has declined the route to " + what + "; to use it again: weft route reset " + what);
+        } else if (routing != null
+                && routing.local().contains(offer.range())
+                && !routing.preferred().contains(host)) {
             return new PathJson(
                     Ranges.text(host),
                     null,
                     true,
-                    "in this machine's own network, which wins over the route to " + what + " of " + router + " unless you run: weft route prefer " + Ranges.text(host));
+                    "in this machine's own network, which wins over the route to " + what + " of " + router
+                            + " unless you run: weft route prefer " + Ranges.text(host));
         } else if (fault.isPresent()) {
             return blocked(host, router + " does not carry " + what + ", because " + fault.get());
         } else if (route.router().equals(self)) {

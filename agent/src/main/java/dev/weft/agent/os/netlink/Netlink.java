@@ -128,8 +128,7 @@ public final class Netlink implements NetworkState {
                     .map(one -> new LinkState(
                             one,
                             routes(one.index())
-                                    .map(route ->
-                                            route.through(name))
+                                    .map(route -> route.through(name))
                                     .toList()));
         } catch (NetlinkException e) {
             // The interface may vanish between two requests. The kernel returns ERANGE for an invalid interface name.

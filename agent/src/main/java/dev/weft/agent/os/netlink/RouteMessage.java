@@ -24,7 +24,7 @@ sealed interface RouteMessage {
     int LINK_NAME = 3;
     int ROUTE_TO = 1;
     int ROUTE_OUT = 4;
-int ROUTE_GATEWAY = 5;
+    int ROUTE_GATEWAY = 5;
     int ROUTE_METRIC = 6;
     int ROUTE_SOURCE = 7;
 
@@ -87,8 +87,13 @@ int ROUTE_GATEWAY = 5;
             int table,
             int mtu,
             int metric,
-            boolean hasCarrier, Optional<InetAddress> gateway) implements RouteMessage {
-Route through(String device) { return new Route(destination, device, table, hasCarrier, metric, gateway.orElse(null)); } }
+            boolean hasCarrier,
+            Optional<InetAddress> gateway)
+            implements RouteMessage {
+        Route through(String device) {
+            return new Route(destination, device, table, hasCarrier, metric, gateway.orElse(null));
+        }
+    }
 
     /** Reads one message. */
     static Optional<RouteMessage> read(NetlinkMessage message) {
@@ -337,7 +342,8 @@ Route through(String device) { return new Route(destination, device, table, hasC
                         table(message, attributes),
                         mtu(attributes),
                         !range.isIpv4() && metric == DEFAULT_IPV6_METRIC ? 0 : metric,
-                        !isLinkDown, prefix(message, attributes.get(ROUTE_GATEWAY), 0).map(IpPrefix::address)));
+                        !isLinkDown,
+                        prefix(message, attributes.get(ROUTE_GATEWAY), 0).map(IpPrefix::address)));
     }
 
     private static Optional<IpPrefix> prefix(

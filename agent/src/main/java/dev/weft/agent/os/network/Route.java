@@ -1,8 +1,8 @@
 package dev.weft.agent.os.network;
 
+import dev.weft.controlplane.identity.IpPrefix;
 import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
-import dev.weft.controlplane.identity.IpPrefix;
 
 /**
  * A unicast route of any table.
@@ -13,7 +13,13 @@ import dev.weft.controlplane.identity.IpPrefix;
  * @param metric of two routes to the same range, the one with the lower metric wins
  * @param gateway null if the range is reached directly
  */
-public record Route(IpPrefix destination, String device, int table, boolean hasCarrier, int metric, @Nullable InetAddress gateway) {
+public record Route(
+        IpPrefix destination,
+        String device,
+        int table,
+        boolean hasCarrier,
+        int metric,
+        @Nullable InetAddress gateway) {
     /** A working route of the main table. */
     public Route(IpPrefix destination, String device) {
         this(destination, device, TableRoute.MAIN, true, 0, null);

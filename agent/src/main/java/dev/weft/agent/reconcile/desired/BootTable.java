@@ -33,7 +33,7 @@ final class BootTable {
             rules.add("ct direction reply accept");
         }
         rules.addAll(NftText.byFamily("%s daddr %s drop", layout.preferredHosts()));
-// The machine may come up inside such a range, and then reaches it without a gateway from outside.
+        // The machine may come up inside such a range, and then reaches it without a gateway from outside.
         ranges.forEach(range ->
                 rules.add("%1$s daddr %2$s rt %1$s nexthop != %2$s drop".formatted(NftText.family(range), range)));
         String name = layout.names().bootTable();

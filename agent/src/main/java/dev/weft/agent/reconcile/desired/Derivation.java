@@ -55,8 +55,8 @@ public final class Derivation {
                 ? members(inputs, config, isCutOff ? access.restricted() : Set.of())
                 : DesiredInterface.of(config, new TreeMap<>());
         Collision collision = Collision.of(inputs, alone);
-DesiredInterface members = collision.narrow(alone);
-Topology topology =
+        DesiredInterface members = collision.narrow(alone);
+        Topology topology =
                 members.addresses().isEmpty() || isCutOff ? inputs.topology().empty() : inputs.topology();
         RoutingLayout layout = RoutingLayout.of(inputs, topology, members.addresses(), collision, paths(inputs));
         DesiredInterface mesh =

@@ -1,6 +1,5 @@
 package dev.weft.agent.reconcile.desired;
 
-import java.util.TreeMap;
 import dev.weft.agent.kernel.DesiredInterface;
 import dev.weft.agent.kernel.DesiredPeer;
 import dev.weft.agent.kernel.Footprint;
@@ -13,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The routes to single members that the mesh's connected route is not enough for. */
@@ -23,17 +23,24 @@ final class HostRoutes {
         Inputs.Tunnels tunnels = inputs.tunnels();
         Map<NodeId, Integer> limits = inputs.snapshot().reach().packetLimits();
         List<TableRoute> routes = new ArrayList<>();
-        if (!collision.exists() && tunnels.silent().isEmpty() && tunnels.nested().isEmpty() && limits.isEmpty()) {
+        if (!collision.exists()
+                && tunnels.silent().isEmpty()
+                && tunnels.nested().isEmpty()
+                && limits.isEmpty()) {
             return routes;
         }
         int full = mesh.config().mtu();
         String device = mesh.config().name();
-int sharing = inputs.footprint().sharingMetric();
-if (collision.keepsTheRest()) { routes.add(new TableRoute(collision.range(), device, TableRoute.MAIN, 0, sharing)); }
-// Also for a member without a peer, whose packets would otherwise go to the other network.
-Map<IpPrefix, Integer> keptMtus = new TreeMap<>();
-collision.kept().stream().filter(address -> !mesh.addresses().contains(address)).forEach(address -> keptMtus.put(address, 0));
-for (Member member : inputs.snapshot().view().members()) {
+        int sharing = inputs.footprint().sharingMetric();
+        if (collision.keepsTheRest()) {
+            routes.add(new TableRoute(collision.range(), device, TableRoute.MAIN, 0, sharing));
+        }
+        // Also for a member without a peer, whose packets would otherwise go to the other network.
+        Map<IpPrefix, Integer> keptMtus = new TreeMap<>();
+        collision.kept().stream()
+                .filter(address -> !mesh.addresses().contains(address))
+                .forEach(address -> keptMtus.put(address, 0));
+        for (Member member : inputs.snapshot().view().members()) {
             DesiredPeer peer = mesh.peers().get(member.wireguardKey());
             if (peer == null) {
                 continue;
@@ -54,13 +61,14 @@ for (Member member : inputs.snapshot().view().members()) {
                     tunnels.nested().contains(peer.key()) ? DataPath.NESTED_MTU : full,
                     limits.getOrDefault(member.id(), full));
             if (mtu < full) {
-peer.allowedIps().forEach(address -> keptMtus.replace(address, mtu));
+                peer.allowedIps().forEach(address -> keptMtus.replace(address, mtu));
                 inMesh(peer.allowedIps().stream(), mesh)
-                        .forEach(host -> routes.add(
-                                new TableRoute(host, device, TableRoute.MAIN, mtu, Footprint.METRIC)));
-            } }
-keptMtus.forEach((address, mtu) -> routes.add(new TableRoute(address, device, TableRoute.MAIN, mtu, sharing)));
-return routes;
+                        .forEach(host ->
+                                routes.add(new TableRoute(host, device, TableRoute.MAIN, mtu, Footprint.METRIC)));
+            }
+        }
+        keptMtus.forEach((address, mtu) -> routes.add(new TableRoute(address, device, TableRoute.MAIN, mtu, sharing)));
+        return routes;
     }
 
     /** The addresses of members, that a connected route of the interface covers. */

@@ -1,13 +1,11 @@
 package dev.weft.agent.reconcile.desired;
 
-import java.util.stream.Collectors;
-import dev.weft.agent.routing.RouteChoices;
-import java.util.stream.Stream;
 import dev.weft.agent.kernel.ActualKernel;
 import dev.weft.agent.kernel.Feature;
 import dev.weft.agent.kernel.Footprint;
 import dev.weft.agent.kernel.InterfaceConfig;
 import dev.weft.agent.os.network.Route;
+import dev.weft.agent.routing.RouteChoices;
 import dev.weft.agent.routing.Topology;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.IpPrefix;
@@ -19,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +46,8 @@ public record Inputs(
             @Nullable InterfaceConfig guests,
             int controlPort,
             int guestPort,
-            @Nullable NodeId exit, RouteChoices choices,
+            @Nullable NodeId exit,
+            RouteChoices choices,
             int user) {}
 
     /**
@@ -61,14 +62,15 @@ public record Inputs(
      *
      * @param mtu the largest that the paths to the peers allow the interface
      * @param addresses those of its other interfaces, as single hosts
- * @param onLink the networks that its other interfaces are in
+     * @param onLink the networks that its other interfaces are in
      * @param routes those of its other interfaces
      * @param attached the ranges that it routes, and to which it has or once had a route of their own
      * @param hasIpv6 whether the mesh interface may have IPv6 addresses
      */
     public record Host(
             int mtu,
-            Set<IpPrefix> addresses, List<IpPrefix> onLink,
+            Set<IpPrefix> addresses,
+            List<IpPrefix> onLink,
             List<Route> routes,
             Set<IpPrefix> attached,
             ActualKernel.Routing routing,
@@ -76,13 +78,18 @@ public record Inputs(
             boolean hasIpv6,
             boolean forwardsIpv6) {
 
-Set<IpPrefix> gateways() {
-return routes.stream().flatMap(route -> Stream.ofNullable(route.gateway())).map(IpPrefix::host).collect(Collectors.toSet());
-}
+        Set<IpPrefix> gateways() {
+            return routes.stream()
+                    .flatMap(route -> Stream.ofNullable(route.gateway()))
+                    .map(IpPrefix::host)
+                    .collect(Collectors.toSet());
+        }
 
-/** The addresses that the machine's own connection depends on, and that no route into the mesh may take. */
-public Set<IpPrefix> essentials() { return Stream.concat(addresses.stream(), gateways().stream()).collect(Collectors.toSet()); }
-}
+        /** The addresses that the machine's own connection depends on, and that no route into the mesh may take. */
+        public Set<IpPrefix> essentials() {
+            return Stream.concat(addresses.stream(), gateways().stream()).collect(Collectors.toSet());
+        }
+    }
 
     /**
      * What the tunnels' history has decided.

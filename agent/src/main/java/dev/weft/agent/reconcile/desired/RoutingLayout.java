@@ -48,7 +48,9 @@ import org.jspecify.annotations.Nullable;
 public record RoutingLayout(
         Inputs inputs,
         Topology topology,
-        Set<IpPrefix> addresses, Collision collision, Map<IpPrefix, NodeId> carriers,
+        Set<IpPrefix> addresses,
+        Collision collision,
+        Map<IpPrefix, NodeId> carriers,
         @Nullable Exit exit,
         List<IpPrefix> neighbours) {
     /** A host of containers may have an interface for each, and every receipt is a routing rule. */
@@ -57,7 +59,8 @@ public record RoutingLayout(
     /** @param addresses its mesh addresses; none if it is no longer an exit, so that nothing gets out */
     public record Exit(NodeId member, List<InetAddress> addresses) {}
 
-    static RoutingLayout of(Inputs inputs, Topology topology, Set<IpPrefix> addresses, Collision collision, Paths paths) {
+    static RoutingLayout of(
+            Inputs inputs, Topology topology, Set<IpPrefix> addresses, Collision collision, Paths paths) {
         View view = inputs.snapshot().view();
         Map<IpPrefix, NodeId> carriers = new TreeMap<>();
         topology.remoteRoutes()
@@ -74,7 +77,13 @@ public record RoutingLayout(
                 .orElse(null);
         Exit exit = chosen == null
                 ? null
-                : new Exit(chosen, topology.isExit(chosen) ? Topology.meshAddresses(view, chosen).stream().filter(address -> !collision.lost().contains(IpPrefix.host(address))).toList() : List.of());
+                : new Exit(
+                        chosen,
+                        topology.isExit(chosen)
+                                ? Topology.meshAddresses(view, chosen).stream()
+                                        .filter(address -> !collision.lost().contains(IpPrefix.host(address)))
+                                        .toList()
+                                : List.of());
         List<IpPrefix> neighbours = topology.ownRoutes().stream()
                 .filter(route -> !route.masquerade())
                 .flatMap(site -> view.members().stream()
@@ -108,12 +117,14 @@ public record RoutingLayout(
     }
 
     /** The hosts that a route leads to even if the machine's own network has the same range. */
-public List<IpPrefix> preferredHosts() {
-return inputs.settings().choices().preferred().stream()
- .filter(address -> !host().essentials().contains(address) && remoteRanges().stream().anyMatch(range -> range.contains(address))).toList();
-}
+    public List<IpPrefix> preferredHosts() {
+        return inputs.settings().choices().preferred().stream()
+                .filter(address -> !host().essentials().contains(address)
+                        && remoteRanges().stream().anyMatch(range -> range.contains(address)))
+                .toList();
+    }
 
-private boolean hasFamilyOf(IpPrefix range) {
+    private boolean hasFamilyOf(IpPrefix range) {
         return range.isIpv4() || host().hasIpv6();
     }
 
@@ -248,18 +259,25 @@ private boolean hasFamilyOf(IpPrefix range) {
             Ranges.EVERYTHING.forEach(all -> routes.add(through(exit.member(), all, names().exitTable())));
         }
         Set<IpPrefix> essentials = host().essentials();
-topology.guests().forEach((guest, own) -> own.stream().filter(address -> !essentials.contains(address)).forEach(address -> { if (!guest.gateway().equals(topology.self())) {
-                        routes.add(through(guest.gateway(), address, TableRoute.MAIN));
-                    } else if (hasGuestInterface()) {
-                        routes.add(new TableRoute(address, names().guestInterface(), TableRoute.MAIN, 0));
-                    }
-                }));
+        topology.guests()
+                .forEach((guest, own) -> own.stream()
+                        .filter(address -> !essentials.contains(address))
+                        .forEach(address -> {
+                            if (!guest.gateway().equals(topology.self())) {
+                                routes.add(through(guest.gateway(), address, TableRoute.MAIN));
+                            } else if (hasGuestInterface()) {
+                                routes.add(new TableRoute(address, names().guestInterface(), TableRoute.MAIN, 0));
+                            }
+                        }));
         Map<TableRoute, Optional<InetAddress>> sourced = new LinkedHashMap<>();
         for (TableRoute route : routes) {
-            addresses.stream()
-                    .filter(own -> own.isIpv4() == route.destination().isIpv4())
-                    .forEach(own ->
-                            sourced.put(route, route.isUnreachable() ? Optional.empty() : Optional.of(own.address())));
+            if (!route.isUnreachable()) {
+                addresses.stream()
+                        .filter(own -> own.isIpv4() == route.destination().isIpv4())
+                        .forEach(own -> sourced.put(route, Optional.of(own.address())));
+            } else if (hasFamilyOf(route.destination())) {
+                sourced.put(route, Optional.empty());
+            }
         }
         return sourced;
     }

@@ -72,13 +72,17 @@ final class RoutingRules {
         return Math.min(FIRST_INPUT_PRIORITY, lead.orElse(Integer.MAX_VALUE) - INPUT_PRIORITIES) + offset;
     }
 
-    private boolean isShared() { return mesh.isIpv4() && layout.collision().exists(); }
+    private boolean isShared() {
+        return mesh.isIpv4() && layout.collision().exists();
+    }
 
-private void addInputRules() {
+    private void addInputRules() {
         if (layout.isRelay() && layout.addresses().stream().anyMatch(own -> own.isIpv4() == mesh.isIpv4())) {
             // Mesh traffic goes back out of the same interface, and the owner's network stays closed.
             // Where the range is shared, that takes the relay's table too.
-if (!isShared() || layout.inputs().canWrite(Feature.RELAY)) { input(3, names.meshInterface(), mesh, MAIN); }
+            if (!isShared() || layout.inputs().canWrite(Feature.RELAY)) {
+                input(3, names.meshInterface(), mesh, MAIN);
+            }
             input(4, names.meshInterface(), null, Rule.PROHIBIT);
         }
         if (layout.wouldForward()) {
@@ -141,7 +145,9 @@ if (!isShared() || layout.inputs().canWrite(Feature.RELAY)) { input(3, names.mes
         layout.remoteRanges().stream()
                 .filter(range -> range.isIpv4() == mesh.isIpv4() && !layout.isLocal(range))
                 .forEach(this::prefer);
-layout.preferredHosts().stream().filter(host -> host.isIpv4() == mesh.isIpv4()).forEach(this::sendToRouter);
+        layout.preferredHosts().stream()
+                .filter(host -> host.isIpv4() == mesh.isIpv4())
+                .forEach(this::sendToRouter);
         // Otherwise every route of the machine's own wins, except those that stand for its default route.
         block(3, "", null, MAIN + " suppress_prefixlength " + UnderlayRoutes.MAX_DEFAULT_PREFIX_LENGTH);
         block(4, "", null, "lookup " + names.routesTable());
@@ -160,13 +166,15 @@ layout.preferredHosts().stream().filter(host -> host.isIpv4() == mesh.isIpv4()).
                         .toList();
             }
         }
-        for (IpPrefix host : layout.preferredHosts()) { parts = parts.stream().flatMap(part -> part.minus(host).stream()).toList(); }
-parts.forEach(part -> block(1, "", part, MAIN + " suppress_prefixlength " + (range.prefixLength() - 1)));
+        for (IpPrefix host : layout.preferredHosts()) {
+            parts = parts.stream().flatMap(part -> part.minus(host).stream()).toList();
+        }
+        parts.forEach(part -> block(1, "", part, MAIN + " suppress_prefixlength " + (range.prefixLength() - 1)));
         sendToRouter(range);
-}
+    }
 
-private void sendToRouter(IpPrefix range) {
-block(2, "", range, "lookup " + names.routesTable());
+    private void sendToRouter(IpPrefix range) {
+        block(2, "", range, "lookup " + names.routesTable());
         lead("", range, "");
     }
 
@@ -176,7 +184,8 @@ block(2, "", range, "lookup " + names.routesTable());
         // A new connection has no source address yet. One with an address of another interface is a reply, which
         // leaves where its request came in; the nftables table drops whatever else has such a source.
         String toExit = " goto " + names.priority(8);
-        (isShared() ? layout.addresses().stream().filter(IpPrefix::isIpv4) : Stream.of(mesh)).forEach(source -> block(6, LOCAL, null, "from " + source + toExit));
+        (isShared() ? layout.addresses().stream().filter(IpPrefix::isIpv4) : Stream.of(mesh))
+                .forEach(source -> block(6, LOCAL, null, "from " + source + toExit));
         if (mesh.isIpv4()) {
             block(6, LOCAL, null, "from 0.0.0.0/32" + toExit);
             block(7, LOCAL, null, MAIN);

@@ -1,8 +1,5 @@
 package dev.weft.agent.reconcile.desired;
 
-import java.net.Inet4Address;
-import dev.weft.agent.os.network.Route;
-import java.util.TreeSet;
 import static dev.weft.agent.reconcile.desired.NftText.TCP_OR_UDP;
 import static dev.weft.agent.reconcile.desired.NftText.byFamily;
 import static dev.weft.agent.reconcile.desired.NftText.family;
@@ -12,12 +9,14 @@ import dev.weft.agent.hosts.NameDuties;
 import dev.weft.agent.kernel.Footprint;
 import dev.weft.agent.kernel.Sysctl;
 import dev.weft.agent.os.UnderlayUser;
+import dev.weft.agent.os.network.Route;
 import dev.weft.agent.routing.Topology;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.Ranges;
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,12 +24,14 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Generates the nftables table of a router, an exit, a gateway, or a machine that uses an exit or an IPv6 route, or shares its range. It
- * decides where packets may go and translates addresses; who may send them is up to the {@link AccessTable}.
+ * Generates the nftables table of a router, an exit, a gateway, or a machine that uses an exit or an IPv6 route, or
+ * shares its range. It decides where packets may go and translates addresses; who may send them is up to the
+ * {@link AccessTable}.
  */
 final class RoutingTable {
     private static final String ADMIT = "meta mark set meta mark | " + Marks.ADMITTED;
@@ -73,8 +74,10 @@ final class RoutingTable {
             redirectDns(exit.addresses());
             confine();
         }
-        if (layout.collision().exists() && layout.host().hasNft()) { separateFromRivals(); }
-if (layout.marksIpv6Sources()) {
+        if (layout.collision().exists() && layout.host().hasNft()) {
+            separateFromRivals();
+        }
+        if (layout.marksIpv6Sources()) {
             chain(
                     "sources",
                     "filter hook prerouting priority dstnat + 10",
@@ -236,30 +239,56 @@ if (layout.marksIpv6Sources()) {
     }
 
     /**
- * An address from a shared range no longer shows that a packet belongs to the mesh. Services on the mesh address rely on that, and so does forwarding.
- */
-private void separateFromRivals() {
-Collision collision = layout.collision();
-String rivals = quoted(new TreeSet<>(collision.rivals().stream().map(Route::device).toList()));
-chain("shared_address", "filter hook prerouting priority raw", byFamily("iifname " + rivals + " ip saddr " + collision.range() + " %s daddr %s drop",
- layout.addresses().stream().filter(own -> own.isIpv4() && !layout.host().addresses().contains(own)).toList()));
-chain("shared_range", "filter hook forward priority filter - 10", List.of("ct status dnat accept",
- "iifname " + inside + " oifname != " + inside + " ct direction original ip daddr " + collision.range() + " drop"));
-}
+     * An address from a shared range no longer shows that a packet belongs to the mesh. Services on the mesh address
+     * rely on that, and so does forwarding.
+     */
+    private void separateFromRivals() {
+        Collision collision = layout.collision();
+        String rivals = quoted(
+                new TreeSet<>(collision.rivals().stream().map(Route::device).toList()));
+        chain(
+                "shared_address",
+                "filter hook prerouting priority raw",
+                byFamily(
+                        "iifname " + rivals + " ip saddr " + collision.range() + " %s daddr %s drop",
+                        layout.addresses().stream()
+                                .filter(own -> own.isIpv4()
+                                        && !layout.host().addresses().contains(own))
+                                .toList()));
+        chain(
+                "shared_range",
+                "filter hook forward priority filter - 10",
+                List.of(
+                        "ct status dnat accept",
+                        "iifname " + inside + " oifname != " + inside + " ct direction original ip daddr "
+                                + collision.range() + " drop"));
+    }
 
-/** Sends every question to the exit's resolver, unless its server is reached through the mesh. */
-private void redirectDns(List<InetAddress> exit) {
-List<String> local = List.of("fib daddr type local accept");
-// The machine's own network may have the same range, and only the route tells them apart.
-String inMesh = "oifname \"" + names.meshInterface() + "\" %s daddr %s accept";
-List<IpPrefix> ranges = join(topology.mesh(), layout.carriers().keySet());
-List<String> toExit = exit.stream().map(address -> DNS + toResolver(address)).toList();
-// The agent passes on what the kernel cannot: a socket for a link-local server is tied to its interface, and no packet changes its address family.
-List<String> linkLocal = List.of("ip6 daddr fe80::/10 " + DNS + "dnat ip6 to ip6 saddr : " + NameDuties.DNS_PORT);
-List<String> otherFamily = exit.stream().anyMatch(Inet4Address.class::isInstance) ? List.of() : List.of(DNS + toResolver(NameDuties.LOOPBACK));
-chain("own_dns", "nat hook output priority -100", join(agentTrafficRules(layout), local, byFamily(inMesh, ranges), linkLocal, toExit, otherFamily));
-chain("containers_dns", "nat hook prerouting priority dstnat + 1", join(List.of("iifname " + inside + " accept"), local, byFamily("fib daddr " + inMesh, ranges), toExit));
-chain("dns_source",
+    /** Sends every question to the exit's resolver, unless its server is reached through the mesh. */
+    private void redirectDns(List<InetAddress> exit) {
+        List<String> local = List.of("fib daddr type local accept");
+        // The machine's own network may have the same range, and only the route tells them apart.
+        String inMesh = "oifname \"" + names.meshInterface() + "\" %s daddr %s accept";
+        List<IpPrefix> ranges = join(topology.mesh(), layout.carriers().keySet());
+        List<String> toExit =
+                exit.stream().map(address -> DNS + toResolver(address)).toList();
+        // The agent passes on what the kernel cannot: a socket for a link-local server is tied to its interface, and no
+        // packet changes its address family.
+        List<String> linkLocal =
+                List.of("ip6 daddr fe80::/10 " + DNS + "dnat ip6 to ip6 saddr : " + NameDuties.DNS_PORT);
+        List<String> otherFamily = exit.stream().anyMatch(Inet4Address.class::isInstance)
+                ? List.of()
+                : List.of(DNS + toResolver(NameDuties.LOOPBACK));
+        chain(
+                "own_dns",
+                "nat hook output priority -100",
+                join(agentTrafficRules(layout), local, byFamily(inMesh, ranges), linkLocal, toExit, otherFamily));
+        chain(
+                "containers_dns",
+                "nat hook prerouting priority dstnat + 1",
+                join(List.of("iifname " + inside + " accept"), local, byFamily("fib daddr " + inMesh, ranges), toExit));
+        chain(
+                "dns_source",
                 "nat hook postrouting priority srcnat - 1",
                 List.of("oifname \"" + names.meshInterface() + "\" iifname != " + inside
                         + " ct status dnat masquerade"));
@@ -300,9 +329,18 @@ chain("dns_source",
     static String confinement(RoutingLayout layout) {
         Topology topology = layout.topology();
         Collision collision = layout.collision();
-// The agent is exempt, but the questions that it passes on for others are not.
-List<String> rules = join(byFamily("oifname != " + quoted(List.of("lo", layout.names().meshInterface())) + " %s daddr %s " + TCP_OR_UDP + "dport " + NameDuties.DNS_PORT + " drop", topology.mesh()), exemptions(layout));
-rules.addAll(byFamily("%s daddr %s drop", collision.exists() ? join(collision.kept(), List.of(topology.mesh().get(1))) : topology.mesh()));
+        // The agent is exempt, but the questions that it passes on for others are not.
+        List<String> rules = join(
+                byFamily(
+                        "oifname != " + quoted(List.of("lo", layout.names().meshInterface())) + " %s daddr %s "
+                                + TCP_OR_UDP + "dport " + NameDuties.DNS_PORT + " drop",
+                        topology.mesh()),
+                exemptions(layout));
+        rules.addAll(byFamily(
+                "%s daddr %s drop",
+                collision.exists()
+                        ? join(collision.kept(), List.of(topology.mesh().get(1)))
+                        : topology.mesh()));
         rules.addAll(List.of(
                 "ct direction reply accept",
                 // The kernel does not know who began a connection that is older than this table, such as an SSH
@@ -315,7 +353,10 @@ rules.addAll(byFamily("%s daddr %s drop", collision.exists() ? join(collision.ke
                 .toList();
         rules.addAll(byFamily(
                 "%s daddr %s accept",
-                join(local, collision.localRanges(), Ranges.UNROUTABLE,
+                join(
+                        local,
+                        collision.localRanges(),
+                        Ranges.UNROUTABLE,
                         topology.ownRoutes().stream().map(Offer::lan).toList())));
         rules.add("counter drop");
         return NftText.chain("confine", "filter hook postrouting priority filter", rules);

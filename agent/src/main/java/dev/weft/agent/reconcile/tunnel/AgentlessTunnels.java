@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -190,7 +191,8 @@ public final class AgentlessTunnels {
      *
      * @param idle peers that nobody needs, and which a probe would only wake
      */
-    public List<InetAddress> questions(View view, Set<PublicKey32> idle, long nowMillis) {
+    public List<InetAddress> questions(
+            View view, Function<Member, InetAddress> addressOf, Set<PublicKey32> idle, long nowMillis) {
         List<InetAddress> addresses = new ArrayList<>();
         tunnels.entrySet().stream()
                 .filter(entry -> entry.getValue().state == State.ANSWERING && !idle.contains(entry.getValue().key))
@@ -203,8 +205,7 @@ public final class AgentlessTunnels {
                     Tunnel tunnel = entry.getValue();
                     tunnel.questionMillis = nowMillis;
                     tunnel.askedMillis = Math.min(tunnel.askedMillis, nowMillis);
-                    InetAddress ipv4 = member.meshIp4();
-                    addresses.add(ipv4 == null ? member.meshIp6() : ipv4);
+                    addresses.add(addressOf.apply(member));
                 }));
         return addresses;
     }

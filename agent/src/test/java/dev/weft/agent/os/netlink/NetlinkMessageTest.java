@@ -1,6 +1,5 @@
 package dev.weft.agent.os.netlink;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +25,15 @@ class NetlinkMessageTest {
         byte[] bytes = route(NEW_ROUTE, UNICAST, 16, new byte[] {10, 86, 0, 0}, 7);
         assertThat(read(bytes))
                 .containsExactly(new RouteMessage.OfRoute(
-                        false, 7, RouteMessage.UNICAST, IpPrefix.parse("10.86.0.0/16"), TableRoute.MAIN, 0, 0, true, Optional.empty()));
+                        false,
+                        7,
+                        RouteMessage.UNICAST,
+                        IpPrefix.parse("10.86.0.0/16"),
+                        TableRoute.MAIN,
+                        0,
+                        0,
+                        true,
+                        Optional.empty()));
         assertThat(read(route(NEW_ROUTE + 1, UNICAST, 16, new byte[] {10, 86, 0, 0}, 7)))
                 .extracting(RouteMessage::removed)
                 .containsExactly(true);

@@ -157,7 +157,7 @@ class AgentlessTunnelsTest {
         machine.isUp = false;
         for (long end = nowMillis + MINUTE; nowMillis < end; nowMillis += PASS_MILLIS) {
             observe();
-            tunnels.questions(view(), Set.of(), nowMillis).forEach(address -> machine.ask(nowMillis));
+            tunnels.questions(view(), Member::meshIp4, Set.of(), nowMillis).forEach(address -> machine.ask(nowMillis));
         }
         assertThat(tunnels.toRenew(peers())).containsExactly(Worlds.key(2));
         assertThat(silent()).isEmpty();
@@ -224,7 +224,7 @@ class AgentlessTunnelsTest {
             machines.forEach(machine -> machine.pass(nowMillis));
             observe();
             tunnels.toRenew(peers()).forEach(key -> byKey(key).renew(nowMillis));
-            for (InetAddress address : tunnels.questions(view(), Set.of(), nowMillis)) {
+            for (InetAddress address : tunnels.questions(view(), Member::meshIp4, Set.of(), nowMillis)) {
                 byAddress(address).ask(nowMillis);
             }
         }

@@ -1,6 +1,5 @@
 package dev.weft.controlplane.nodeplane.delivery;
 
-import dev.weft.controlplane.routing.LostAddresses;
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
@@ -8,6 +7,7 @@ import dev.weft.controlplane.identity.Ipv6Range;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.NodeRecord;
+import dev.weft.controlplane.routing.LostAddresses;
 import java.net.Inet4Address;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -93,7 +93,9 @@ public final class TunnelPaths {
                 ledger.view().member(peer).map(member -> new InetSocketAddress(member.meshIp6(), target.getPort())));
     }
 
-    private InetAddress address(Member member) { return LostAddresses.reaching(member, ledger.self(), ledger.view()); }
+    private InetAddress address(Member member) {
+        return LostAddresses.reaching(member, ledger.self(), ledger.view());
+    }
 
     /** A node announces its local interface addresses last, and those have the real port regardless of NAT. */
     private Optional<Integer> port(NodeId peer) {
