@@ -85,6 +85,16 @@ class LaptopLabTest {
 
         assertThat(journey.network.weft(LAPTOP, "ping", "node1"))
                 .contains(journey.network.identity(Journey.EXIT).meshIp6());
+
+        String own = journey.network.identity(LAPTOP).meshIp4();
+        PacketCounter unencrypted = PacketCounter.arriving(journey.sites, Place.AIRPORT.router(), "ip saddr " + own);
+        journey.sites.refused(
+                LAPTOP,
+                "ping -c 1 -W 1 -I " + own + " "
+                        + journey.network.identity(Journey.EXIT).meshIp4());
+        assertThat(unencrypted.take())
+                .as("packets of a connection from before the move")
+                .isZero();
     }
 
     @Test

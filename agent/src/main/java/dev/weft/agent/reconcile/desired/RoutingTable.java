@@ -246,15 +246,19 @@ final class RoutingTable {
         Collision collision = layout.collision();
         String rivals = quoted(
                 new TreeSet<>(collision.rivals().stream().map(Route::device).toList()));
+        List<IpPrefix> own = layout.addresses().stream()
+                .filter(address ->
+                        address.isIpv4() && !layout.host().addresses().contains(address))
+                .toList();
         chain(
                 "shared_address",
                 "filter hook prerouting priority raw",
-                byFamily(
-                        "iifname " + rivals + " ip saddr " + collision.range() + " %s daddr %s drop",
-                        layout.addresses().stream()
-                                .filter(own -> own.isIpv4()
-                                        && !layout.host().addresses().contains(own))
-                                .toList()));
+                byFamily("iifname " + rivals + " ip saddr " + collision.range() + " %s daddr %s drop", own));
+        // A connection to a member whose address has just been lost would go on unencrypted.
+        chain(
+                "shared_source",
+                "filter hook postrouting priority filter",
+                byFamily("oifname " + rivals + " ip daddr " + collision.range() + " %s saddr %s drop", own));
         chain(
                 "shared_range",
                 "filter hook forward priority filter - 10",
