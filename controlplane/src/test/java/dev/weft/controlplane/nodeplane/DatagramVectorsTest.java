@@ -130,7 +130,7 @@ class DatagramVectorsTest {
         }
     }
 
-    /** Uses only the JDK's own cryptography and the description in {@code docs/6-understand/ledger.md}. */
+    /** Uses only the JDK's own cryptography and the description in {@code docs/6-understand/wire-format.md}. */
     @Test
     void documentedFormatSufficesToDecryptTheVectors() throws IOException, GeneralSecurityException {
         Vectors kept = FILE.read();
