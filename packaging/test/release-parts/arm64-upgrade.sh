@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# An upgrade under ping on arm64. It goes by apt, because version 0.3 had no tarball for that architecture.
+# An upgrade by apt under ping on arm64.
 
 # shellcheck source=/dev/null
 source "$repository/packaging/test/release-parts/arm64-machine.sh"
@@ -8,10 +8,10 @@ source "$repository/packaging/test/release-parts/former.sh"
 require_arm_machine
 boot_fresh witness trixie 5
 check "it installs the page's tools" paste_on witness tools
-check "and the tarball of version 0.3" installs_former_tarball witness
+check "and the tarball of version 0.4" installs_former_tarball witness
 check "and founds a network" paste_on witness init
 take_inventory arm >"$work/arm.before"
-check "the arm64 machine installs version 0.3 with apt" installs_former_package arm
+check "the arm64 machine installs version 0.4 with apt" installs_former_package arm
 check "joins" joins arm witness
 check "and is reached by name" within 300 pings witness arm
 
