@@ -54,6 +54,11 @@ class MixedVersionsOwnersApartLabTest {
             office.network.await(OWNER, "all are alive", () -> office.network.mesh.allAlive(Office.MEMBERS));
             office.settle();
 
+            // The removal ended the phone's session, and by itself it would wait 15 s before a new handshake.
+            office.sites.connectGuest(DEVICE, office.sites.sh(OWNER, "cat /run/device.conf"));
+            assertThat(office.network.mesh.pings(DEVICE, office.address(SERVER)))
+                    .as("the removed phone's ping is answered")
+                    .isFalse();
             for (int node : Office.MEMBERS) {
                 assertThat(office.list(node, "guests"))
                         .as("guests on node%d", node)
@@ -64,8 +69,6 @@ class MixedVersionsOwnersApartLabTest {
                         .as("role on node%d", node)
                         .containsExactly("member");
             }
-            assertThat(office.network.mesh.pings(DEVICE, office.address(SERVER)))
-                    .isFalse();
             if (oldOwner != ROUTER) {
                 Eventually.holds(() -> assertThat(
                                 office.attempt(ROUTER, "weft status").output().replaceAll("\\s+", " "))

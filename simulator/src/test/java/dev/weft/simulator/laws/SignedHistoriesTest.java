@@ -2,6 +2,7 @@ package dev.weft.simulator.laws;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.InviteRequest;
@@ -57,6 +58,26 @@ class SignedHistoriesTest {
             small.heal();
         }
         assertThat(Stage.roles(small.founder)).containsEntry(small.boris.id, Role.OWNER);
+    }
+
+    @Test
+    void demotionsAreRefusedBeforeARevocationCouldDisplaceOne() {
+        int removals = 16;
+        Stage small = new Stage(new Limits(100, 16, removals, 100, 64, 1_000, 150, 2_000, 25_000));
+        Throwable refusal = catchThrowable(() -> {
+            for (int round = 0; round < removals; round++) {
+                small.setRole(small.founder, small.anna, Role.OWNER);
+                small.setRole(small.founder, small.anna, Role.ADMIN);
+            }
+        });
+        Role before = Stage.roles(small.founder).get(small.anna.id);
+
+        small.revoke(small.founder, small.boris, Stage.head(small.boris));
+
+        assertThat(Stage.roles(small.founder))
+                .containsEntry(small.anna.id, before)
+                .doesNotContainKey(small.boris.id);
+        assertThat(refusal).hasMessageContaining("limit of 14 demotions and revocations");
     }
 
     @Test

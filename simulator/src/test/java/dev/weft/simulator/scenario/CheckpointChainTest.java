@@ -183,7 +183,7 @@ class CheckpointChainTest {
     @Test
     @Tag("slow")
     void noCheckpointChangesWhatIsInForce() {
-        assertThat(walk(1, 500)).as("refusals").isZero();
+        assertThat(walk(1, 1_000)).as("refusals").isZero();
     }
 
     /** Long enough to fill the chain, to reach the limit, and for removals to grow old. */
