@@ -6,7 +6,7 @@ source "$root/tools/base.sh"
 vm_usage() {
     local part
     cat <<'TEXT'
-Usage: ./run vm [--one | --containers] [--json FILE] [--from PACKAGE] [PART…]
+Usage: ./run vm [--one | --containers | --prepare] [--json FILE] [--from PACKAGE] [PART…]
 
   --one            only node2 is a virtual machine, and the others are booted containers: the quickest way to the kernel's WireGuard
   --containers     booted containers instead of virtual machines, which take minutes to boot where the processor has to be
