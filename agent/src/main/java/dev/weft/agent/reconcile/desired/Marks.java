@@ -11,5 +11,8 @@ final class Marks {
     /** For IPv6 packets that came out of the mesh, so that a check of their source finds the way back there. */
     static final int FROM_MESH = 0x1000_0000;
 
+    /** For packets that were addressed to this machine before another program translated them. */
+    static final int TO_SELF = 0x2000_0000;
+
     private Marks() {}
 }

@@ -10,6 +10,7 @@ import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.routing.Guest;
+import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.rules.AuthorRules;
 import dev.weft.controlplane.rules.Incoming;
 import dev.weft.controlplane.rules.PortSet;
@@ -254,10 +255,16 @@ final class TableText {
                 own.wireguard() == 0 ? "" : "udp dport " + own.wireguard() + " accept",
                 topology.isExit() ? resolver : "",
                 "goto " + INCOMING);
+        String inside = hasGuests ? "{ " + mesh + ", " + guests + " }" : mesh;
+        boolean isRouter = !topology.ownRoutes().isEmpty();
+        if (isRouter) {
+            markOwnAddresses(inside);
+        }
         chain(
                 "forward",
                 hook("forward", "filter - 10"),
-                "iifname != " + (hasGuests ? "{ " + mesh + ", " + guests + " }" : mesh) + " accept",
+                "iifname != " + inside + " accept",
+                isRouter ? "meta mark & " + Marks.TO_SELF + " != 0 goto " + INCOMING : "",
                 // By the address that the sender asked for, which a router may have translated.
                 dispatch(Receiver.Kind.ROUTED, "ct direction original ct original %s daddr %s"),
                 dispatch(Receiver.Kind.GUEST, "%s daddr %s"),
@@ -270,6 +277,17 @@ final class TableText {
             chain("output", hook("output", "filter - 10"), dispatch(Receiver.Kind.GUEST, "%s daddr %s"));
         }
         return "table inet " + new Footprint(interfaceName).accessTable() + " {\n" + objects + "}\n";
+    }
+
+    /**
+     * A port that is published at the router's address in a routed range is the router's. Only the kernel knows all such
+     * addresses, and only before the translation. That a packet was translated does not tell, since whole ranges are too.
+     */
+    private void markOwnAddresses(String inside) {
+        List<String> rules = NftText.byFamily(
+                "iifname " + inside + " %s daddr %s fib daddr type local meta mark set meta mark | " + Marks.TO_SELF,
+                topology.ownRoutes().stream().map(Offer::range).toList());
+        objects.append(NftText.chain("own_addresses", "filter hook prerouting priority dstnat - 10", rules));
     }
 
     private static String hook(String name, String priority) {
