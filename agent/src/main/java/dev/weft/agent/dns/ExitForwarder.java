@@ -38,7 +38,7 @@ final class ExitForwarder implements AutoCloseable {
         Stream<InetAddress> loopback =
                 duties.exit() instanceof Inet6Address ? Stream.of(NameDuties.LOOPBACK) : Stream.empty();
         server.serve(
-                new Directory(snapshot, new NameDuties(duties.guests(), own, null)),
+                new Directory(snapshot, new NameDuties(duties.guests(), own, null), List.of()),
                 Stream.concat(loopback, linkLocalAddresses(links).stream())
                         .map(address -> new InetSocketAddress(address, NameDuties.DNS_PORT))
                         .toList());

@@ -10,6 +10,7 @@ import dev.weft.agent.hosts.NameDuties;
 import dev.weft.agent.hosts.ResolvedLink;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.MachineException;
+import dev.weft.agent.os.network.ContainerNetworks;
 import dev.weft.agent.os.network.Link;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.IpPrefix;
@@ -87,7 +88,7 @@ public final class NameService implements AutoCloseable {
                         && link.addresses().stream().map(IpPrefix::address).anyMatch(held -> held.equals(address)))
                 .toList();
         server.serve(
-                new Directory(snapshot, duties),
+                new Directory(snapshot, duties, ContainerNetworks.ranges(links.get())),
                 own.stream()
                         .filter(address -> snapshot.standing() == Snapshot.Standing.MEMBER)
                         .map(address -> new InetSocketAddress(address, NameDuties.DNS_PORT))

@@ -47,7 +47,8 @@ class DnsServerTest {
 
     private final Directory directory = new Directory(
             Samples.snapshot(),
-            new NameDuties(List.of(), List.of(IpPrefix.host(GUEST), IpPrefix.parse("10.99.0.0/24")), null));
+            new NameDuties(List.of(), List.of(IpPrefix.host(GUEST), IpPrefix.parse("10.99.0.0/24")), null),
+            List.of(IpPrefix.parse("172.17.0.0/16")));
 
     /** A port for each test, since a closed one is released a moment later. */
     private final InetSocketAddress address = new InetSocketAddress(own(3), PORTS.incrementAndGet());
@@ -218,6 +219,12 @@ class DnsServerTest {
             TcpMessages.write(client, query("node1.weft"));
             assertThat(ResponderTest.text(new Message(read(client)))).startsWith("NOERROR");
         }
+    }
+
+    @Test
+    void containersMayAskOnlyForTheNetworksNames() {
+        assertThat(directory.answers(Endpoint.parseAddress("172.17.0.2"))).isTrue();
+        assertThat(directory.forwardsFor(Endpoint.parseAddress("172.17.0.2"))).isFalse();
     }
 
     @Test
