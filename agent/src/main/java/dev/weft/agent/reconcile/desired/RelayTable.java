@@ -36,6 +36,8 @@ final class RelayTable {
               }
               chain leaving {
                 type filter hook forward priority filter + 10; policy accept;
+                ct status dnat accept
+                ct direction reply accept
                 %10$s
                 iifname "%2$s" ct state untracked ip daddr . udp dport @wireguards counter ip saddr set %3$s
               }

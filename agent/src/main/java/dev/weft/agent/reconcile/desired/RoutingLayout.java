@@ -3,6 +3,7 @@ package dev.weft.agent.reconcile.desired;
 import dev.weft.agent.kernel.Feature;
 import dev.weft.agent.kernel.Footprint;
 import dev.weft.agent.kernel.Sysctl;
+import dev.weft.agent.os.network.ContainerNetworks;
 import dev.weft.agent.os.network.Ipv4Settings;
 import dev.weft.agent.os.network.Route;
 import dev.weft.agent.os.network.TableRoute;
@@ -181,6 +182,22 @@ public record RoutingLayout(
         return UnderlayRoutes.leadTo(route.lan(), working)
                 ? UnderlayRoutes.devicesTo(route.lan(), working)
                 : new TreeSet<>();
+    }
+
+    /** The bridges of the machine's containers. */
+    List<String> containerBridges() {
+        return ContainerNetworks.routes(host().routes()).stream().map(Route::device).distinct().sorted().toList();
+    }
+
+    List<IpPrefix> containerRanges() {
+        return ContainerNetworks.routes(host().routes()).stream().map(Route::destination).sorted().toList();
+    }
+
+    /** Its own routes that lead to nothing but its containers. */
+    public List<Offer> containerRoutes() {
+        return topology.ownRoutes().stream()
+                .filter(route -> !devicesTo(route).isEmpty() && containerBridges().containsAll(devicesTo(route)))
+                .toList();
     }
 
     /** Its own routes to networks that it was attached to, and no longer reaches. */

@@ -83,6 +83,12 @@ final class RoutingRules {
             if (!isShared() || layout.inputs().canWrite(Feature.RELAY)) {
                 input(3, names.meshInterface(), mesh, MAIN);
             }
+            if (!layout.wouldForward()) {
+                // The relay's table passes only replies and published ports. A router's table admits those itself.
+                layout.containerRanges().stream()
+                        .filter(range -> range.isIpv4() == mesh.isIpv4())
+                        .forEach(range -> input(3, names.meshInterface(), range, MAIN));
+            }
             input(4, names.meshInterface(), null, Rule.PROHIBIT);
         }
         if (layout.wouldForward()) {

@@ -195,6 +195,7 @@ final class RoutingTable {
                 "iifname " + inside + " accept",
                 "ct state { established, related } accept",
                 "oifname \"" + names.guestInterface() + "\" drop"));
+        rules.addAll(acceptingContainers(layout, "oifname " + inside + " iifname"));
         rules.addAll(byFamily("oifname " + inside + " %s saddr %s accept", lans(route -> !route.masquerade())));
         rules.addAll(byFamily("oifname " + inside + " %s saddr %s drop", lans(Offer::masquerade)));
         List<String> opened = layout.otherSysctls().stream()
@@ -270,7 +271,7 @@ final class RoutingTable {
 
     /** Sends every question to the exit's resolver, unless its server is reached through the mesh. */
     private void redirectDns(List<InetAddress> exit) {
-        List<String> local = List.of("fib daddr type local accept");
+        List<String> local = join(List.of("fib daddr type local accept"), byFamily("%s daddr %s accept", layout.containerRanges()));
         // The machine's own network may have the same range, and only the route tells them apart.
         String inMesh = "oifname \"" + names.meshInterface() + "\" %s daddr %s accept";
         List<IpPrefix> ranges = join(topology.mesh(), layout.carriers().keySet());
@@ -345,6 +346,7 @@ final class RoutingTable {
                 collision.exists()
                         ? join(collision.kept(), List.of(topology.mesh().get(1)))
                         : topology.mesh()));
+        rules.addAll(acceptingContainers(layout, "oifname"));
         rules.addAll(List.of(
                 "ct direction reply accept",
                 // The kernel does not know who began a connection that is older than this table, such as an SSH
@@ -364,6 +366,13 @@ final class RoutingTable {
                         topology.ownRoutes().stream().map(Offer::lan).toList())));
         rules.add("counter drop");
         return NftText.chain("confine", "filter hook postrouting priority filter", rules);
+    }
+
+    /** Containers are part of the machine: they may begin connections, and what is sent to them has not left it. */
+    private static List<String> acceptingContainers(RoutingLayout layout, String selector) {
+        return layout.containerBridges().stream()
+                .map(bridge -> selector + " \"" + bridge + "\" accept")
+                .toList();
     }
 
     @SafeVarargs
