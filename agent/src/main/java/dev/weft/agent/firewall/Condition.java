@@ -32,7 +32,7 @@ record Condition(Field field, boolean isNegated, List<String> values) {
                 case OUT -> isNegated != values.stream().anyMatch(name -> names(name, packet.out()));
                 case SOURCE -> covers(packet.source());
                 case DESTINATION -> covers(packet.destination());
-                case DESTINATION_TYPE -> isNegated != has(packet.isForwarded() ? "unicast" : "local");
+                case DESTINATION_TYPE -> isNegated != has(packet.stage() == Packet.Stage.INPUT ? "local" : "unicast");
                 case FAMILY -> isNegated != has(packet.ipv4() ? "ipv4" : "ipv6");
                 case PROTOCOL -> isNegated != has(packet.protocol());
                 case PORT ->
@@ -42,6 +42,18 @@ record Condition(Field field, boolean isNegated, List<String> values) {
             };
         } catch (IllegalArgumentException e) {
             // A range of addresses with a dash, or the name of a service.
+            return false;
+        }
+    }
+
+    /** Whether it holds for some of the hosts, protocols or ports to which such packets go. */
+    boolean holdsForSome(Packet packet) {
+        IpPrefix range = packet.destination();
+        try {
+            return field == Field.DESTINATION && !isNegated && range != null
+                    ? values.stream().map(IpPrefix::parse).anyMatch(range::overlaps)
+                    : field == Field.PROTOCOL || field == Field.PORT || holdsFor(packet);
+        } catch (IllegalArgumentException e) {
             return false;
         }
     }

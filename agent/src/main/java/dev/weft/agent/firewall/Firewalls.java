@@ -41,7 +41,9 @@ public final class Firewalls {
         for (String program : List.of("iptables", "ip6tables")) {
             firewalls
                     .output(List.of(program, "-S"))
-                    .ifPresent(rules -> firewalls.rulesets.add(IptablesListing.parse(program, rules)));
+                    .map(filter -> List.of(filter, firewalls.output(List.of(program, "-t", "raw", "-S")).orElse("")))
+                    .orElse(List.of())
+                    .forEach(rules -> firewalls.rulesets.add(IptablesListing.parse(program, rules)));
         }
         boolean hasIptables = !firewalls.rulesets.isEmpty();
         Optional<String> nft = firewalls.output(List.of("nft", "--stateless", "list", "ruleset"));
@@ -60,7 +62,7 @@ public final class Firewalls {
     private static boolean belongsToIptables(Ruleset table) {
         return !table.name().startsWith("inet ")
                 && table.hooks().stream()
-                        .allMatch(hook -> List.of("INPUT", "FORWARD").contains(hook.chain()));
+                        .allMatch(hook -> IptablesListing.HOOKS.contains(hook.chain()));
     }
 
     /** Which programs drop any of these packets, and the rules that each lacks. */
@@ -68,9 +70,9 @@ public final class Firewalls {
         Map<Manager, Set<Opening>> missing = new LinkedHashMap<>();
         for (Ruleset rules : rulesets) {
             for (Needs.Need need : needs) {
-                rules.chainThatDrops(need.packet)
+                rules.drop(need.packet)
                         .ifPresent(
-                                chain -> missing.computeIfAbsent(managerOf(rules, chain), same -> new LinkedHashSet<>())
+                                drop -> missing.computeIfAbsent(managerOf(rules, drop, need.opening), same -> new LinkedHashSet<>())
                                         .add(need.opening));
             }
         }
@@ -79,10 +81,14 @@ public final class Firewalls {
                 .toList();
     }
 
-    private Manager managerOf(Ruleset rules, String chain) {
+    private Manager managerOf(Ruleset rules, Ruleset.Drop drop, Opening opening) {
+        String chain = drop.chain();
         Set<String> chains = rules.chains().keySet();
         if (!rules.isIptables()) {
-            return rules.name().equals("inet firewalld") ? firewalld : new Nftables(rules.name(), chain);
+            return rules.name().equals("inet firewalld") && !(opening instanceof Opening.Raw) ? firewalld : new Nftables(rules.name(), chain);
+        } else if (drop.guardsContainers() && rulesets.stream().anyMatch(table -> table.chains().containsKey(Docker.CHAIN))) {
+            // Docker's chains come before those of ufw and firewalld, whose rules would not help.
+            return new Docker(new Iptables(rules.name(), Docker.CHAIN), root);
         } else if (chains.contains("ufw-user-input") || chains.contains("ufw6-user-input")) {
             return new Ufw();
         } else if (chains.contains("INPUT_ZONES")) {

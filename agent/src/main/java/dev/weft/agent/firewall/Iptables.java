@@ -22,9 +22,11 @@ record Iptables(String program, String chain) implements Manager {
     /** @param operation such as {@code -I} */
     List<String> commands(String operation, List<Opening> openings) {
         return openings.stream()
-                .flatMap(opening -> matches(opening).stream())
+                .flatMap(opening -> {
+                    String place = opening instanceof Opening.Raw ? "-t raw " + operation + " PREROUTING" : operation + " " + chain;
+                    return matches(opening).stream().map(match -> String.join(" ", program, place, match, "-j ACCEPT"));
+                })
                 .distinct()
-                .map(match -> String.join(" ", program, operation, chain, match, "-j ACCEPT"))
                 .toList();
     }
 
@@ -36,6 +38,8 @@ record Iptables(String program, String chain) implements Manager {
             return List.of("-i " + resolver.name() + " -p udp" + port, "-i " + resolver.name() + " -p tcp" + port);
         } else if (opening instanceof Opening.Replies replies) {
             return List.of("-o " + replies.name() + " -m conntrack --ctstate RELATED,ESTABLISHED");
+        } else if (opening instanceof Opening.Raw raw) {
+            return List.of("-i " + raw.name() + " -d " + raw.range());
         } else if (opening instanceof Opening.Site site) {
             return List.of("-s " + site.lan() + " -o " + site.name());
         }

@@ -12,6 +12,8 @@ import java.util.regex.Pattern;
 
 /** Parses the output of {@code iptables -S}. */
 final class IptablesListing {
+    static final List<String> HOOKS = List.of("PREROUTING", "INPUT", "FORWARD");
+
     private static final Pattern WORD = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"|\\S+");
     private static final Map<String, Field> FIELDS = Map.of(
             "-i", Field.IN,
@@ -42,8 +44,8 @@ final class IptablesListing {
             }
             String chain = words.get(1);
             List<Ruleset.Rule> rules = chains.computeIfAbsent(chain, name -> new ArrayList<>());
-            if (words.get(0).equals("-P") && !chain.equals("OUTPUT")) {
-                hooks.add(new Ruleset.Hook(chain, family, chain.equals("FORWARD"), words.contains("DROP")));
+            if (words.get(0).equals("-P") && HOOKS.contains(chain)) {
+                hooks.add(new Ruleset.Hook(chain, family, Packet.Stage.valueOf(chain), words.contains("DROP")));
             } else if (words.get(0).equals("-A")) {
                 rule(words.subList(2, words.size())).ifPresent(rules::add);
             }

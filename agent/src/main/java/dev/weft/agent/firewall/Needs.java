@@ -88,6 +88,12 @@ public record Needs(AgentConfig config, List<IpPrefix> mesh, List<Route> routes,
                 }
             }
         }
+        duties.ranges().stream().filter(routed -> routed.isIpv4() == range.isIpv4()).forEach(routed -> {
+            needs.add(raw(members(), range, routed));
+            if (duties.isGateway()) {
+                needs.add(raw(guests(), null, routed));
+            }
+        });
         if (duties.isExit()) {
             needs.addAll(resolver(range, members(), Packet.NEW));
         }
@@ -101,6 +107,10 @@ public record Needs(AgentConfig config, List<IpPrefix> mesh, List<Route> routes,
                     new Opening.From(members()),
                     new Packet(true, members(), members(), range, range, "udp", Packet.ANY_PORT, Set.of("untracked"))));
         }
+    }
+
+    private static Need raw(String in, @Nullable IpPrefix source, IpPrefix routed) {
+        return new Need(new Opening.Raw(in, routed), forwarded(routed.isIpv4(), in, "", source, routed, Set.of()));
     }
 
     private static List<Need> connection(

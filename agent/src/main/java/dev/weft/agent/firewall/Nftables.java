@@ -33,6 +33,8 @@ record Nftables(String table, String chain) implements Manager {
             return "iifname " + name + " meta l4proto { tcp, udp } th dport " + resolver.port();
         } else if (opening instanceof Opening.Replies) {
             return "oifname " + name + " ct state established,related";
+        } else if (opening instanceof Opening.Raw raw) {
+            return "iifname " + name + (raw.range().isIpv4() ? " ip" : " ip6") + " daddr " + raw.range();
         } else if (opening instanceof Opening.Site site) {
             return "oifname " + name + (site.lan().isIpv4() ? " ip" : " ip6") + " saddr " + site.lan();
         }

@@ -53,6 +53,14 @@ public sealed interface Opening {
         }
     }
 
+    /** What arrives for a routed range, as the raw table sees it. */
+    record Raw(String name, IpPrefix range) implements OfInterface {
+        @Override
+        public String describe() {
+            return "packets from " + name + " for " + Ranges.text(range) + " in the raw table";
+        }
+    }
+
     /** Connections that the hosts of a site begin. */
     record Site(String name, IpPrefix lan) implements OfInterface {
         @Override

@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
  * A kind of packet to hold against a firewall's rules.
  *
  * @param in the interface on which it arrives
- * @param out the one on which it is forwarded; empty if it is for this machine
+ * @param out the one on which it is forwarded; empty if it is for this machine, or has not been routed yet
  * @param source null for any
  * @param destination null for any
  * @param port the destination port; {@link #ANY_PORT} for any
- * @param states what connection tracking says of it, in lower case
+ * @param states what connection tracking says of it, in lower case; none in the raw table, which comes before it
  */
 record Packet(
         boolean ipv4,
@@ -26,7 +26,17 @@ record Packet(
     static final int ANY_PORT = 0;
     static final Set<String> NEW = Set.of("new");
 
-    boolean isForwarded() {
-        return !out.isEmpty();
+    /** The hook at which filters see a packet. */
+    enum Stage {
+        PREROUTING,
+        INPUT,
+        FORWARD
+    }
+
+    Stage stage() {
+        if (states.isEmpty()) {
+            return Stage.PREROUTING;
+        }
+        return out.isEmpty() ? Stage.INPUT : Stage.FORWARD;
     }
 }

@@ -52,7 +52,10 @@ final class RoutingReport {
                 exit != null && hasRoute(Offer.EXIT.range()) ? exit.addresses().get(0) : null,
                 result.isInPlace(Feature.ROUTING),
                 gateway(),
-                ForwardingFaults.of(layout.inputs().topology(), layout.disconnected(), this::cause));
+                ForwardingFaults.of(layout.inputs().topology(), layout.disconnected(), this::cause)
+                        .withFiltered(layout.containerRoutes().stream()
+                                .filter(route -> dropped.contains(new Flow.Counted(Flow.CONTAINERS_RAW, route.range().isIpv4())))
+                                .toList()));
     }
 
     private boolean hasRoute(IpPrefix range) {

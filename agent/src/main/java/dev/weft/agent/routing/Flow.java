@@ -8,6 +8,8 @@ import java.util.Locale;
  */
 public enum Flow {
     ROUTED(Duty.ROUTE, "connections to the routed networks"),
+    ROUTED_RAW(Duty.ROUTE, "packets for the routed networks before they are routed"),
+    CONTAINERS_RAW(Duty.CONTAINERS, "packets for the routed containers before they are routed"),
     ROUTED_REPLIES(Duty.ROUTE, "replies from the routed networks"),
     FROM_SITE(Duty.ROUTE, "connections from the site into the mesh"),
     TO_INTERNET(Duty.EXIT, "connections of the exit's users"),
@@ -22,6 +24,8 @@ public enum Flow {
     /** What a machine does for the others. */
     public enum Duty {
         ROUTE,
+        /** The routes to its own containers, which Docker may close while the other routes work. */
+        CONTAINERS,
         EXIT,
         GUESTS,
         RELAY

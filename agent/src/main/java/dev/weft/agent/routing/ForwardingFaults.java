@@ -70,11 +70,22 @@ public record ForwardingFaults(Map<String, String> causes) {
         return switch (duty) {
             case ROUTE ->
                 topology.ownRoutes().stream().anyMatch(route -> route.lan().isIpv4() == ipv4);
+            // These are stated by range.
+            case CONTAINERS -> false;
             case EXIT -> topology.isExit();
             case GUESTS -> !topology.ownGuests().isEmpty();
             // Members find out by themselves that a relay drops their packets, and choose another.
             case RELAY -> false;
         };
+    }
+
+    /** Adds routes whose packets a firewall drops, as far as they fit. */
+    public ForwardingFaults withFiltered(List<Offer> routes) {
+        Map<String, String> all = new TreeMap<>(causes);
+        routes.stream()
+                .limit(Math.max(0, MAX_RANGES - causes.size()))
+                .forEach(route -> all.putIfAbsent(route.key(), FILTER));
+        return new ForwardingFaults(all);
     }
 
     /** What a member has stated. */

@@ -25,7 +25,7 @@ class FirewallsTest {
             "-P INPUT ACCEPT\n-P FORWARD DROP\n-N DOCKER-USER\n-A FORWARD -j DOCKER-USER\n";
     private static final String REPLIES = "-A FORWARD -m state --state RELATED,ESTABLISHED -j ACCEPT\n";
     private static final IpPrefix LAN = IpPrefix.parse("192.168.1.0/24");
-    private static final Duties ROUTER = new Duties(List.of(LAN), List.of(), false, false, false);
+    private static final Duties ROUTER = new Duties(List.of(LAN), List.of(LAN), List.of(), false, false, false);
 
     @TempDir
     private Path root;
@@ -86,9 +86,38 @@ class FirewallsTest {
                 .isEmpty();
     }
 
+    private List<String> shownWithRaw(String filter, String raw, Duties duties) {
+        Map<String, String> outputs = Map.of(IPTABLES, filter, "iptables -t raw -S", "-P PREROUTING ACCEPT\n" + raw);
+        return Firewalls.read(new PrintingRunner(outputs), root).orElseThrow().gaps(needs().forwarding(duties)).stream()
+                .flatMap(gap -> gap.manager().open(gap.openings()).stream().map(change -> gap.manager().name() + ": " + change.show()))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "-p udp -m udp --dport 53 "})
+    void dockersRawRuleForOneContainerClosesTheRoute(String port) {
+        String filter = "-N DOCKER-USER\n";
+        String drop = "-A PREROUTING -d 192.168.1.2/32 ! -i docker0 " + port + "-j DROP\n";
+        String accept = "PREROUTING -i wg0 -d 192.168.1.0/24 -j ACCEPT";
+        Duties translated = new Duties(List.of(IpPrefix.parse("10.200.1.0/24")), List.of(LAN), List.of(), false, false, false);
+
+        assertThat(shownWithRaw(filter, drop, ROUTER)).containsExactly("Docker: iptables -t raw -I " + accept);
+        assertThat(shownWithRaw(filter, "-A " + accept + "\n" + drop, ROUTER)).isEmpty();
+        assertThat(shownWithRaw(filter, drop, translated)).isEmpty();
+    }
+
+    @Test
+    void otherRawRulesCountOnlyIfTheyCloseTheWholeRoute() {
+        assertThat(shownWithRaw("-N DOCKER-USER", "-A PREROUTING -d 192.168.1.2/32 -j DROP", ROUTER)).isEmpty();
+        assertThat(shownWithRaw("-N DOCKER-USER", "-A PREROUTING -d 192.168.0.0/16 -j DROP", ROUTER))
+                .containsExactly("iptables: iptables -t raw -I PREROUTING -i wg0 -d 192.168.1.0/24 -j ACCEPT");
+        assertThat(shown(NFT, table("prerouting", "").replace("priority filter", "priority raw"), needs().forwarding(ROUTER)))
+                .containsExactly("nft 'insert rule inet office gate iifname \"wg0\" ip daddr 192.168.1.0/24 accept'");
+    }
+
     @Test
     void repliesAndSitesNeedRulesOfTheirOwn() {
-        Duties site = new Duties(List.of(LAN), List.of(LAN), false, false, false);
+        Duties site = new Duties(List.of(LAN), List.of(LAN), List.of(LAN), false, false, false);
 
         assertThat(shown(IPTABLES, "-P FORWARD DROP\n-A FORWARD -i wg0 -j ACCEPT", needs().forwarding(site)))
                 .containsExactly(
@@ -109,7 +138,7 @@ class FirewallsTest {
     void gatewayAndExitNeedTheGuestsPortAndTheResolver() {
         String ufw = "-P INPUT DROP\n-N ufw-user-input\n";
 
-        assertThat(shown(IPTABLES, ufw, needs().forwarding(new Duties(List.of(), List.of(), true, true, false))))
+        assertThat(shown(IPTABLES, ufw, needs().forwarding(new Duties(List.of(), List.of(), List.of(), true, true, false))))
                 .containsExactly(
                         "ufw allow 51826/udp",
                         "ufw allow in on wg0 to any port 61053",

@@ -22,8 +22,14 @@ final class FlowCounters {
 
     private static final String AFTER = "filter + 300";
 
+    /** Around the raw table, in which Docker 28 drops packets for containers, and the mangle table. */
+    private static final String BEFORE_RAW = "raw - 10";
+
+    private static final String AFTER_MANGLE = "mangle + 20";
+
     private record Match(Flow.Counted counted, String selector) {}
 
+    private final List<Match> prerouting = new ArrayList<>();
     private final List<Match> forward = new ArrayList<>();
     private final List<Match> input = new ArrayList<>();
 
@@ -51,15 +57,18 @@ final class FlowCounters {
         String dns = " " + TCP_OR_UDP + "dport " + NameDuties.DNS_PORT;
 
         List<IpPrefix> lans = topology.ownRoutes().stream().map(Offer::lan).toList();
-        counters.byRange(Flow.ROUTED, outwards + " ct state new %s daddr %s", lans);
-        counters.byRange(Flow.ROUTED_REPLIES, inwards + " ct direction reply %s saddr %s", lans);
-        counters.byRange(
-                Flow.FROM_SITE,
+        byRange(counters.forward, Flow.ROUTED, outwards + " ct state new %s daddr %s", lans);
+        byRange(counters.forward, Flow.ROUTED_REPLIES, inwards + " ct direction reply %s saddr %s", lans);
+        byRange(
+                counters.forward, Flow.FROM_SITE,
                 inwards + " ct state new %s saddr %s",
                 topology.ownRoutes().stream()
                         .filter(route -> !route.masquerade())
                         .map(Offer::lan)
                         .toList());
+        String arriving = "iifname " + inside + " %s daddr %s fib daddr type != local";
+        byRange(counters.prerouting, Flow.CONTAINERS_RAW, arriving, layout.containerRoutes().stream().map(Offer::range).toList());
+        byRange(counters.prerouting, Flow.ROUTED_RAW, arriving, topology.ownRoutes().stream().map(Offer::range).toList());
         if (topology.isExit()) {
             // A container's published port is not the internet.
             String untranslated = " ct status & dnat == 0";
@@ -79,14 +88,14 @@ final class FlowCounters {
         return counters.text();
     }
 
-    private void byRange(Flow flow, String pattern, List<IpPrefix> ranges) {
+    private static void byRange(List<Match> matches, Flow flow, String pattern, List<IpPrefix> ranges) {
         for (boolean ipv4 : new boolean[] {true, false}) {
             NftText.byFamily(
                             pattern,
                             ranges.stream()
                                     .filter(range -> range.isIpv4() == ipv4)
                                     .toList())
-                    .forEach(selector -> forward.add(new Match(new Flow.Counted(flow, ipv4), selector)));
+                    .forEach(selector -> matches.add(new Match(new Flow.Counted(flow, ipv4), selector)));
         }
     }
 
@@ -98,20 +107,20 @@ final class FlowCounters {
     }
 
     private String text() {
-        return Stream.concat(forward.stream(), input.stream())
+        return Stream.of(prerouting, forward, input).flatMap(List::stream)
                         .flatMap(match -> Stream.of(
                                 match.counted().before(), match.counted().after()))
                         .map(name -> "  counter " + name + " { }\n")
                         .collect(Collectors.joining())
-                + chains("forward", forward)
-                + chains("input", input);
+                + chains("prerouting", BEFORE_RAW, AFTER_MANGLE, prerouting) + chains("forward", BEFORE, AFTER, forward)
+                + chains("input", BEFORE, AFTER, input);
     }
 
-    private static String chains(String hook, List<Match> matches) {
+    private static String chains(String hook, String before, String after, List<Match> matches) {
         return matches.isEmpty()
                 ? ""
-                : chain(hook + "_before", hook, BEFORE, matches, Flow.Counted::before)
-                        + chain(hook + "_after", hook, AFTER, matches, Flow.Counted::after);
+                : chain(hook + "_before", hook, before, matches, Flow.Counted::before)
+                        + chain(hook + "_after", hook, after, matches, Flow.Counted::after);
     }
 
     /**
