@@ -1,8 +1,9 @@
 # shellcheck shell=bash
-# The firewalls, network managers and VPNs beside which the tests run agents. They are only unpacked, since their packages would
+# The firewalls, network managers, VPNs and container engines beside which the tests run agents. They are only unpacked, since their packages would
 # begin to serve. A lab node lays the tree over its own /usr.
 
-host_packages=(ufw iptables firewalld docker.io network-manager systemd systemd-resolved dbus-daemon radvd openvpn)
+host_packages=(ufw iptables firewalld docker.io network-manager systemd systemd-resolved dbus-daemon radvd openvpn
+    podman netavark aardvark-dns runc dnsmasq-base)
 
 hosts() {
     local folder=$root/target/host-programs part package
@@ -25,3 +26,20 @@ hosts() {
     mv "$work/tree" "$folder"
     rm -rf "$work"
 }
+
+# Docker 28 began to filter in the raw table, and Debian 13 has an older one. It runs with the containerd and runc from above.
+recent_docker() {
+    local folder=$root/target/recent-docker package
+    [[ ! -d $folder ]] || return 0
+    # shellcheck source=tools/base.sh
+    source "$root/tools/base.sh"
+    require_base
+    rm -rf "$folder.new"
+    mkdir -p "$folder.new"
+    step "Fetching Docker from Debian unstable" recent-docker "is this machine online?" download_docker "$folder.new"
+    for package in "$folder.new"/*.deb; do dpkg-deb -x "$package" "$folder.new/tree"; done
+    mv "$folder.new/tree" "$folder"
+    rm -rf "$folder.new"
+}
+
+download_docker() (cd "$1" && download_for "$root/$base" "$1" sid download docker.io docker-cli)

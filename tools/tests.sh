@@ -255,6 +255,7 @@ tests() {
         require_manual_tools
         require_test_programs
         tool hosts
+        [[ ${options[*]} != *-Dlab.containers=@(all|*recent_docker)* ]] || recent_docker
     fi
     trap give_back EXIT
     locked run_tests "${options[@]}"

@@ -48,10 +48,14 @@ final class HostLab implements AutoCloseable {
     private final Path scratch;
 
     HostLab(HostProfile profile, Path scratch) {
+        this(profile.word().replace('_', '-'), profile, scratch);
+    }
+
+    HostLab(String name, HostProfile profile, Path scratch) {
         Prerequisite.require(Files.isDirectory(PROGRAMS), "firewalls");
         this.profile = profile;
         this.scratch = scratch;
-        network = new LivingNetwork(profile.word().replace('_', '-'), PHONE, scratch);
+        network = new LivingNetwork(name, PHONE, scratch);
         sites = new Sites(network);
         try {
             buildInternet();
@@ -103,6 +107,11 @@ final class HostLab implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Gives the machine the programs of all profiles, whether or not its own needs any. */
+    void unpackPrograms() {
+        run(SUBJECT, "unpack");
     }
 
     private void run(int host, String action) {

@@ -3,6 +3,7 @@ package dev.weft.lab;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -15,7 +16,7 @@ record Probe(int from, String what) {
     private static final int ECHO_PORT = 7_100;
 
     /** Echoes on each of its addresses, and answers every DNS query with 203.0.113.9. */
-    private static final String SERVER = """
+    static final String SERVER = """
             use IO::Socket::IP; use IO::Select; $SIG{PIPE} = $SIG{CHLD} = "IGNORE";
             my ($echo, $dns, @addresses) = @ARGV; my $all = IO::Select->new;
             for my $address (@addresses) {
@@ -90,9 +91,15 @@ record Probe(int from, String what) {
 
     /** Tries them all at once. */
     static List<Probe> failing(Lab lab, List<Probe> probes) {
+        return failing(lab, probes, host -> List.of());
+    }
+
+    /** @param wrapper gives the command inside which a host sends its probes */
+    static List<Probe> failing(Lab lab, List<Probe> probes, IntFunction<List<String>> wrapper) {
         return probes.stream().collect(Collectors.groupingBy(Probe::from)).entrySet().parallelStream()
                 .flatMap(ofHost -> {
-                    List<String> command = new ArrayList<>(List.of("perl", "-e", CLIENT));
+                    List<String> command = new ArrayList<>(wrapper.apply(ofHost.getKey()));
+                    command.addAll(List.of("perl", "-e", CLIENT));
                     ofHost.getValue().forEach(probe -> command.add(probe.what()));
                     Set<String> passed = lab.attempt(ofHost.getKey(), command)
                             .output()

@@ -4,16 +4,19 @@
 #   start    on the machine under test, before its agent
 #   reload   what a reboot or a reload of the program does to the kernel's state
 #   reset    back to the program's configuration as shipped
+#   unpack   only makes the programs available, and the cgroups that containers need
 # The machine has the addresses 198.18.0.2 and 2001:db8:1::2, and the internet those that end in 4.
 set -euo pipefail
 profile=$1 action=$2 tree=$3 shared=${4:-}
 PATH=/usr/sbin:/usr/bin:/sbin:/bin
 
 unpack() {
+    [[ $(findmnt --noheadings --output SOURCE /usr) != *programs ]] || return 0
     mount -t overlay programs -o "lowerdir=$tree/usr:/usr" /usr
     cp -rn "$tree/etc/." /etc/ || true
     # Programs that change the user need to get into /run, and would take the machine's devices for the node's.
     chmod 755 /run
+    mkdir -p /run/cgroups && mount --rbind /sys/fs/cgroup /run/cgroups
     mount -t sysfs -o ro sysfs /sys
     mount -t tmpfs logs /var/log
     mkdir -p /run/lock /run/systemd
@@ -185,6 +188,11 @@ openvpn_start() {
     await grep -q 'Initialization Sequence Completed' /run/profile.log
 }
 openvpn_up() { daemon openvpn --dev tun0 --secret "$shared/openvpn.key" --cipher AES-256-CBC --ping 1 "$@"; }
+
+if [[ $action == unpack ]]; then
+    unpack
+    mount --move /run/cgroups /sys/fs/cgroup
+fi
 
 # Most profiles need only some of the actions.
 if declare -F "${profile}_$action" >/dev/null; then "${profile}_$action"; fi
