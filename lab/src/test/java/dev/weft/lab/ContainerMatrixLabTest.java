@@ -136,7 +136,8 @@ class ContainerMatrixLabTest {
             openUfw(engineName.equals("podman"));
             assertThat(lab.sites.sh(OWNER, next("weft explain"))).contains("may reach");
             List<Probe> closedToLan = List.of(
-                    new Probe(NAS, "tcp " + LAN_ADDRESS + " 8081"), new Probe(NAS, "dns " + meshAddress + " 61053 node1.weft"));
+                    new Probe(NAS, "tcp " + LAN_ADDRESS + " 8081"),
+                    new Probe(NAS, "dns " + meshAddress + " 61053 node1.weft"));
             expect("without a role", governed(), closedToLan);
         }
 
@@ -169,7 +170,8 @@ class ContainerMatrixLabTest {
 
         private boolean isBlocked() {
             return lab.routes(OWNER).routes().stream()
-                    .anyMatch(route -> route.range().equals(RANGE) && route.state().equals(RoutesJson.BLOCKED));
+                    .anyMatch(route ->
+                            route.range().equals(RANGE) && route.state().equals(RoutesJson.BLOCKED));
         }
 
         void take(HostRole role) {
@@ -177,11 +179,13 @@ class ContainerMatrixLabTest {
             if (role == HostRole.GATEWAY && profile == HostProfile.UFW) {
                 lab.type("weft doctor --fix --yes");
             }
-            List<Probe> governed = join(governed(), switch (role) {
-                case ROUTER, SITE -> both(OWNER, LAN_ADDRESS, 8_080);
-                case GATEWAY -> both(PHONE, meshAddress, 8_080);
-                default -> List.of();
-            });
+            List<Probe> governed = join(
+                    governed(),
+                    switch (role) {
+                        case ROUTER, SITE -> both(OWNER, LAN_ADDRESS, 8_080);
+                        case GATEWAY -> both(PHONE, meshAddress, 8_080);
+                        default -> List.of();
+                    });
             expect(role.title + ", without rules", governed, List.of());
             sign(CLOSING);
             expect(role.title + ", with the ports closed", List.of(), governed);
@@ -237,7 +241,8 @@ class ContainerMatrixLabTest {
         private boolean explainAllows(Probe probe) {
             String[] words = probe.what().split(" ", -1);
             String sender = probe.from() == PHONE ? "phone" : "node" + probe.from();
-            String path = "/v1/access?from=%s&protocol=%s&to=%s&port=%s".formatted(sender, words[0], words[1], words[2]);
+            String path =
+                    "/v1/access?from=%s&protocol=%s&to=%s&port=%s".formatted(sender, words[0], words[1], words[2]);
             return lab.network.agent(OWNER).get(path, AccessJson.class).allowed();
         }
 

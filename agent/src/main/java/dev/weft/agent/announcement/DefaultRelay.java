@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 /**
  * Decides whether a machine whose settings do not mention {@code relay} offers one.
  *
- * @param forwards whether the machine forwards packets for something else, such as a LAN, which a relay's routing
- *     rules would close to the mesh
+ * @param forwards whether the machine forwards packets for something else, such as a LAN, which a relay's routing rules
+ *     would close to the mesh
  */
 record DefaultRelay(AgentConfig config, BooleanSupplier forwards) {
     /** A relay and a pair. */

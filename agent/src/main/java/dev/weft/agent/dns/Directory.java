@@ -26,7 +26,10 @@ final class Directory {
 
     /** Linux accepts packets for a mesh address on any interface, so listening there does not keep a LAN out. */
     boolean answers(InetAddress source) {
-        return source.isLoopbackAddress() || isInMesh(snapshot.view(), source) || forwardsFor(source) || containers.stream().anyMatch(range -> range.contains(source));
+        return source.isLoopbackAddress()
+                || isInMesh(snapshot.view(), source)
+                || forwardsFor(source)
+                || containers.stream().anyMatch(range -> range.contains(source));
     }
 
     boolean forwardsFor(InetAddress source) {

@@ -67,7 +67,10 @@ public final class OwnDuties {
 
     private static Duties of(List<Offer> offers, boolean isGateway, boolean isRelay) {
         return new Duties(
-                offers.stream().filter(offer -> !offer.isExit()).map(Offer::range).toList(),
+                offers.stream()
+                        .filter(offer -> !offer.isExit())
+                        .map(Offer::range)
+                        .toList(),
                 offers.stream().filter(offer -> !offer.isExit()).map(Offer::lan).toList(),
                 offers.stream()
                         .filter(offer -> !offer.masquerade())

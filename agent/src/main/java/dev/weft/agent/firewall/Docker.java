@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The chain that Docker leaves to its users, and the raw table. Nothing saves them, so Docker's unit adds the rules after each start.
+ * The chain that Docker leaves to its users, and the raw table. Nothing saves them, so Docker's unit adds the rules
+ * after each start.
  *
  * @param root the root of the file system
  */

@@ -10,6 +10,12 @@ import java.util.List;
  * @param lans their real addresses
  * @param sites those among them whose hosts may begin connections
  */
-public record Duties(List<IpPrefix> ranges, List<IpPrefix> lans, List<IpPrefix> sites, boolean isExit, boolean isGateway, boolean isRelay) {
+public record Duties(
+        List<IpPrefix> ranges,
+        List<IpPrefix> lans,
+        List<IpPrefix> sites,
+        boolean isExit,
+        boolean isGateway,
+        boolean isRelay) {
     public static final Duties NONE = new Duties(List.of(), List.of(), List.of(), false, false, false);
 }

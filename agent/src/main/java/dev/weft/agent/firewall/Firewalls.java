@@ -41,7 +41,11 @@ public final class Firewalls {
         for (String program : List.of("iptables", "ip6tables")) {
             firewalls
                     .output(List.of(program, "-S"))
-                    .map(filter -> List.of(filter, firewalls.output(List.of(program, "-t", "raw", "-S")).orElse("")))
+                    .map(filter -> List.of(
+                            filter,
+                            firewalls
+                                    .output(List.of(program, "-t", "raw", "-S"))
+                                    .orElse("")))
                     .orElse(List.of())
                     .forEach(rules -> firewalls.rulesets.add(IptablesListing.parse(program, rules)));
         }
@@ -61,8 +65,7 @@ public final class Firewalls {
 
     private static boolean belongsToIptables(Ruleset table) {
         return !table.name().startsWith("inet ")
-                && table.hooks().stream()
-                        .allMatch(hook -> IptablesListing.HOOKS.contains(hook.chain()));
+                && table.hooks().stream().allMatch(hook -> IptablesListing.HOOKS.contains(hook.chain()));
     }
 
     /** Which programs drop any of these packets, and the rules that each lacks. */
@@ -71,9 +74,9 @@ public final class Firewalls {
         for (Ruleset rules : rulesets) {
             for (Needs.Need need : needs) {
                 rules.drop(need.packet)
-                        .ifPresent(
-                                drop -> missing.computeIfAbsent(managerOf(rules, drop, need.opening), same -> new LinkedHashSet<>())
-                                        .add(need.opening));
+                        .ifPresent(drop -> missing.computeIfAbsent(
+                                        managerOf(rules, drop, need.opening), same -> new LinkedHashSet<>())
+                                .add(need.opening));
             }
         }
         return missing.entrySet().stream()
@@ -85,8 +88,11 @@ public final class Firewalls {
         String chain = drop.chain();
         Set<String> chains = rules.chains().keySet();
         if (!rules.isIptables()) {
-            return rules.name().equals("inet firewalld") && !(opening instanceof Opening.Raw) ? firewalld : new Nftables(rules.name(), chain);
-        } else if (drop.guardsContainers() && rulesets.stream().anyMatch(table -> table.chains().containsKey(Docker.CHAIN))) {
+            return rules.name().equals("inet firewalld") && !(opening instanceof Opening.Raw)
+                    ? firewalld
+                    : new Nftables(rules.name(), chain);
+        } else if (drop.guardsContainers()
+                && rulesets.stream().anyMatch(table -> table.chains().containsKey(Docker.CHAIN))) {
             // Docker's chains come before those of ufw and firewalld, whose rules would not help.
             return new Docker(new Iptables(rules.name(), Docker.CHAIN), root);
         } else if (chains.contains("ufw-user-input") || chains.contains("ufw6-user-input")) {

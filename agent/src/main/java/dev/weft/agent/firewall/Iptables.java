@@ -23,7 +23,9 @@ record Iptables(String program, String chain) implements Manager {
     List<String> commands(String operation, List<Opening> openings) {
         return openings.stream()
                 .flatMap(opening -> {
-                    String place = opening instanceof Opening.Raw ? "-t raw " + operation + " PREROUTING" : operation + " " + chain;
+                    String place = opening instanceof Opening.Raw
+                            ? "-t raw " + operation + " PREROUTING"
+                            : operation + " " + chain;
                     return matches(opening).stream().map(match -> String.join(" ", program, place, match, "-j ACCEPT"));
                 })
                 .distinct()

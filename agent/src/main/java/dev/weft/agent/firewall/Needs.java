@@ -88,12 +88,14 @@ public record Needs(AgentConfig config, List<IpPrefix> mesh, List<Route> routes,
                 }
             }
         }
-        duties.ranges().stream().filter(routed -> routed.isIpv4() == range.isIpv4()).forEach(routed -> {
-            needs.add(raw(members(), range, routed));
-            if (duties.isGateway()) {
-                needs.add(raw(guests(), null, routed));
-            }
-        });
+        duties.ranges().stream()
+                .filter(routed -> routed.isIpv4() == range.isIpv4())
+                .forEach(routed -> {
+                    needs.add(raw(members(), range, routed));
+                    if (duties.isGateway()) {
+                        needs.add(raw(guests(), null, routed));
+                    }
+                });
         if (duties.isExit()) {
             needs.addAll(resolver(range, members(), Packet.NEW));
         }

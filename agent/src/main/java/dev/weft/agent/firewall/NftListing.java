@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class NftListing {
     private static final Pattern TABLE = Pattern.compile("table (\\w+) (\\S+) \\{.*");
     private static final Pattern CHAIN = Pattern.compile("chain (\\S+) \\{.*");
-    private static final Pattern HOOK = Pattern.compile("type filter hook (input|forward|prerouting(?= priority raw)) .*");
+    private static final Pattern HOOK =
+            Pattern.compile("type filter hook (input|forward|prerouting(?= priority raw)) .*");
     private static final Pattern WITHOUT_EFFECT = Pattern.compile(
             "comment \"[^\"]*\"|\\blog( prefix \"[^\"]*\")?( level \\w+)?(?= )|\\bcounter( name \"[^\"]*\")?(?= )");
     private static final Pattern VERDICT =
@@ -67,7 +68,10 @@ final class NftListing {
             } else if (hook.matches()) {
                 table.hooks()
                         .add(new Ruleset.Hook(
-                                chain, family, Packet.Stage.valueOf(hook.group(1).toUpperCase(Locale.ROOT)), line.contains("policy drop")));
+                                chain,
+                                family,
+                                Packet.Stage.valueOf(hook.group(1).toUpperCase(Locale.ROOT)),
+                                line.contains("policy drop")));
             } else if (!chain.isEmpty()) {
                 table.chains()
                         .computeIfAbsent(chain, name -> new ArrayList<>())

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One table of nftables, or of iptables. A rule counts only if it surely applies, so the parsers leave
- * out the rules that compare anything other than what a {@link Condition} does.
+ * One table of nftables, or of iptables. A rule counts only if it surely applies, so the parsers leave out the rules
+ * that compare anything other than what a {@link Condition} does.
  *
  * @param name {@code iptables}, {@code ip6tables}, or a table's family and name
  * @param hooks the chains at which packets enter
@@ -62,7 +62,8 @@ record Ruleset(String name, List<Hook> hooks, Map<String, List<Rule>> chains) {
         for (Hook hook : hooks.stream().filter(each -> each.sees(packet)).toList()) {
             Optional<Rule> deciding = walk(hook.chain(), packet, 0);
             if (deciding.map(rule -> rule.verdict() == Verdict.DROP).orElse(hook.dropsByDefault())) {
-                return Optional.of(new Drop(hook.chain(), deciding.filter(Rule::guardsContainers).isPresent()));
+                return Optional.of(new Drop(
+                        hook.chain(), deciding.filter(Rule::guardsContainers).isPresent()));
             }
         }
         return Optional.empty();

@@ -54,7 +54,8 @@ final class RoutingReport {
                 gateway(),
                 ForwardingFaults.of(layout.inputs().topology(), layout.disconnected(), this::cause)
                         .withFiltered(layout.containerRoutes().stream()
-                                .filter(route -> dropped.contains(new Flow.Counted(Flow.CONTAINERS_RAW, route.range().isIpv4())))
+                                .filter(route -> dropped.contains(new Flow.Counted(
+                                        Flow.CONTAINERS_RAW, route.range().isIpv4())))
                                 .toList()));
     }
 

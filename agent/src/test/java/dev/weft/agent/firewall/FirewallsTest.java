@@ -89,7 +89,8 @@ class FirewallsTest {
     private List<String> shownWithRaw(String filter, String raw, Duties duties) {
         Map<String, String> outputs = Map.of(IPTABLES, filter, "iptables -t raw -S", "-P PREROUTING ACCEPT\n" + raw);
         return Firewalls.read(new PrintingRunner(outputs), root).orElseThrow().gaps(needs().forwarding(duties)).stream()
-                .flatMap(gap -> gap.manager().open(gap.openings()).stream().map(change -> gap.manager().name() + ": " + change.show()))
+                .flatMap(gap -> gap.manager().open(gap.openings()).stream()
+                        .map(change -> gap.manager().name() + ": " + change.show()))
                 .toList();
     }
 
@@ -99,7 +100,8 @@ class FirewallsTest {
         String filter = "-N DOCKER-USER\n";
         String drop = "-A PREROUTING -d 192.168.1.2/32 ! -i docker0 " + port + "-j DROP\n";
         String accept = "PREROUTING -i wg0 -d 192.168.1.0/24 -j ACCEPT";
-        Duties translated = new Duties(List.of(IpPrefix.parse("10.200.1.0/24")), List.of(LAN), List.of(), false, false, false);
+        Duties translated =
+                new Duties(List.of(IpPrefix.parse("10.200.1.0/24")), List.of(LAN), List.of(), false, false, false);
 
         assertThat(shownWithRaw(filter, drop, ROUTER)).containsExactly("Docker: iptables -t raw -I " + accept);
         assertThat(shownWithRaw(filter, "-A " + accept + "\n" + drop, ROUTER)).isEmpty();
@@ -108,10 +110,14 @@ class FirewallsTest {
 
     @Test
     void otherRawRulesCountOnlyIfTheyCloseTheWholeRoute() {
-        assertThat(shownWithRaw("-N DOCKER-USER", "-A PREROUTING -d 192.168.1.2/32 -j DROP", ROUTER)).isEmpty();
+        assertThat(shownWithRaw("-N DOCKER-USER", "-A PREROUTING -d 192.168.1.2/32 -j DROP", ROUTER))
+                .isEmpty();
         assertThat(shownWithRaw("-N DOCKER-USER", "-A PREROUTING -d 192.168.0.0/16 -j DROP", ROUTER))
                 .containsExactly("iptables: iptables -t raw -I PREROUTING -i wg0 -d 192.168.1.0/24 -j ACCEPT");
-        assertThat(shown(NFT, table("prerouting", "").replace("priority filter", "priority raw"), needs().forwarding(ROUTER)))
+        assertThat(shown(
+                        NFT,
+                        table("prerouting", "").replace("priority filter", "priority raw"),
+                        needs().forwarding(ROUTER)))
                 .containsExactly("nft 'insert rule inet office gate iifname \"wg0\" ip daddr 192.168.1.0/24 accept'");
     }
 
@@ -138,7 +144,10 @@ class FirewallsTest {
     void gatewayAndExitNeedTheGuestsPortAndTheResolver() {
         String ufw = "-P INPUT DROP\n-N ufw-user-input\n";
 
-        assertThat(shown(IPTABLES, ufw, needs().forwarding(new Duties(List.of(), List.of(), List.of(), true, true, false))))
+        assertThat(shown(
+                        IPTABLES,
+                        ufw,
+                        needs().forwarding(new Duties(List.of(), List.of(), List.of(), true, true, false))))
                 .containsExactly(
                         "ufw allow 51826/udp",
                         "ufw allow in on wg0 to any port 61053",

@@ -60,15 +60,24 @@ final class FlowCounters {
         byRange(counters.forward, Flow.ROUTED, outwards + " ct state new %s daddr %s", lans);
         byRange(counters.forward, Flow.ROUTED_REPLIES, inwards + " ct direction reply %s saddr %s", lans);
         byRange(
-                counters.forward, Flow.FROM_SITE,
+                counters.forward,
+                Flow.FROM_SITE,
                 inwards + " ct state new %s saddr %s",
                 topology.ownRoutes().stream()
                         .filter(route -> !route.masquerade())
                         .map(Offer::lan)
                         .toList());
         String arriving = "iifname " + inside + " %s daddr %s fib daddr type != local";
-        byRange(counters.prerouting, Flow.CONTAINERS_RAW, arriving, layout.containerRoutes().stream().map(Offer::range).toList());
-        byRange(counters.prerouting, Flow.ROUTED_RAW, arriving, topology.ownRoutes().stream().map(Offer::range).toList());
+        byRange(
+                counters.prerouting,
+                Flow.CONTAINERS_RAW,
+                arriving,
+                layout.containerRoutes().stream().map(Offer::range).toList());
+        byRange(
+                counters.prerouting,
+                Flow.ROUTED_RAW,
+                arriving,
+                topology.ownRoutes().stream().map(Offer::range).toList());
         if (topology.isExit()) {
             // A container's published port is not the internet.
             String untranslated = " ct status & dnat == 0";
@@ -107,12 +116,14 @@ final class FlowCounters {
     }
 
     private String text() {
-        return Stream.of(prerouting, forward, input).flatMap(List::stream)
+        return Stream.of(prerouting, forward, input)
+                        .flatMap(List::stream)
                         .flatMap(match -> Stream.of(
                                 match.counted().before(), match.counted().after()))
                         .map(name -> "  counter " + name + " { }\n")
                         .collect(Collectors.joining())
-                + chains("prerouting", BEFORE_RAW, AFTER_MANGLE, prerouting) + chains("forward", BEFORE, AFTER, forward)
+                + chains("prerouting", BEFORE_RAW, AFTER_MANGLE, prerouting)
+                + chains("forward", BEFORE, AFTER, forward)
                 + chains("input", BEFORE, AFTER, input);
     }
 

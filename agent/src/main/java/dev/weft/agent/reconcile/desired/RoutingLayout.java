@@ -186,17 +186,25 @@ public record RoutingLayout(
 
     /** The bridges of the machine's containers. */
     List<String> containerBridges() {
-        return ContainerNetworks.routes(host().routes()).stream().map(Route::device).distinct().sorted().toList();
+        return ContainerNetworks.routes(host().routes()).stream()
+                .map(Route::device)
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     List<IpPrefix> containerRanges() {
-        return ContainerNetworks.routes(host().routes()).stream().map(Route::destination).sorted().toList();
+        return ContainerNetworks.routes(host().routes()).stream()
+                .map(Route::destination)
+                .sorted()
+                .toList();
     }
 
     /** Its own routes that lead to nothing but its containers. */
     public List<Offer> containerRoutes() {
         return topology.ownRoutes().stream()
-                .filter(route -> !devicesTo(route).isEmpty() && containerBridges().containsAll(devicesTo(route)))
+                .filter(route ->
+                        !devicesTo(route).isEmpty() && containerBridges().containsAll(devicesTo(route)))
                 .toList();
     }
 

@@ -271,7 +271,8 @@ final class RoutingTable {
 
     /** Sends every question to the exit's resolver, unless its server is reached through the mesh. */
     private void redirectDns(List<InetAddress> exit) {
-        List<String> local = join(List.of("fib daddr type local accept"), byFamily("%s daddr %s accept", layout.containerRanges()));
+        List<String> local =
+                join(List.of("fib daddr type local accept"), byFamily("%s daddr %s accept", layout.containerRanges()));
         // The machine's own network may have the same range, and only the route tells them apart.
         String inMesh = "oifname \"" + names.meshInterface() + "\" %s daddr %s accept";
         List<IpPrefix> ranges = join(topology.mesh(), layout.carriers().keySet());

@@ -280,8 +280,9 @@ final class TableText {
     }
 
     /**
-     * A port that is published at the router's address in a routed range is the router's. Only the kernel knows all such
-     * addresses, and only before the translation. That a packet was translated does not tell, since whole ranges are too.
+     * A port that is published at the router's address in a routed range is the router's. Only the kernel knows all
+     * such addresses, and only before the translation. That a packet was translated does not tell, since whole ranges
+     * are too.
      */
     private void markOwnAddresses(String inside) {
         List<String> rules = NftText.byFamily(
