@@ -2,20 +2,21 @@
 # The firewalls, network managers, VPNs and container engines beside which the tests run agents. They are only unpacked, since their packages would
 # begin to serve. A lab node lays the tree over its own /usr.
 
-host_packages=(ufw iptables firewalld docker.io network-manager systemd systemd-resolved dbus-daemon radvd openvpn
-    podman netavark aardvark-dns runc dnsmasq-base)
+host_packages=(ufw iptables firewalld docker.io network-manager systemd systemd-resolved dbus-daemon radvd openvpn podman runc dnsmasq-base)
 
 hosts() {
-    local folder=$root/target/host-programs part package
+    local folder=$root/target/host-programs part package wanted=("${host_packages[@]}")
     local work=$folder.new
     [[ ! -d $folder || $(cat "$folder/packages" 2>/dev/null) != "${host_packages[*]}" ]] || return 0
     rm -rf "$folder" "$work"
     mkdir -p "$work/archives/partial" "$work"/tree/usr/{bin,sbin,lib}
     refresh_lists
+    # Only newer distributions have these parts of Docker and Podman as packages.
+    for package in docker-cli netavark aardvark-dns; do ! package_exists "$package" || wanted+=("$package"); done
     # Besides these packages, apt fetches those of their dependencies that this machine lacks.
     step "Fetching firewalls, network managers and VPNs" host-programs "is this machine online, and are its apt sources right?" \
         apt_get install --download-only --reinstall -o "Dir::Cache::archives=$work/archives" -o APT::Sandbox::User=root \
-        "${host_packages[@]}"
+        "${wanted[@]}"
     for part in bin sbin lib; do ln -s "usr/$part" "$work/tree/$part"; done
     for package in "$work"/archives/*.deb; do
         dpkg-deb --fsys-tarfile "$package" | tar -x --keep-directory-symlink -C "$work/tree"
