@@ -40,10 +40,14 @@ final class InputSource {
         this.clock = clock;
     }
 
-    /** Brings the parts up to date with a snapshot, and returns whether the tunnels need a pass for that. */
+    /**
+     * Brings the parts up to date with a snapshot, and returns whether the tunnels need a pass for that. No other
+     * method here writes to the state folder.
+     */
     boolean follow(Snapshot snapshot) {
         Topology topology = topology(snapshot);
         settings.follow(snapshot, topology);
+        settings.rules().save(snapshot);
         tunnels.setOwnKey(settings.mesh().ownKey());
         // An offer keeps its note while it waits for an approval, or has lost that.
         List<IpPrefix> offered = OfferedRoute.in(snapshot.view()).stream()

@@ -175,14 +175,12 @@ public final class ReconcilePass {
         return new Round(actual, withoutTable, desired, plan(desired.kernel(), actual, snapshot.view(), toRenew));
     }
 
-    /** The plan with which a pass would begin now. */
+    /** The plan with which a pass would begin now. It only reads, so it lacks what needs a new key file first. */
     synchronized Plan plan(Snapshot snapshot) {
         if (Derivation.isUnknown(snapshot)) {
             return Plan.EMPTY;
         }
-        ActualKernel actual = readWhole(snapshot);
-        inputs.follow(snapshot);
-        return round(snapshot, actual, true).plan();
+        return round(snapshot, readWhole(snapshot), true).plan();
     }
 
     /** Whether a new snapshot asks for anything that was not applied yet. */

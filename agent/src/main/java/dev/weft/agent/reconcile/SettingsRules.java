@@ -30,6 +30,7 @@ public final class SettingsRules {
     private Map<String, Set<NodeId>> denied;
     private @Nullable View resolvedFor;
     private OwnRules.@Nullable Resolved resolved;
+    private boolean hasChanged;
 
     /**
      * Reads the file, if there is one.
@@ -52,16 +53,17 @@ public final class SettingsRules {
         if (resolved == null || !snapshot.view().equals(resolvedFor)) {
             resolved = rules.resolve(snapshot.view(), snapshot.self(), denied);
             resolvedFor = snapshot.view();
-            if (!resolved.denied().equals(denied) || (file != null && !file.isSaved())) {
-                denied = resolved.denied();
-                save();
-            }
+            hasChanged |= !resolved.denied().equals(denied) || (file != null && !file.isSaved());
+            denied = resolved.denied();
         }
         return resolved;
     }
 
-    private void save() {
-        if (file != null) {
+    /** Writes whom the denied names have stood for, up to this snapshot. */
+    synchronized void save(Snapshot snapshot) {
+        resolve(snapshot);
+        if (file != null && hasChanged) {
+            hasChanged = false;
             List<String> lines = new ArrayList<>();
             denied.forEach((name, members) -> members.forEach(member -> lines.add(name + " " + member)));
             file.write(lines);

@@ -167,6 +167,18 @@ class ChangingHostTest {
     }
 
     @Test
+    void planWritesNothing() {
+        TestAgent agent = new TestAgent(kernel.machine(), folder, Set.of(Role.ROUTER, Role.GATEWAY));
+        String[] files = folder.toFile().list();
+        Set<String> untouched = KernelText.of(kernel, kernel);
+
+        assertThat(agent.pass.plan(agent.snapshot).describe()).isNotEmpty();
+
+        assertThat(folder.toFile().list()).containsExactlyInAnyOrder(files);
+        assertThat(KernelText.of(kernel, kernel)).isEqualTo(untouched);
+    }
+
+    @Test
     void formerNameIsFoundByItsKeyWithoutNotes() throws IOException {
         start(Role.EXIT_USER, Role.GATEWAY);
         Files.delete(folder.resolve(NetworkNotes.FILE));

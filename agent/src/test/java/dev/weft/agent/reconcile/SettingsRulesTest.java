@@ -27,8 +27,18 @@ class SettingsRulesTest {
     }
 
     @Test
+    void resolvingLeavesTheWritingToTheNextSave() {
+        SettingsRules rules = new SettingsRules(RULES, file);
+        rules.resolve(SNAPSHOT);
+        assertThat(file).doesNotExist();
+
+        rules.save(SNAPSHOT);
+        assertThat(file).content().contains("node2");
+    }
+
+    @Test
     void resolvedNamesSurviveARestart() {
-        new SettingsRules(RULES, file).resolve(SNAPSHOT);
+        new SettingsRules(RULES, file).save(SNAPSHOT);
 
         OwnRules.Resolved later =
                 new SettingsRules(RULES, file).resolve(Worlds.snapshot(1, Worlds.member(1, MemberStatus.ALIVE)));
@@ -38,7 +48,7 @@ class SettingsRulesTest {
 
     @Test
     void truncatedFileIsRefusedWithItsName() throws IOException {
-        new SettingsRules(RULES, file).resolve(SNAPSHOT);
+        new SettingsRules(RULES, file).save(SNAPSHOT);
         String whole = Files.readString(file).strip();
 
         for (int length = 0; length < whole.length(); length++) {
