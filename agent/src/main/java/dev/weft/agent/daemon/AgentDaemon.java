@@ -10,6 +10,7 @@ import dev.weft.agent.diagnosis.RouteWatch;
 import dev.weft.agent.dns.NameService;
 import dev.weft.agent.endpoint.EndpointHints;
 import dev.weft.agent.finding.Code;
+import dev.weft.agent.finding.Finding;
 import dev.weft.agent.finding.Health;
 import dev.weft.agent.http.AgentServer;
 import dev.weft.agent.http.connection.ListenAddresses;
@@ -28,6 +29,7 @@ import dev.weft.agent.reconcile.Reconciler;
 import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.agent.rules.SignedRulesControl;
 import dev.weft.controlplane.ControlPlane;
+import dev.weft.controlplane.ControlPlaneStatus;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.MeshSize;
 import dev.weft.controlplane.Service;
@@ -191,6 +193,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         });
         subscription = controlPlane().subscribe((snapshot, events) -> changed(snapshot));
         parts.hints().start(controlPlane()::snapshot, () -> unreached, () -> show(null));
+        parts.health().register(this::diagnose);
         server = AgentServer.start(this, listen);
         every(PERIODIC_CHECK_SECONDS, this::runPeriodicChecks);
         every(ADDRESSES_SECONDS, addresses::mayHaveChanged);
@@ -406,15 +409,23 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     }
 
     @Override
-    public void diagnose(Diagnosis diagnosis) {
+    public Health health() {
+        return parts.health();
+    }
+
+    private List<Finding> diagnose(Snapshot snapshot, ControlPlaneStatus status) {
+        Diagnosis diagnosis =
+                new Diagnosis(snapshot).add(Code.AGENT_STUCK, failures()).controlPlane(status);
         AgentFindings.collect(diagnosis, parts, addresses.now(), tunnels(), unreached);
         diagnosis.add(Code.RULES_INEFFECTIVE, rules().warnings());
         diagnosis.add(Code.EXPECTATION_BROKEN, rules().brokenExpectations());
-    }
-
-    @Override
-    public Optional<Path> recoveryPhraseFile() {
-        return Optional.of(parts.recoveryPhraseFile()).filter(Files::exists);
+        if (Files.exists(parts.recoveryPhraseFile())) {
+            diagnosis.add(
+                    Code.PHRASE_ON_DISK,
+                    "the recovery phrase is still in " + parts.recoveryPhraseFile()
+                            + ", where a thief of this machine would find it: write it down, then delete the file");
+        }
+        return diagnosis.findings();
     }
 
     /** Names and routes cost work for every member, so in a large mesh changes that come close together share it. */

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Hands the facts from every part of the running agent to the diagnosis. */
+/** Hands the facts from every part of the running agent to the check that it registers with its health. */
 final class AgentFindings {
     private AgentFindings() {}
 
@@ -30,8 +30,6 @@ final class AgentFindings {
             Set<NodeId> unreached) {
         ControlPlane controlPlane = parts.controlPlane();
         InterfaceStatus status = parts.reconciler().status();
-        diagnosis.add(parts.health().findings());
-
         diagnosis.tunnels(
                 Views.tunnelFacts(tunnels),
                 unreached,

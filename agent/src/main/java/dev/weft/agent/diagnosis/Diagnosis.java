@@ -10,17 +10,13 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /** Collects facts about one moment, and returns the findings that follow from them. */
 public final class Diagnosis {
-    /** Further findings with the same code are only counted. */
-    static final int MAX_PER_CODE = 20;
 
     private final Snapshot snapshot;
     private final List<Finding> found = new ArrayList<>();
@@ -44,7 +40,7 @@ public final class Diagnosis {
         return this;
     }
 
-    /** Judges what the control plane reports of itself. */
+    /** Judges what the control plane reports of itself, and how the network is governed. */
     public Diagnosis controlPlane(ControlPlaneStatus status) {
         status.forks()
                 .forEach(fork -> snapshot.view()
@@ -63,7 +59,8 @@ public final class Diagnosis {
         return add(Code.NOT_A_MEMBER, status.note())
                 .add(Code.DISK_FULL, status.storeTrouble())
                 .add(Code.DECISIONS_CONFLICT, status.conflicts())
-                .add(Code.LIMIT_NEAR, status.limits());
+                .add(Code.LIMIT_NEAR, status.limits())
+                .add(OwnerFindings.of(snapshot));
     }
 
     /**
@@ -107,19 +104,7 @@ public final class Diagnosis {
                 : add(Code.HOSTS_FILE_FAILED, "the members' names are not in the hosts file: " + problem);
     }
 
-    /** The most severe first, and otherwise in the order in which their codes came up. */
     public List<Finding> findings() {
-        Map<Code, List<Finding>> byCode = new LinkedHashMap<>();
-        found.forEach(finding -> byCode.computeIfAbsent(finding.code(), code -> new ArrayList<>())
-                .add(finding));
-        List<Finding> findings = new ArrayList<>();
-        byCode.forEach((code, all) -> {
-            findings.addAll(all.subList(0, Math.min(MAX_PER_CODE, all.size())));
-            if (all.size() > MAX_PER_CODE) {
-                findings.add(code.found((all.size() - MAX_PER_CODE) + " more of this kind"));
-            }
-        });
-        findings.sort(Comparator.comparing(finding -> finding.code().severity()));
-        return findings;
+        return List.copyOf(found);
     }
 }

@@ -1,15 +1,31 @@
 package dev.weft.agent.finding;
 
+import dev.weft.controlplane.ControlPlaneStatus;
+import dev.weft.controlplane.Snapshot;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The one account of what is wrong on this machine. Each part of the agent sets and clears its own findings here, and
- * status, the page, the metrics and readiness read them. Safe for all threads.
+ * The one account of what is wrong on this machine. Each part of the agent sets and clears its own findings here, or
+ * registers a check. Status, the page, the metrics and readiness read them. Safe for all threads.
  */
 public final class Health {
+    /** Further findings with the same code are only counted. */
+    public static final int MAX_PER_CODE = 20;
+
     private final List<Part> parts = new CopyOnWriteArrayList<>();
+    private final List<Check> checks = new CopyOnWriteArrayList<>();
+
+    /** Judges facts that change without an event, such as the age of a handshake, and so runs for each report. */
+    public interface Check {
+        List<Finding> run(Snapshot snapshot, ControlPlaneStatus status);
+    }
 
     /** The findings of one part of the agent. */
     public static final class Part {
@@ -39,11 +55,32 @@ public final class Health {
         return part;
     }
 
+    public void register(Check check) {
+        checks.add(check);
+    }
+
+    /** Everything that is wrong: the most severe first, and otherwise in the order in which the codes came up. */
+    public List<Finding> report(Snapshot snapshot, ControlPlaneStatus status) {
+        Map<Code, List<Finding>> byCode = Stream.concat(
+                        findings().stream(), checks.stream().flatMap(check -> check.run(snapshot, status).stream()))
+                .collect(Collectors.groupingBy(Finding::code, LinkedHashMap::new, Collectors.toList()));
+        List<Finding> report = new ArrayList<>();
+        byCode.forEach((code, all) -> {
+            report.addAll(all.subList(0, Math.min(MAX_PER_CODE, all.size())));
+            if (all.size() > MAX_PER_CODE) {
+                report.add(code.found((all.size() - MAX_PER_CODE) + " more of this kind"));
+            }
+        });
+        report.sort(Comparator.comparing(finding -> finding.code().severity()));
+        return report;
+    }
+
+    /** What the parts have set. Runs no check, so a check may call it. */
     public List<Finding> findings() {
         return parts.stream().flatMap(part -> part.findings.stream()).toList();
     }
 
-    /** What was observed of this kind; empty if nothing. */
+    /** What the parts have observed of this kind; empty if nothing. */
     public String evidence(Code code) {
         return findings().stream()
                 .filter(finding -> finding.code() == code)

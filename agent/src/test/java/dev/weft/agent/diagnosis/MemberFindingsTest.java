@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
+import dev.weft.agent.finding.Health;
+import dev.weft.agent.testing.FakeControlPlane;
 import dev.weft.agent.testing.SampleFacts;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Member;
@@ -55,12 +57,11 @@ class MemberFindingsTest {
 
     @Test
     void skippedMemberAndUnwritableHostsFileAreReported() {
-        List<Finding> warnings = new Diagnosis(Samples.snapshot())
+        List<Finding> warnings = report(new Diagnosis(Samples.snapshot())
                 .add(MemberFindings.of(
                         Samples.snapshot(), List.of("node2 (aaaabbbb): it claims the WireGuard key of another member")))
                 .hostsFile("/etc/hosts: this user may not write it; weft hosts --apply")
-                .add(Code.DISK_FULL, "5 KiB are left on the disk: make room")
-                .findings();
+                .add(Code.DISK_FULL, "5 KiB are left on the disk: make room"));
         assertThat(warnings)
                 .extracting(Finding::evidence)
                 .containsExactly(
@@ -99,14 +100,19 @@ class MemberFindingsTest {
 
     @Test
     void findingsBeyondTheLimitAreOnlyCounted() {
-        List<String> skipped = IntStream.range(0, Diagnosis.MAX_PER_CODE + 5)
+        List<String> skipped = IntStream.range(0, Health.MAX_PER_CODE + 5)
                 .mapToObj(number -> "node" + number)
                 .toList();
-        List<Finding> warnings = new Diagnosis(Samples.snapshot())
-                .add(MemberFindings.of(Samples.snapshot(), skipped))
-                .findings();
-        assertThat(warnings).hasSize(Diagnosis.MAX_PER_CODE + 1);
-        assertThat(warnings.get(Diagnosis.MAX_PER_CODE).evidence()).startsWith("5 more");
+        List<Finding> warnings =
+                report(new Diagnosis(Samples.snapshot()).add(MemberFindings.of(Samples.snapshot(), skipped)));
+        assertThat(warnings).hasSize(Health.MAX_PER_CODE + 1);
+        assertThat(warnings.get(Health.MAX_PER_CODE).evidence()).startsWith("5 more");
+    }
+
+    private static List<Finding> report(Diagnosis diagnosis) {
+        Health health = new Health();
+        health.register((snapshot, status) -> diagnosis.findings());
+        return health.report(Samples.snapshot(), new FakeControlPlane().status());
     }
 
     private static List<Finding> relayed(String passes) {

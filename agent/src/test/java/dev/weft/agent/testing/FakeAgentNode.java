@@ -4,6 +4,7 @@ import dev.weft.agent.cli.CommandText;
 import dev.weft.agent.diagnosis.Diagnosis;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
+import dev.weft.agent.finding.Health;
 import dev.weft.agent.http.json.ExplanationJson;
 import dev.weft.agent.http.json.PlanJson;
 import dev.weft.agent.http.json.RotationJson;
@@ -100,8 +101,15 @@ public final class FakeAgentNode implements AgentNode {
     }
 
     @Override
-    public void diagnose(Diagnosis diagnosis) {
-        diagnosis.add(Code.INTERFACE_BROKEN, interfaceProblem).add(findings);
+    public Health health() {
+        Health health = new Health();
+        health.register((snapshot, status) -> new Diagnosis(snapshot)
+                .add(Code.AGENT_STUCK, failures)
+                .controlPlane(status)
+                .add(Code.INTERFACE_BROKEN, interfaceProblem)
+                .add(findings)
+                .findings());
+        return health;
     }
 
     @Override

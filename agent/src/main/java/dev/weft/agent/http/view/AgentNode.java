@@ -1,6 +1,6 @@
 package dev.weft.agent.http.view;
 
-import dev.weft.agent.diagnosis.Diagnosis;
+import dev.weft.agent.finding.Health;
 import dev.weft.agent.hosts.NameDuties;
 import dev.weft.agent.http.json.ExplanationJson;
 import dev.weft.agent.http.json.PlanJson;
@@ -17,10 +17,8 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.metrics.MetricsText;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The running agent, as the HTTP interface queries and controls it. All methods may be called from any thread. */
@@ -79,13 +77,8 @@ public interface AgentNode {
      */
     CompletableFuture<Snapshot> announceServices(List<Service> services);
 
-    /** Adds the facts that the other methods do not expose, such as broken tunnels and their causes. */
-    void diagnose(Diagnosis diagnosis);
-
-    /** The file in which the network's recovery phrase still lies on this machine. */
-    default Optional<Path> recoveryPhraseFile() {
-        return Optional.empty();
-    }
+    /** The source of all findings. */
+    Health health();
 
     /** Failures that the agent cannot recover from by itself; empty when everything works. */
     List<String> failures();

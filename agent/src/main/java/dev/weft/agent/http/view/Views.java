@@ -1,6 +1,5 @@
 package dev.weft.agent.http.view;
 
-import dev.weft.agent.diagnosis.Diagnosis;
 import dev.weft.agent.diagnosis.Tunnel;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Severity;
@@ -11,7 +10,6 @@ import dev.weft.agent.http.json.MembersJson;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.http.routing.GuestControl;
-import dev.weft.agent.rules.Disagreements;
 import dev.weft.controlplane.ControlPlaneStatus;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
@@ -128,15 +126,9 @@ public final class Views {
 
     /** The one diagnosis that status, doctor, the page and the metrics show. */
     public static List<FindingJson> findings(AgentNode agent, Snapshot snapshot, ControlPlaneStatus status) {
-        Diagnosis diagnosis =
-                new Diagnosis(snapshot).add(Code.AGENT_STUCK, agent.failures()).controlPlane(status);
-        agent.diagnose(diagnosis);
-        diagnosis.add(Code.MEMBERS_TOO_OLD, OwnerNotes.warning(snapshot.view()).orElse(""));
-        diagnosis.add(
-                Code.MEMBERS_TOO_OLD,
-                Disagreements.note(snapshot.view(), member -> true).orElse(""));
-        diagnosis.add(OwnerNotes.advice(snapshot, agent.recoveryPhraseFile()));
-        return diagnosis.findings().stream().map(FindingJson::of).toList();
+        return agent.health().report(snapshot, status).stream()
+                .map(FindingJson::of)
+                .toList();
     }
 
     /** The errors and warnings that have no field of their own in the status. */
