@@ -37,6 +37,7 @@ add_part observe pages observe --check
 add_part fresh everything fresh
 add_part package "packaging guides pages" package --check
 add_part container "packaging guides pages container" container
+add_part boot "packaging container" container --boot
 add_part ansible "packaging ansible" ansible
 add_part release-amd64 "packaging guides pages ansible release" release --check files install upgrade image
 add_part release-arm64 "packaging release" release --check arm64 arm64-image

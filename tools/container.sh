@@ -6,17 +6,21 @@ source "$root/tools/package.sh"
 
 container_seconds=1200 # on a busy machine; else some 3 minutes
 
-container() { # nothing, or --from and a weft_….deb to upgrade from, or --joins
+container() { # nothing, or --from and a weft_….deb to upgrade from, or --joins, or --boot
     local base from=
     if [[ ${1:-} == --joins && $# -le 2 ]]; then
         joins "${@:2}"
+        return
+    fi
+    if [[ ${1:-} == --boot && $# -le 2 ]]; then
+        reboots "${@:2}"
         return
     fi
     if [[ ${1:-} == --from && $# == 2 ]]; then
         from=$(cd "$caller" && realpath -e -- "$2") || fail "there is no package $2"
         shift 2
     fi
-    (($# == 0)) || fail "container knows --from PACKAGE and --joins [PACKAGE]" "for example: ./run container --from weft_0.1.0_all.deb"
+    (($# == 0)) || fail "container knows --from PACKAGE, --boot [PACKAGE] and --joins [PACKAGE]" "for example: ./run container --from weft_0.1.0_all.deb"
     require_base
     command -v ssh >/dev/null || install_programs openssh-client
     package
@@ -49,6 +53,25 @@ joins() { # a weft_….deb, or nothing for that of these sources
         as_root unshare --net --mount --pid --fork --kill-child --mount-proc timeout "$container_seconds" \
         packaging/test/joins "$base" "$measured" "$work"
     say "$(grep '^per member' "$logs/joins.log")"
+}
+
+reboots() { # a weft_….deb, or nothing for that of these sources
+    local tried services=$root/$systems/services
+    (($# == 0)) || tried=$(cd "$caller" && realpath -e -- "$1") || fail "there is no package $1"
+    require_base
+    if (($# == 0)); then
+        package
+        tried=$(echo "$packages"/weft_*.deb)
+    fi
+    rm -rf "$services"
+    step "Fetching nginx and Docker" services "is this machine online?" \
+        download_for "$root/$base" "$services" bookworm install nginx docker.io busybox-static
+    work=$(mktemp -d)
+    trap 'as_root rmdir "$work"; give_back' EXIT
+    step "Rebooting a server whose services listen on its mesh addresses" boot "each check is in $logs/boot.log" \
+        as_root unshare --net --mount --pid --fork --kill-child --mount-proc timeout "$container_seconds" \
+        packaging/test/boot "$base" "$tried" "$services" "$work"
+    say "$(grep -c '^ok' "$logs/boot.log") checks passed."
 }
 
 upgrades() { # the package to begin with, or nothing: what the container installs one after the other

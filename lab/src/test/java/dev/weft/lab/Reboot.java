@@ -1,8 +1,11 @@
 package dev.weft.lab;
 
+import java.nio.file.Path;
+
 /** What a reboot does to a lab node, up to the moment at which its network is up and its agent is not. */
 final class Reboot {
     static final String GUARD_FILE = "/var/lib/weft/weft/boot.nft";
+    private static final Path GUARD = Path.of("../agent/src/main/dist/guard").toAbsolutePath();
 
     /** A power cut in the lab leaves the node's namespace, and so all of this, in place. */
     private static final String FORGET = """
@@ -24,7 +27,11 @@ final class Reboot {
     /** Cuts the power, clears the kernel's state, and does what {@code weft-guard@.service} does. */
     static void withoutAgent(LivingNetwork network, Sites sites, int node) {
         network.powerOff(node);
-        sites.sh(node, FORGET + "[ ! -e %1$s ] || nft -f %1$s".formatted(GUARD_FILE));
+        sites.sh(
+                node,
+                "'%s' stop /var/lib/weft/weft\n".formatted(GUARD)
+                        + FORGET
+                        + "'%s' start /var/lib/weft/weft".formatted(GUARD));
     }
 
     static boolean isGuarded(Sites sites, int node) {

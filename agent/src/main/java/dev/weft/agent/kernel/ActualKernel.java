@@ -3,6 +3,7 @@ package dev.weft.agent.kernel;
 import dev.weft.agent.os.network.Ipv4Settings;
 import dev.weft.agent.os.network.Rule;
 import dev.weft.agent.os.network.TableRoute;
+import dev.weft.controlplane.identity.IpPrefix;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,8 +14,13 @@ import java.util.SortedSet;
  *
  * @param interfaces those that exist, by name
  * @param tables the texts of those that exist, by name; see {@link FilterTables#read}
+ * @param bootAddresses the mesh addresses that the loopback interface has held since boot
  */
-public record ActualKernel(Map<String, ActualInterface> interfaces, Map<String, String> tables, Routing routing) {
+public record ActualKernel(
+        Map<String, ActualInterface> interfaces,
+        Map<String, String> tables,
+        Routing routing,
+        List<IpPrefix> bootAddresses) {
     /**
      * The part that decides where packets go.
      *
@@ -43,6 +49,7 @@ public record ActualKernel(Map<String, ActualInterface> interfaces, Map<String, 
         return interfaces.keySet().equals(other.interfaces.keySet())
                 && interfaces.keySet().stream().allMatch(name -> of(name).isSameAs(other.of(name)))
                 && tables.equals(other.tables)
-                && routing.equals(other.routing);
+                && routing.equals(other.routing)
+                && bootAddresses.equals(other.bootAddresses);
     }
 }

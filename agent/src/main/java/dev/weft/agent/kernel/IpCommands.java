@@ -17,6 +17,8 @@ final class IpCommands {
             return "addr add " + add.address() + device;
         } else if (step instanceof Step.RemoveAddress remove) {
             return "addr del " + remove.address() + device;
+        } else if (step instanceof Step.RemoveBootAddress remove) {
+            return "addr del " + remove.address() + " dev lo";
         } else if (step instanceof Step.AddRoute add) {
             return connectedRoute(add.address(), device);
         } else if (step instanceof Step.AddTableRoute add) {

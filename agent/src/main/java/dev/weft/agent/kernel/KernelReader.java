@@ -3,8 +3,10 @@ package dev.weft.agent.kernel;
 import dev.weft.agent.os.SteadyTime;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.network.Ipv4Settings;
+import dev.weft.agent.os.network.Link;
 import dev.weft.agent.os.network.Rule;
 import dev.weft.agent.os.network.TableRoute;
+import dev.weft.controlplane.identity.IpPrefix;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -26,13 +28,17 @@ public final class KernelReader {
     private final Machine machine;
     private final SteadyTime time;
     private final InterfaceReader mesh;
+    private final Set<IpPrefix> savedForBoot;
     private final Map<String, InterfaceReader> interfaces = new HashMap<>();
 
     private volatile boolean hasChanged = true;
     private ActualKernel.@Nullable Routing routing;
     private long readMillis;
+    private List<IpPrefix> bootAddresses = List.of();
 
-    public KernelReader(Machine machine, String meshInterface, SteadyTime time) {
+    /** @param savedForBoot the addresses that are the agent's if the loopback interface has them */
+    public KernelReader(Machine machine, String meshInterface, Set<IpPrefix> savedForBoot, SteadyTime time) {
+        this.savedForBoot = savedForBoot;
         this.machine = machine;
         this.time = time;
         this.mesh = new InterfaceReader(machine, meshInterface, time);
@@ -59,6 +65,13 @@ public final class KernelReader {
                 || !known.rules().isEmpty()
                 || !known.routes().isEmpty()
                 || time.monotonicMillis() - readMillis >= MAX_AGE_MILLIS;
+        if (hasChanged && !savedForBoot.isEmpty()) {
+            bootAddresses = machine.links().stream()
+                    .filter(Link::loopback)
+                    .flatMap(link -> link.addresses().stream())
+                    .filter(savedForBoot::contains)
+                    .toList();
+        }
         if (isWhole) {
             routing = null;
             hasChanged = false;
@@ -77,7 +90,7 @@ public final class KernelReader {
         tables.keySet().retainAll(own.tables().keySet());
         ActualKernel.Routing now = known == null || isWhole ? readRouting(own, found.keySet()) : known;
         routing = now;
-        return new ActualKernel(found, tables, now);
+        return new ActualKernel(found, tables, now, bootAddresses);
     }
 
     private ActualKernel.Routing readRouting(Ownership own, Set<String> devices) {

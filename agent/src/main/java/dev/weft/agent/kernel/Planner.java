@@ -6,6 +6,7 @@ import static dev.weft.agent.kernel.Action.Phase.OPEN;
 
 import dev.weft.agent.os.network.Rule;
 import dev.weft.agent.os.network.TableRoute;
+import dev.weft.controlplane.identity.IpPrefix;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -56,6 +57,7 @@ public final class Planner {
                 .filter(setting -> !setting.isOn(actual.routing().settings()) || isRecreated(setting.device()))
                 .forEach(setting -> switchTo(true, setting, OPEN));
         removeGuardingRules();
+        removeBootAddresses();
         removeBootTables();
         actions.sort(Comparator.comparing(Action::phase));
         return new Plan(actions);
@@ -101,10 +103,25 @@ public final class Planner {
         return actions.stream().skip(before).anyMatch(action -> action.phase() == CHANGE);
     }
 
+    /** A service may bind at any moment, so an address stays until the mesh interface was seen to have it. */
+    private void removeBootAddresses() {
+        String name = own.current().meshInterface();
+        DesiredInterface wanted = desired.interfaces().get(name);
+        ActualInterface found = actual.of(name);
+        for (IpPrefix held : actual.bootAddresses()) {
+            Predicate<IpPrefix> isSame = address -> address.address().equals(held.address());
+            boolean isWanted = wanted != null && wanted.addresses().stream().anyMatch(isSame);
+            if (!isWanted || (found.up() && found.addresses().stream().anyMatch(isSame))) {
+                add(new Step.RemoveBootAddress(held), OPEN, Feature.ROUTING);
+            }
+        }
+    }
+
     private void removeBootTables() {
         if (!desired.withoutTable().contains(Feature.ROUTING)) {
             actual.tables().keySet().stream()
                     .filter(own::isBootTable)
+                    .filter(name -> actual.bootAddresses().isEmpty() || !name.equals(own.bootAddressTable()))
                     .sorted()
                     .forEach(
                             name -> add(new Step.SetTable(name, KernelState.Table.NONE, false), OPEN, Feature.ROUTING));

@@ -100,6 +100,19 @@ public sealed interface Step {
         }
     }
 
+    /** Removes an address that the loopback interface has held since boot. */
+    record RemoveBootAddress(IpPrefix address) implements Step {
+        @Override
+        public StepKind kind() {
+            return StepKind.REMOVE_ADDRESS;
+        }
+
+        @Override
+        public String describe() {
+            return "remove address " + address + " from lo, which has held it since boot";
+        }
+    }
+
     /** Brings the interface up. */
     record LinkUp(String name) implements Step {
         @Override

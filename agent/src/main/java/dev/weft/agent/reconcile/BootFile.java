@@ -1,5 +1,7 @@
 package dev.weft.agent.reconcile;
 
+import dev.weft.agent.reconcile.desired.BootAddresses;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.KeyFileException;
 import dev.weft.controlplane.identity.SecretFiles;
 import java.io.IOException;
@@ -7,9 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the table for the next boot in the state folder, from where the unit {@code weft-guard@} loads it. */
+/** Keeps a table for the next boot in the state folder, from where the unit {@code weft-guard@} loads it. */
 final class BootFile {
     static final String FILE = "boot.nft";
 
@@ -17,8 +20,17 @@ final class BootFile {
     private @Nullable String saved;
     private String failure = "";
 
-    BootFile(Path stateFolder) {
-        file = stateFolder.resolve(FILE);
+    BootFile(Path file) {
+        this.file = file;
+    }
+
+    /** The {@link BootAddresses} in the file; none if it is missing or damaged, since it was not loaded then. */
+    Set<IpPrefix> addresses() {
+        try {
+            return BootAddresses.parse(Files.readString(file));
+        } catch (IOException | IllegalArgumentException e) {
+            return Set.of();
+        }
     }
 
     /** @param table empty to delete the file */

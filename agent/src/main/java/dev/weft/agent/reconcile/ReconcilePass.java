@@ -20,6 +20,7 @@ import dev.weft.agent.os.SteadyTime;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.network.InterfaceNames;
 import dev.weft.agent.os.network.NetworkChange;
+import dev.weft.agent.reconcile.desired.BootAddresses;
 import dev.weft.agent.reconcile.desired.Derivation;
 import dev.weft.agent.reconcile.desired.DesiredState;
 import dev.weft.agent.reconcile.desired.Inputs;
@@ -66,6 +67,7 @@ public final class ReconcilePass {
     private final StatusKeeper status;
     private final NetworkNotes notes;
     private final BootFile bootFile;
+    private final BootFile addressFile;
     private final Derivation derivation = new Derivation();
     private final RefusedTables refusedTables = new RefusedTables();
     private final Enforcement enforcement = new Enforcement();
@@ -84,10 +86,11 @@ public final class ReconcilePass {
         this.settings = settings;
         this.interfaceName = settings.mesh().name();
         this.clock = clock;
-        reader = new KernelReader(machine, interfaceName, clock);
+        addressFile = new BootFile(settings.stateFolder().resolve(BootAddresses.FILE));
+        reader = new KernelReader(machine, interfaceName, addressFile.addresses(), clock);
         applier = new Applier(machine);
         notes = new NetworkNotes(settings.stateFolder());
-        bootFile = new BootFile(settings.stateFolder());
+        bootFile = new BootFile(settings.stateFolder().resolve(BootFile.FILE));
         guard = new InterfaceGuard(machine, settings, notes);
         access = new AccessControl(machine, settings.rules(), clock);
         log = new ChangeLog(interfaceName);
@@ -243,11 +246,16 @@ public final class ReconcilePass {
         last = result;
         settledLink = result.mesh();
         bootFile.save(result.desired().bootTable());
+        addressFile.save(BootAddresses.text(result.desired(), guard.ownership(snapshot.view())));
         // The boot file's table bears the interface's name too.
         if (result.failures().isEmpty() && bootFile.failure().isEmpty()) {
             guard.forgetFormer().forEach(log::renamed);
         }
-        status.update(result, enforcement, tunnels.wish(), List.of(notes.failure(), bootFile.failure()));
+        status.update(
+                result,
+                enforcement,
+                tunnels.wish(),
+                List.of(notes.failure(), bootFile.failure(), addressFile.failure()));
         boolean mayBeOpen = enforcement.switchedOff().isEmpty()
                 && !result.remaining().where(Action::enforces).isEmpty();
         if (!result.isInPlace(Feature.MESH) || mayBeOpen) {
@@ -413,6 +421,10 @@ public final class ReconcilePass {
         for (int count = 0; count < MAX_ROUNDS && !plan.isEmpty(); count++) {
             applier.apply(plan, true, table -> "").failures().values().forEach(error -> errors.add(error.getMessage()));
             plan = Planner.plan(KernelState.NONE, readWhole(lastKnown), own, PeerPolicy.NONE);
+        }
+        // A member's agent starts again at the next boot, and its services need their addresses then.
+        if (lastKnown.standing() == Snapshot.Standing.LEFT) {
+            addressFile.save("");
         }
         errors.add(bootFile.failure());
         if (!plan.isEmpty() || !bootFile.failure().isEmpty()) {

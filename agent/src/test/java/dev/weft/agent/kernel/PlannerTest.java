@@ -86,7 +86,8 @@ class PlannerTest {
                 new ActualKernel(
                         Map.of("wg0", actual),
                         Map.of(),
-                        new ActualKernel.Routing(new TreeSet<>(), List.of(), Set.of(), Map.of(), new TreeSet<>())),
+                        new ActualKernel.Routing(new TreeSet<>(), List.of(), Set.of(), Map.of(), new TreeSet<>()),
+                        List.of()),
                 OWN,
                 new PeerPolicy(
                         key -> "",
