@@ -6,8 +6,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Sets keys in a settings file, and keeps everything else in it. */
 public final class SettingsWriter {
@@ -56,9 +59,20 @@ public final class SettingsWriter {
 
     /** A new key goes first, because at the end it might become part of a table. */
     private static String with(String text, ConfigKey key, String line) {
-        Matcher old = Pattern.compile("(?m)^[ \\t]*[\"']?" + key.key() + "[\"']?[ \\t]*=.*$")
-                .matcher(text);
+        Matcher old = lineOf(key).matcher(text);
         return old.find() ? old.replaceFirst(Matcher.quoteReplacement(line)) : line + "\n" + text;
+    }
+
+    /** The keys that a file sets; none if it is missing. */
+    public static Set<ConfigKey> keysIn(Path file) throws IOException {
+        String text = Files.exists(file) ? read(file) : "";
+        return Stream.of(ConfigKey.values())
+                .filter(key -> lineOf(key).matcher(text).find())
+                .collect(Collectors.toSet());
+    }
+
+    private static Pattern lineOf(ConfigKey key) {
+        return Pattern.compile("(?m)^[ \\t]*[\"']?" + key.key() + "[\"']?[ \\t]*=.*$");
     }
 
     private static String read(Path file) throws IOException {

@@ -13,6 +13,7 @@ import dev.weft.agent.instance.Service;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.machine.Machine;
+import dev.weft.agent.reconcile.desired.BootAddresses;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.nodeplane.Enrolment;
@@ -21,6 +22,7 @@ import dev.weft.controlplane.nodeplane.NodePlaneConfig;
 import dev.weft.program.command.CliException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +36,7 @@ public final class FormerMembership {
      * Returns the state's new location; empty if there was no state, or if the membership has not ended, in which case
      * founding and joining fail.
      */
-    public static Optional<Path> putAside(AgentPaths paths, Optional<Service> service) {
+    public static Optional<Path> putAside(AgentPaths paths, Optional<Service> service, Supplier<AgentConfig> config) {
         Path state = paths.stateFolder();
         if (!Setup.exists(state)) {
             return Optional.empty();
@@ -55,7 +57,14 @@ public final class FormerMembership {
         if (running.isPresent()) {
             lastKnown(paths);
         }
-        return stage(paths) == Stage.OVER ? Optional.of(move(state)) : Optional.empty();
+        if (stage(paths) != Stage.OVER) {
+            return Optional.empty();
+        }
+        // A revoked machine still has its interface, whose name and port the next network should get.
+        if (Departure.read(state).isEmpty()) {
+            takeDownIfPossible(paths, config.get());
+        }
+        return Optional.of(move(state));
     }
 
     private static Path move(Path state) {
@@ -95,7 +104,7 @@ public final class FormerMembership {
             AgentPaths paths, Optional<Service> service, String token, boolean isCopy, Supplier<AgentConfig> config) {
         Stage stage = stage(paths);
         if (stage == Stage.OVER || (stage == Stage.ADMITTED && !isCopy)) {
-            return putAside(paths, service);
+            return putAside(paths, service, config);
         }
         Enrolment.requireUnexpired(Enrolment.read(token));
         // The interface has the key that is given up, so the next agent would not accept it as its own.
@@ -112,7 +121,8 @@ public final class FormerMembership {
 
     private static void takeDownIfPossible(AgentPaths paths, AgentConfig config) {
         try {
-            if (Machine.local().link(config.interfaceName()).isPresent()) {
+            if (Machine.local().link(config.interfaceName()).isPresent()
+                    || Files.exists(paths.stateFolder().resolve(BootAddresses.FILE))) {
                 AgentLauncher.takeDown(paths, config);
             }
         } catch (MachineException e) {

@@ -2,7 +2,7 @@ package dev.weft.agent.cli.command;
 
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.AgentConfigReader;
-import dev.weft.agent.config.ConfigKey;
+import dev.weft.agent.config.SettingsWriter;
 import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.daemon.Departure;
 import dev.weft.agent.http.json.StatusJson;
@@ -11,7 +11,6 @@ import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.network.Route;
 import dev.weft.agent.os.network.RouteOverlap;
-import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.Ipv4Range;
@@ -19,14 +18,10 @@ import dev.weft.program.command.CliException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -34,14 +29,14 @@ import org.jspecify.annotations.Nullable;
 
 /** What the other networks of this machine use, running or not, so that a new one can take something else. */
 public final class OtherNetworks {
-    /** Each network gets a block of ports: 51820 and the following, then 51830, and so on. */
-    private static final int PORT_STEP = 10;
 
     private static final int MAX_CHOICES = 100;
 
+    private final AgentPaths own;
     private final Map<AgentPaths, AgentConfig> others;
 
-    private OtherNetworks(Map<AgentPaths, AgentConfig> others) {
+    private OtherNetworks(AgentPaths own, Map<AgentPaths, AgentConfig> others) {
+        this.own = own;
         this.others = others;
     }
 
@@ -63,56 +58,20 @@ public final class OtherNetworks {
                 throw new CliException("cannot list the networks in " + AgentPaths.STATE_BASE + ": " + e, e);
             }
         }
-        return new OtherNetworks(others);
+        return new OtherNetworks(own, others);
     }
 
-    /** Free values for those of the settings that another network uses. */
-    public Map<ConfigKey, Object> freeSettings(Supplier<AgentConfig> settings) {
-        if (others.isEmpty()) {
-            return Map.of();
+    /** Free values for the settings that are taken; none if the files are in places of the user's choice. */
+    public FreeSettings.Choice freeSettings(Supplier<AgentConfig> settings) {
+        if (own.instance().isEmpty()) {
+            return FreeSettings.Choice.NONE;
         }
         AgentConfig wanted = settings.get();
-        Set<String> interfaces = new HashSet<>();
-        Set<Integer> udp = new HashSet<>();
-        Set<Integer> tcp = new HashSet<>();
-        for (AgentConfig other : others.values()) {
-            interfaces.add(other.interfaceName());
-            udp.addAll(List.of(other.listenPort(), other.controlPort()));
-            Optional.ofNullable(other.httpListen()).ifPresent(local -> tcp.add(local.port()));
+        try {
+            return new FreeSettings(others, SettingsWriter.keysIn(own.configFile())).choose(wanted);
+        } catch (IOException e) {
+            throw new CliException("cannot read " + own.configFile() + ": " + e, e);
         }
-        Machine machine = Machine.local();
-        Map<ConfigKey, Object> free = new TreeMap<>();
-        if (interfaces.contains(wanted.interfaceName())) {
-            machine.links().forEach(link -> interfaces.add(link.name()));
-            free.put(ConfigKey.INTERFACE, "wg" + first(0, 1, number -> !interfaces.contains("wg" + number)));
-        }
-        if (udp.contains(wanted.listenPort()) || udp.contains(wanted.controlPort())) {
-            IntPredicate isFree = port ->
-                    !udp.contains(port) && machine.ports().ofUdp(port, "").isEmpty();
-            int port =
-                    first(AgentConfig.DEFAULT_LISTEN_PORT, PORT_STEP, one -> isFree.test(one) && isFree.test(one + 1));
-            free.put(ConfigKey.LISTEN_PORT, port);
-            free.put(ConfigKey.CONTROL_PORT, port + 1);
-        }
-        Endpoint local = wanted.httpListen();
-        if (local != null && tcp.contains(local.port())) {
-            int port = first(
-                    AgentConfig.DEFAULT_HTTP_LISTEN.port(),
-                    PORT_STEP,
-                    one -> !tcp.contains(one) && machine.ports().ofTcp(one).isEmpty());
-            free.put(ConfigKey.HTTP_LISTEN, new Endpoint(local.address(), port));
-        }
-        return free;
-    }
-
-    private static int first(int from, int step, IntPredicate isFree) {
-        return IntStream.iterate(from, value -> value + step)
-                .limit(MAX_CHOICES)
-                .filter(isFree)
-                .findFirst()
-                .orElseThrow(
-                        () -> new CliException("found no free interface or port for another network: choose them in"
-                                + " its settings (interface, listenPort, controlPort, httpListen)"));
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.weft.agent.cli.membership;
 import dev.weft.agent.cli.command.Enrolled;
 import dev.weft.agent.cli.command.EnrolledText;
 import dev.weft.agent.cli.command.FormerMembership;
+import dev.weft.agent.cli.command.FreeSettings;
 import dev.weft.agent.cli.command.NextStep;
 import dev.weft.agent.cli.command.OtherNetworks;
 import dev.weft.agent.cli.command.WeftCommand;
@@ -54,11 +55,11 @@ abstract class EnrolCommand extends WeftCommand {
 
     /** Deals with a membership that this machine already has; returns its new location if it was put aside. */
     Optional<Path> makeRoom(AgentPaths paths, Optional<Service> service) {
-        return FormerMembership.putAside(paths, service);
+        return FormerMembership.putAside(paths, service, this::config);
     }
 
     /** Chooses what the new network cannot share with the others; returns the settings that have to change. */
-    Map<ConfigKey, Object> avoid(OtherNetworks others) {
+    FreeSettings.Choice avoid(OtherNetworks others) {
         return others.freeSettings(this::config);
     }
 
@@ -80,7 +81,8 @@ abstract class EnrolCommand extends WeftCommand {
         }
         Optional<Service> service = NextStep.ownService(paths);
         Optional<Path> aside = makeRoom(paths, service);
-        Map<ConfigKey, Object> settings = new TreeMap<>(avoid(OtherNetworks.beside(paths)));
+        FreeSettings.Choice free = avoid(OtherNetworks.beside(paths));
+        Map<ConfigKey, Object> settings = new TreeMap<>(free.values());
         Enrolled enrolled = enrol(paths);
         boolean wasRunning = FormerMembership.ask(paths).isPresent();
         if (endpoint != null) {
@@ -95,6 +97,7 @@ abstract class EnrolCommand extends WeftCommand {
         if (json) {
             printJson(enrolled);
         } else {
+            free.reasons().forEach(reason -> out().println("  in use      " + reason));
             if (!settings.isEmpty()) {
                 out().println("  settings    " + paths.configFile() + ": " + lines(settings));
             }

@@ -1,6 +1,7 @@
 package dev.weft.agent.cli.membership;
 
 import dev.weft.agent.cli.command.Enrolled;
+import dev.weft.agent.cli.command.FreeSettings;
 import dev.weft.agent.cli.command.OtherNetworks;
 import dev.weft.agent.cli.command.Setup;
 import dev.weft.agent.cli.text.RangeConverter;
@@ -9,7 +10,6 @@ import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.identity.NodeName;
 import dev.weft.controlplane.nodeplane.Enrolment;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -65,18 +65,19 @@ public final class InitCommand extends EnrolCommand {
     }
 
     @Override
-    Map<ConfigKey, Object> avoid(OtherNetworks others) {
-        Map<ConfigKey, Object> settings = super.avoid(others);
+    FreeSettings.Choice avoid(OtherNetworks others) {
+        Enrolment.requireNone(paths().stateFolder());
+        FreeSettings.Choice settings = super.avoid(others);
         freeRange = others.range(
                 range,
-                settings.getOrDefault(ConfigKey.INTERFACE, config().interfaceName())
+                settings.values()
+                        .getOrDefault(ConfigKey.INTERFACE, config().interfaceName())
                         .toString());
         return settings;
     }
 
     @Override
     Enrolled enrol(AgentPaths paths) {
-        Enrolment.requireNone(paths.stateFolder());
         return phrase.use(paths, !isJson(), recovery -> Setup.found(paths, name(), freeRange, recovery));
     }
 

@@ -2,15 +2,14 @@ package dev.weft.agent.cli.membership;
 
 import dev.weft.agent.cli.command.Enrolled;
 import dev.weft.agent.cli.command.FormerMembership;
+import dev.weft.agent.cli.command.FreeSettings;
 import dev.weft.agent.cli.command.OtherNetworks;
 import dev.weft.agent.cli.command.Setup;
 import dev.weft.agent.cli.text.HiddenInput;
-import dev.weft.agent.config.ConfigKey;
 import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.instance.Service;
 import dev.weft.agent.os.ProcessRunner;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -98,8 +97,8 @@ public final class JoinCommand extends EnrolCommand {
     }
 
     @Override
-    Map<ConfigKey, Object> avoid(OtherNetworks others) {
-        return staysMember ? Map.of() : super.avoid(others);
+    FreeSettings.Choice avoid(OtherNetworks others) {
+        return staysMember ? FreeSettings.Choice.NONE : super.avoid(others);
     }
 
     @Override
