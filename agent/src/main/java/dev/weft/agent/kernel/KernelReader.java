@@ -9,6 +9,7 @@ import dev.weft.agent.os.network.TableRoute;
 import dev.weft.controlplane.identity.IpPrefix;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 public final class KernelReader {
     /** Limits how long links and routes are taken as known, since not every change produces an event. */
     private static final long MAX_AGE_MILLIS = 15_000;
+
+    private static final Pattern GUARDED_ADDRESS = Pattern.compile("ip6? daddr [{ ]*([0-9a-f.:]+)");
 
     private final Machine machine;
     private final SteadyTime time;
@@ -65,13 +69,7 @@ public final class KernelReader {
                 || !known.rules().isEmpty()
                 || !known.routes().isEmpty()
                 || time.monotonicMillis() - readMillis >= MAX_AGE_MILLIS;
-        if (hasChanged && !savedForBoot.isEmpty()) {
-            bootAddresses = machine.links().stream()
-                    .filter(Link::loopback)
-                    .flatMap(link -> link.addresses().stream())
-                    .filter(savedForBoot::contains)
-                    .toList();
-        }
+        boolean readsLoopback = known == null || hasChanged;
         if (isWhole) {
             routing = null;
             hasChanged = false;
@@ -88,9 +86,28 @@ public final class KernelReader {
         found.values().removeIf(each -> !each.exists());
         Map<String, String> tables = new TreeMap<>(machine.filterTables().read());
         tables.keySet().retainAll(own.tables().keySet());
+        if (readsLoopback) {
+            bootAddresses = readBootAddresses(own);
+        }
         ActualKernel.Routing now = known == null || isWhole ? readRouting(own, found.keySet()) : known;
         routing = now;
         return new ActualKernel(found, tables, now, bootAddresses);
+    }
+
+    /** Either record may be gone: a firewall may have flushed the table, or a restore may have replaced the file. */
+    private List<IpPrefix> readBootAddresses(Ownership own) {
+        Set<IpPrefix> held = new HashSet<>(savedForBoot);
+        GUARDED_ADDRESS
+                .matcher(machine.filterTables().listing(own.bootAddressTable()))
+                .results()
+                .forEach(match -> held.add(IpPrefix.parse(match.group(1))));
+        return held.isEmpty()
+                ? List.of()
+                : machine.links().stream()
+                        .filter(Link::loopback)
+                        .flatMap(link -> link.addresses().stream())
+                        .filter(held::contains)
+                        .toList();
     }
 
     private ActualKernel.Routing readRouting(Ownership own, Set<String> devices) {

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How the agent takes over the addresses that the loopback interface has held since boot. */
 class BootAddressesTest {
@@ -36,10 +37,8 @@ class BootAddressesTest {
         assertThat(addresses).hasSize(2);
         kernel.type("nft " + saved);
         addresses.forEach(address -> kernel.type("ip addr add " + address + " dev lo"));
-        // The fake gives every address a route.
-        for (IpPrefix address : addresses) {
-            kernel.type("ip route del " + address + " dev lo" + (address.isIpv4() ? "" : " metric 256"));
-        }
+        // The fake has no option noprefixroute.
+        kernel.routesThrough("lo").forEach(route -> kernel.type("ip route del " + route.words()));
     }
 
     @ParameterizedTest
@@ -69,6 +68,20 @@ class BootAddressesTest {
 
         kernel.takenPorts.clear();
         agent.run(1);
+        assertThat(held()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void eitherTheFileOrTheTableIdentifiesThem(boolean isFileLost) throws IOException {
+        if (isFileLost) {
+            Files.delete(folder.resolve(BootAddresses.FILE));
+        } else {
+            kernel.filterTables().forEach(name -> kernel.type("nft delete table inet " + name));
+        }
+
+        start();
+
         assertThat(held()).isEmpty();
     }
 
