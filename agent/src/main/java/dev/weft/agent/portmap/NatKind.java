@@ -3,6 +3,8 @@ package dev.weft.agent.portmap;
 import dev.weft.agent.portmap.PortMapping.State;
 import dev.weft.controlplane.Endpoint;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Names the kind of NAT from what the peers and the router report, and says where that does not suffice. */
@@ -37,7 +39,23 @@ public final class NatKind {
         return "this machine is behind " + kind(unmapped, listenPort) + router;
     }
 
+    /** Each uplink has a NAT of its own, so ports are compared only where the address is the same. */
     private static String kind(List<Endpoint> sightings, int listenPort) {
+        Map<String, List<Endpoint>> byAddress = sightings.stream()
+                .collect(Collectors.groupingBy(
+                        seen -> seen.address().getHostAddress(), TreeMap::new, Collectors.toList()));
+        if (byAddress.size() <= 1) {
+            return kindAtOneAddress(sightings, listenPort);
+        }
+        return byAddress.values().stream()
+                .filter(same -> same.stream().distinct().count() > 1)
+                .findFirst()
+                .map(same -> kindAtOneAddress(same, listenPort))
+                .orElseGet(() -> "more than one NAT, or one with several addresses: its peers see it at "
+                        + byAddress.keySet().stream().limit(3).collect(Collectors.joining(", ")));
+    }
+
+    private static String kindAtOneAddress(List<Endpoint> sightings, int listenPort) {
         List<Integer> ports =
                 sightings.stream().map(Endpoint::port).distinct().sorted().toList();
         if (ports.isEmpty()) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weft.agent.reconcile.Worlds;
 import dev.weft.controlplane.Endpoint;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class NatKindTest {
@@ -30,6 +31,18 @@ class NatKindTest {
         assertThat(kind(PortMapping.NONE, 4000)).contains("takes a second peer");
         assertThat(kind(PortMapping.NONE, 4000, 4000)).contains("behind an easy NAT: 2 peers");
         assertThat(kind(PortMapping.NONE, 4000, 4001)).contains("behind a symmetric NAT", "4000, 4001");
+    }
+
+    @Test
+    void portsAreComparedOnlyAtTheSameAddress() {
+        Endpoint mobile = Endpoint.parse("192.0.2.9:4000");
+        Endpoint home = Endpoint.parse("203.0.113.7:51820");
+
+        assertThat(NatKind.of(List.of(mobile, home), 51820, PortMapping.NONE))
+                .contains("more than one NAT", "192.0.2.9, 203.0.113.7")
+                .doesNotContain("symmetric");
+        assertThat(NatKind.of(List.of(mobile, Endpoint.parse("192.0.2.9:4001"), home), 51820, PortMapping.NONE))
+                .contains("a symmetric NAT", "(4000, 4001)");
     }
 
     @Test
