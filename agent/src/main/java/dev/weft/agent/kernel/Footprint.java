@@ -32,6 +32,11 @@ public record Footprint(String meshInterface) {
         return accessTable() + ".relay";
     }
 
+    /** The table that exists only while tunnels move to another path. */
+    public String moveTable() {
+        return accessTable() + ".move";
+    }
+
     /** The table that guards the machine from its boot until the agent has taken over. */
     public String bootTable() {
         return accessTable() + ".boot";

@@ -125,6 +125,11 @@ public final class Machine {
         return network.unreachableRoutes();
     }
 
+    /** The source address of packets to that address; empty if there is no route. Nothing is sent. */
+    public Optional<InetAddress> sourceTo(InetAddress address) {
+        return network.sourceTo(address);
+    }
+
     /** Whether a route leads to that address. Nothing is sent. */
     public boolean hasRouteTo(InetAddress address) {
         return network.sourceTo(address).isPresent();
