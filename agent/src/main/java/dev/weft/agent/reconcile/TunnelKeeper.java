@@ -80,6 +80,7 @@ final class TunnelKeeper {
     private final boolean wantsKeepalives;
     private final HandshakeWatch watch;
     private final DirectTries directTries;
+    private final PathMover mover;
     private final AgentlessTunnels agentless = new AgentlessTunnels();
     private final EndpointTries tries = new EndpointTries();
     private final PathReports reports = new PathReports();
@@ -134,6 +135,7 @@ final class TunnelKeeper {
         this.wantsKeepalives = config.keepaliveSeconds() > 0;
         this.watch = new HandshakeWatch(ownKey);
         this.directTries = new DirectTries(machine, interfaceName, reader, applier, clock);
+        this.mover = new PathMover(machine, config, reader, applier, underlay, clock);
     }
 
     void setOwnKey(PublicKey32 key) {
@@ -382,9 +384,16 @@ final class TunnelKeeper {
                 peers.flatMap(peer -> peer.meshAddresses().stream().limit(1)).toList());
     }
 
+    /** Access rules and firewalls drop a nudge in silence, so the control plane probes these tunnels as well. */
+    private void ask(List<DesiredPeer> peers, View view) {
+        send(peers.stream());
+        reports.requestProbes(peers.stream().map(DesiredPeer::key).toList(), view);
+    }
+
     private void probe(View view, DesiredInterface desired, SortedMap<PublicKey32, PeerState> peers) {
         machine.nudge(
                 agentless.questions(view, member -> addressOf(member, desired), idle.idle(), clock.monotonicMillis()));
+        mover.run(view, desired, peers, moved -> ask(moved, view));
         directTries.run(view, desired, peers);
         long seconds = clock.epochSeconds();
         long millis = clock.monotonicMillis();
@@ -421,7 +430,7 @@ final class TunnelKeeper {
     /** Whether no tunnel needs anything as long as no counter moves, and if so, notes that none has. */
     boolean staysSteady() {
         long millis = clock.monotonicMillis();
-        if (millis >= steadyUntilMillis) {
+        if (millis >= steadyUntilMillis || mover.isDue()) {
             return false;
         }
         quiet.unchanged(millis);
@@ -495,7 +504,9 @@ final class TunnelKeeper {
 
     /** WireGuard's state as users should see it; safe to call from any thread. */
     WireGuardState shownState() {
-        return directTries.readBetweenTries();
+        synchronized (mover) {
+            return directTries.readBetweenTries();
+        }
     }
 
     /**

@@ -42,6 +42,18 @@ public final class PathReports {
         keys.forEach(key -> watch.isDead(key, nowMillis));
     }
 
+    /** Reports these peers as quiet until the next report, so that their tunnels are probed. */
+    public void requestProbes(Collection<PublicKey32> keys, View view) {
+        DataPath before = last;
+        SortedSet<NodeId> quiet = new TreeSet<>(before.quiet());
+        view.members().stream()
+                .filter(member -> keys.contains(member.wireguardKey()))
+                .map(Member::id)
+                .forEach(quiet::add);
+        last = new DataPath(before.sessions(), before.unreached(), quiet, before.mtu(), before.onDemand());
+        listener.accept(last);
+    }
+
     /**
      * Checks the current peers and reports their paths.
      *
