@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # The parts of ./run vm, in the order in which they run. Each finds the mesh whole, and all but the last leave it whole.
 
-parts=(mesh rule upgrade restart kill reboot power-cut drift rotate-key taken-port loss pause clock throughput beyond rp-filter networkd relay tcp revoke)
+parts=(mesh rule upgrade restart kill reboot power-cut drift rotate-key taken-port loss pause clock throughput beyond rp-filter networkd relay tcp cable revoke)
 declare -A about=(
     [mesh]="three machines with the package join: every pair pings"
     [rule]="an access rule closes a port to one member, and is withdrawn"
@@ -22,6 +22,7 @@ declare -A about=(
     [beyond]="a route, a guest and an exit; throughput through a router beside one that is set up by hand"
     [rp-filter]="a router, an exit, a gateway and an exit's user carry TCP, UDP and DNS with rp_filter 0, 1 and 2"
     [networkd]="the same roles, also over IPv6, while systemd-networkd reloads, reconfigures and restarts"
+    [cable]="a laptop's busy tunnels move from its mobile link to a cable, and back"
     [revoke]="one is revoked, and the others drop its tunnel"
 )
 
