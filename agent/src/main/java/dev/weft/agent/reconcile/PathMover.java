@@ -85,7 +85,7 @@ final class PathMover {
         return clock.monotonicMillis() >= dueMillis || hasNetworkChanged();
     }
 
-    @SuppressWarnings("ReferenceEquality") // routes that differ only in metric or source are equal
+    @SuppressWarnings("ReferenceEquality") // routes that differ only in their source are equal
     private boolean hasNetworkChanged() {
         return underlay.routes() != routes;
     }

@@ -53,6 +53,19 @@ class FlappingPlacesTest {
         assertThat(shownPlaces()).as("with a new service").isEqualTo(places(23));
     }
 
+    @Test
+    void oneNewOuterAddressFollowsAChangeAtOnce() {
+        change(20);
+        long before = entries();
+        LocalFacts own = flapping.facts();
+        for (int host = 1; host <= 5; host++) {
+            List<Endpoint> outer = List.of(Endpoint.parse("192.0.2." + host + ":51820"));
+            mesh.announce(flapping, new LocalFacts(own.name(), own.wireguardKey(), outer, places(20), List.of()));
+            mesh.run(100);
+            assertThat(entries()).isEqualTo(before + 1);
+        }
+    }
+
     private void change(int times) {
         for (int i = 1; i <= times; i++) {
             mesh.announce(flapping, facts(i, List.of()));

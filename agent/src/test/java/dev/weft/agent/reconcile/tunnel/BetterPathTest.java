@@ -128,7 +128,7 @@ class BetterPathTest {
     @Test
     void aCableWithoutCarrierLeadsToNoLan() {
         run(10);
-        Route dead = new Route(IpPrefix.parse("192.168.1.0/24"), CABLE.name(), TableRoute.MAIN, false);
+        Route dead = new Route(IpPrefix.parse("192.168.1.0/24"), CABLE.name(), TableRoute.MAIN, false, 0, null);
         uplinks = new Uplinks(
                 List.of(CABLE),
                 List.of(dead),

@@ -98,7 +98,7 @@ public final class Announcer {
         endpointChangeAt = Long.MAX_VALUE;
         Announced now = Announced.of(current);
         if (announced().filter(before -> !hasSameEndpoints(before, now)).isPresent()) {
-            places.announced(clock.millis());
+            places.announced(changesFirstEndpoint(), clock.millis());
         }
         intake.publish(now);
     }
@@ -108,8 +108,9 @@ public final class Announcer {
         if (isAnnounced()) {
             return;
         }
-        if (clock.millis() < places.nextAt() && onlyEndpointsChanged()) {
-            endpointChangeAt = places.nextAt();
+        long allowedAt = places.nextAt(changesFirstEndpoint());
+        if (clock.millis() < allowedAt && onlyEndpointsChanged()) {
+            endpointChangeAt = allowedAt;
             outbox.count("announcements.delayed");
             return;
         }
@@ -207,6 +208,14 @@ public final class Announcer {
                 .filter(before ->
                         facts != null && withEndpointsOf(before, facts).equals(Announced.of(facts)))
                 .isPresent();
+    }
+
+    private boolean changesFirstEndpoint() {
+        return facts != null
+                && !facts.endpoints().stream()
+                        .findFirst()
+                        .equals(announced()
+                                .flatMap(before -> before.endpoints().stream().findFirst()));
     }
 
     private static Announced withEndpointsOf(Announced announced, LocalFacts places) {

@@ -18,13 +18,24 @@ public final class EndpointChangeBackoff {
     private long changedAt = Long.MIN_VALUE / 2;
     private long gapMillis;
 
+    /**
+     * A machine that has moved learns its outer address a moment later, and peers behind a NAT cannot reach it before
+     * they know that. So each change may be followed by one of the first endpoint, which neither waits nor counts.
+     */
+    private boolean allowsFollowUp;
+
     /** When the next change may be announced. */
-    long nextAt() {
-        return changedAt + gapMillis;
+    long nextAt(boolean changesFirst) {
+        return changesFirst && allowsFollowUp ? changedAt : changedAt + gapMillis;
     }
 
     /** A change was announced. */
-    void announced(long now) {
+    void announced(boolean changesFirst, long now) {
+        if (changesFirst && allowsFollowUp && now < changedAt + gapMillis) {
+            allowsFollowUp = false;
+            return;
+        }
+        allowsFollowUp = true;
         if (now - changedAt >= CALM_MILLIS) {
             gaps.reset();
         }

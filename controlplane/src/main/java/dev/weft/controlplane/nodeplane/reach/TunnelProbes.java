@@ -163,7 +163,15 @@ public final class TunnelProbes {
     /** Probes a doubtful tunnel now, unless it was just probed. */
     void soon(NodeId peer, long now) {
         State state = states.get(peer);
-        if (state != null && state.probeId == 0 && now - state.sentAt >= MIN_GAP_MILLIS) {
+        if (state != null && now - state.sentAt >= MIN_GAP_MILLIS) {
+            atOnce(peer, now);
+        }
+    }
+
+    /** Probes a tunnel about which the last answer says nothing, as on a new path, unless an answer is awaited. */
+    void atOnce(NodeId peer, long now) {
+        State state = states.get(peer);
+        if (state != null && state.probeId == 0) {
             state.nextAt = Math.min(state.nextAt, now);
             checkAt = Math.min(checkAt, now);
         }
