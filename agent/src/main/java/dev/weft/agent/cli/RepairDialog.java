@@ -48,6 +48,7 @@ final class RepairDialog {
         PrintWriter terminal = command.err();
         List<Check> checks = doctor.get();
         boolean isChanged = false;
+        boolean isSettled = true;
         for (Optional<Repair> next = next(checks); next.isPresent(); next = next(checks)) {
             Repair repair = next.get();
             terminal.println(repair.purpose());
@@ -62,6 +63,12 @@ final class RepairDialog {
                         .forEach(change -> change.make(ProcessRunner.local().withTimeLimit(CHANGE_WITHIN_MILLIS)));
                 isChanged = true;
                 checks = doctor.get();
+                isSettled = unoffered(checks).isEmpty();
+                if (isSettled) {
+                    // That may bring another repair: Docker writes its rules again a moment after firewalld has
+                    // reloaded.
+                    checks = afterAgentsNextPass(checks);
+                }
             }
             terminal.println();
         }
@@ -70,17 +77,20 @@ final class RepairDialog {
                     offered.isEmpty() ? "There is nothing that --fix can change.\n" : "Nothing was changed.\n");
         }
         terminal.flush();
-        return isChanged ? afterAgentsNextPass(checks) : checks;
+        return isSettled ? checks : afterAgentsNextPass(checks);
     }
 
     private Optional<Repair> next(List<Check> checks) {
-        for (Check check : offered.size() < MAX_REPAIRS ? checks : List.<Check>of()) {
-            Supplier<Repair> repair = check.repair();
-            if (repair != null && offered.add(check.text())) {
-                return Optional.of(repair.get());
-            }
-        }
-        return Optional.empty();
+        Optional<Check> next = unoffered(checks);
+        next.map(Check::text).ifPresent(offered::add);
+        return next.map(Check::repair).map(Supplier::get);
+    }
+
+    private Optional<Check> unoffered(List<Check> checks) {
+        return checks.stream()
+                .filter(check ->
+                        offered.size() < MAX_REPAIRS && check.repair() != null && !offered.contains(check.text()))
+                .findFirst();
     }
 
     private boolean confirms() {
