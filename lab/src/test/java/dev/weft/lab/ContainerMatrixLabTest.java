@@ -38,6 +38,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ContainerMatrixLabTest {
     private static final String SHORT_FORM = "docker:rp_filter_1:router:exit_user";
     private static final List<String> ENGINES = List.of("docker", "recent_docker", "podman");
+
+    /** Every engine runs on these. Docker also runs on all other kinds of host. */
     private static final List<HostProfile> PROFILES = List.of(HostProfile.RP_FILTER_1, HostProfile.UFW);
 
     private static final String LAN_ADDRESS = "192.168.1.1";
@@ -52,13 +54,23 @@ class ContainerMatrixLabTest {
             allow all to 192.168.1.0/24 port 22
             """;
 
+    /** Such a firewall drops all of the containers' traffic, with or without Weft, until its admin adds this. */
+    private static final String OPEN_NFTABLES = """
+        nft insert rule inet filter forward ip saddr 172.30.0.0/24 accept
+        nft insert rule inet filter forward ip daddr 172.30.0.0/24 accept
+        nft insert rule inet filter input ip saddr 172.30.0.0/24 accept
+        """;
+
     @TempDir
     private Path scratch;
 
     static Stream<String> rows() {
         String chosen = System.getProperty("lab.containers", SHORT_FORM);
         return chosen.equals("all")
-                ? PROFILES.stream().flatMap(profile -> ENGINES.stream().map(engine -> engine + ":" + profile.word()))
+                ? Stream.of(HostProfile.values())
+                        .filter(profile -> profile != HostProfile.DOCKER)
+                        .flatMap(profile -> (PROFILES.contains(profile) ? ENGINES : List.of("docker"))
+                                .stream().map(engine -> engine + ":" + profile.word()))
                 : Stream.of(chosen.split(",", -1));
     }
 
@@ -129,6 +141,9 @@ class ContainerMatrixLabTest {
         }
 
         void startContainers(String engineName) {
+            if (profile == HostProfile.NFTABLES) {
+                lab.sites.sh(SUBJECT, OPEN_NFTABLES);
+            }
             lab.sites.sh(SUBJECT, next("docker network"));
             lab.sites.sh(SUBJECT, next("docker run"));
             openUfw(true);
@@ -176,8 +191,14 @@ class ContainerMatrixLabTest {
 
         void take(HostRole role) {
             role.assume(lab);
-            if (role == HostRole.GATEWAY && profile == HostProfile.UFW) {
+            if (role == HostRole.GATEWAY
+                    && Set.of(HostProfile.UFW, HostProfile.FIREWALLD).contains(profile)) {
                 lab.type("weft doctor --fix --yes");
+            } else if (role == HostRole.GATEWAY && profile == HostProfile.NFTABLES) {
+                lab.sites.sh(SUBJECT, "nft insert rule inet filter input udp dport 51826 accept");
+            } else if (profile == HostProfile.WG_QUICK_LATER) {
+                lab.reset();
+                lab.reload();
             }
             List<Probe> governed = join(
                     governed(),
