@@ -50,9 +50,10 @@ record Condition(Field field, boolean isNegated, List<String> values) {
     boolean holdsForSome(Packet packet) {
         IpPrefix range = packet.destination();
         try {
-            return field == Field.DESTINATION && !isNegated && range != null
-                    ? values.stream().map(IpPrefix::parse).anyMatch(range::overlaps)
-                    : field == Field.PROTOCOL || field == Field.PORT || holdsFor(packet);
+            if (field == Field.DESTINATION && !isNegated && range != null) {
+                return values.stream().map(IpPrefix::parse).anyMatch(range::overlaps);
+            }
+            return field == Field.PROTOCOL || field == Field.PORT || holdsFor(packet);
         } catch (IllegalArgumentException e) {
             return false;
         }

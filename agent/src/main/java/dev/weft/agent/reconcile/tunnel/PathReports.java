@@ -45,7 +45,7 @@ public final class PathReports {
     /** Reports these peers as quiet until the next report, so that their tunnels are probed. */
     public void requestProbes(Collection<PublicKey32> keys, View view) {
         DataPath before = last;
-        SortedSet<NodeId> quiet = new TreeSet<>(before.quiet());
+        TreeSet<NodeId> quiet = new TreeSet<>(before.quiet());
         view.members().stream()
                 .filter(member -> keys.contains(member.wireguardKey()))
                 .map(Member::id)
