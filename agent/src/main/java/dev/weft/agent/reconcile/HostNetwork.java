@@ -55,6 +55,7 @@ final class HostNetwork {
     private long pathMtuPolledMillis = Long.MIN_VALUE / 2;
     private Set<String> ownInterfaces = Set.of();
     private Set<IpPrefix> addresses = Set.of();
+    private Set<IpPrefix> gateways = Set.of();
     private List<IpPrefix> onLink = List.of();
     private List<Route> routes = List.of();
     private List<IpPrefix> widestRoutes = List.of();
@@ -113,6 +114,11 @@ final class HostNetwork {
         return addresses;
     }
 
+    Set<IpPrefix> gateways() {
+        refreshIfChanged();
+        return gateways;
+    }
+
     /** The networks of all addresses but those of the interface itself. */
     List<IpPrefix> onLink() {
         refreshIfChanged();
@@ -160,6 +166,10 @@ final class HostNetwork {
                     .filter(route -> !ownInterfaces.contains(route.device()))
                     .toList();
             routes = UnderlayRoutes.without(interfaceName, all);
+            gateways = routes.stream()
+                    .flatMap(route -> Stream.ofNullable(route.gateway()))
+                    .map(IpPrefix::host)
+                    .collect(Collectors.toSet());
             widestRoutes = all.stream()
                     .filter(route -> !route.device().equals(interfaceName))
                     .map(Route::destination)

@@ -76,6 +76,7 @@ final class InputSource {
                 new Inputs.Host(
                         underlay.mtu(),
                         underlay.addresses(),
+                        underlay.gateways(),
                         underlay.onLink(),
                         underlay.routes(),
                         attached,

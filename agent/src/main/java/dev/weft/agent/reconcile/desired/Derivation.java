@@ -32,6 +32,7 @@ import java.util.TreeSet;
 public final class Derivation {
     private final Memo<AccessTable> accessTable = new Memo<>();
     private final Memo<DesiredInterface> meshInterface = new Memo<>();
+    private final Memo<Collision> collisions = new Memo<>();
     private final Memo<RelayPorts> relayPorts = new Memo<>();
     private final Memo<String> relayTable = new Memo<>();
 
@@ -54,7 +55,7 @@ public final class Derivation {
         DesiredInterface alone = isMember
                 ? members(inputs, config, isCutOff ? access.restricted() : Set.of())
                 : DesiredInterface.of(config, new TreeMap<>());
-        Collision collision = Collision.of(inputs, alone);
+        Collision collision = collision(inputs, alone);
         DesiredInterface members = collision.narrow(alone);
         Topology topology =
                 members.addresses().isEmpty() || isCutOff ? inputs.topology().empty() : inputs.topology();
@@ -125,6 +126,13 @@ public final class Derivation {
             DesiredInterface members = MeshInterface.of(admitted, snapshot.self(), config, silent, paths);
             return hasIpv6 ? members : members.withoutIpv6();
         });
+    }
+
+    private Collision collision(Inputs inputs, DesiredInterface alone) {
+        return collisions.of(
+                inputs.snapshot().view(),
+                List.of(inputs.host().routes(), inputs.host().addresses(), inputs.settings(), alone.addresses()),
+                () -> Collision.of(inputs, alone));
     }
 
     private Paths paths(Inputs inputs) {

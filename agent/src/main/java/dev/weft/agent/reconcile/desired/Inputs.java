@@ -70,6 +70,7 @@ public record Inputs(
     public record Host(
             int mtu,
             Set<IpPrefix> addresses,
+            Set<IpPrefix> gateways,
             List<IpPrefix> onLink,
             List<Route> routes,
             Set<IpPrefix> attached,
@@ -78,16 +79,9 @@ public record Inputs(
             boolean hasIpv6,
             boolean forwardsIpv6) {
 
-        Set<IpPrefix> gateways() {
-            return routes.stream()
-                    .flatMap(route -> Stream.ofNullable(route.gateway()))
-                    .map(IpPrefix::host)
-                    .collect(Collectors.toSet());
-        }
-
         /** The addresses that the machine's own connection depends on, and that no route into the mesh may take. */
         public Set<IpPrefix> essentials() {
-            return Stream.concat(addresses.stream(), gateways().stream()).collect(Collectors.toSet());
+            return Stream.concat(addresses.stream(), gateways.stream()).collect(Collectors.toSet());
         }
     }
 
