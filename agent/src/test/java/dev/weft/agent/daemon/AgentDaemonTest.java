@@ -324,7 +324,7 @@ class AgentDaemonTest {
 
     @Test
     void partThatFailsToStartStopsTheOthers() {
-        kernel.plugIn("eth1", "10.86.0.1/24");
+        kernel.plugIn("eth1", controlPlane.snapshot().view().ipv6Range().toString());
 
         assertThatExceptionOfType(MachineException.class)
                 .isThrownBy(this::start)
