@@ -254,9 +254,8 @@ public final class Planner {
 
     private Invite find(String name) {
         List<Invite> found = ledger.feeds().entries().stream()
-                .filter(this::isIssuedByAnAdmin)
+                .filter(entry -> issuesWithRight(entry, name))
                 .map(entry -> ((InviteIssued) EventCodec.decode(entry)).invite())
-                .filter(invite -> invite.name().startsWith(name))
                 .distinct()
                 .toList();
         if (name.isEmpty() || found.isEmpty()) {
@@ -275,9 +274,10 @@ public final class Planner {
     }
 
     /** Any member can publish another member's invite, or one of its own with the same key. */
-    private boolean isIssuedByAnAdmin(Entry entry) {
+    private boolean issuesWithRight(Entry entry, String name) {
         return entry.kind() == EventCodec.INVITE_ISSUED
                 && EventCodec.decode(entry) instanceof InviteIssued issued
+                && issued.invite().name().startsWith(name)
                 && issued.invite().inviterId().equals(entry.author())
                 && ledger.isIssuedWithRight(issued.invite());
     }
