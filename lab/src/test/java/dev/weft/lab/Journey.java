@@ -20,7 +20,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A laptop, and the places that it visits. Its mesh has an exit on the internet, which relays by default, and a server
@@ -217,7 +216,7 @@ final class Journey implements AutoCloseable {
 
     void useExit(boolean now) {
         assertNothingHasLeaked();
-        post("/v1/exit", null, now ? "node" + EXIT : null);
+        post("/v1/exit", new RoutesJson.Request(null, now ? "node" + EXIT : null, null, null));
         usesExit = now;
         built.forEach(there -> sites.sh(there.router(), "nft reset counters"));
     }
@@ -226,12 +225,12 @@ final class Journey implements AutoCloseable {
     void chooseRoute(String verb) {
         prefersNas = verb.equals("prefer");
         declinesHome = verb.equals("decline");
-        post("/v1/routes/reset", null, null);
-        post("/v1/routes/" + verb, prefersNas ? NAS : HOME_RANGE, null);
+        post("/v1/routes/reset", new RoutesJson.Choice(null));
+        post("/v1/routes/" + verb, new RoutesJson.Choice(prefersNas ? NAS : HOME_RANGE));
     }
 
-    private void post(String path, @Nullable String range, @Nullable String node) {
-        network.agent(LAPTOP).post(path, new RoutesJson.Request(range, node, null, null), RoutesJson.class);
+    private void post(String path, Record request) {
+        network.agent(LAPTOP).post(path, request, RoutesJson.class);
     }
 
     /** What the laptop should have where it is, but lacks at this moment. */

@@ -36,17 +36,17 @@ final class RoutingRoutes {
         post(
                 routes,
                 "/v1/routes/decline",
-                RoutesJson.Request.class,
+                RoutesJson.Choice.class,
                 (context, request) -> routes().decline(request.range()));
         post(
                 routes,
                 "/v1/routes/prefer",
-                RoutesJson.Request.class,
+                RoutesJson.Choice.class,
                 (context, request) -> routes().prefer(request.range()));
         post(
                 routes,
                 "/v1/routes/reset",
-                RoutesJson.Request.class,
+                RoutesJson.Choice.class,
                 (context, request) -> routes().reset(request.range()));
         post(routes, "/v1/exit", RoutesJson.Request.class, (context, request) -> routes().useExit(request.node()));
         Answers.read(routes, "/v1/guests", context -> Answers.json(context, guests().list()));

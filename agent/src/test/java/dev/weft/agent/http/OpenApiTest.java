@@ -367,6 +367,7 @@ class OpenApiTest {
                 "PlaneRequest",
                 "RulesRequest",
                 "NameRequest",
+                "RouteChoiceRequest",
                 "RouteRequest",
                 "GuestRequest",
                 "GuestChange",

@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 abstract class RouteChoiceCommand extends RoutesCommand {
 
     final RoutesJson choose(String verb, @Nullable String subject) {
-        return post(PATH + "/" + verb, new RoutesJson.Request(subject, null, null, null));
+        return ask(agent -> agent.post(PATH + "/" + verb, new RoutesJson.Choice(subject), RoutesJson.class));
     }
 
     @Command(

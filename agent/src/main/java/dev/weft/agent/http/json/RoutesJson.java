@@ -68,4 +68,7 @@ public record RoutesJson(
             @Nullable String node,
             @Nullable String as,
             @Nullable Boolean masquerade) {}
+
+    /** Declines, prefers or resets a range or a host. */
+    public record Choice(@Nullable String range) {}
 }
