@@ -11,7 +11,7 @@ short_seeds=15
 
 tests_usage() {
     cat <<'TEXT'
-Usage: ./run test [--quick | --all | --rest | --pass NAME] [-D…]
+Usage: ./run test [--quick | --all | --rest | --pass NAME | --prepare] [-D…]
 
 Without an option it runs the short tests: the quick unit tests, the simulators with few seeds, and real packets for each
 main job. Where no lab can be made, it runs the others and says so.
@@ -20,6 +20,7 @@ main job. Where no lab can be made, it runs the others and says so.
   --all            every test, the long ones in a short form: also browsers, firewalls and earlier versions
   --rest           what --all has beyond the short tests
   --pass NAME      one pass of --all: unit, simulator, lab or lab-timing; -Dtest narrows it
+  --prepare        only fetches the programs, and builds the earlier versions, that --all needs
   -Dtest=NAME,…    these classes, one at a time
   -D…              other options of Maven; -Dsimulator.seed=N repeats one seed of the simulators
 
@@ -217,7 +218,7 @@ run_tests() { # options of Maven
 read_test_options() { # sets tier, only_pass, selection and options
     while (($# > 0)); do
         case $1 in
-            --quick | --all | --rest | --pass)
+            --quick | --all | --rest | --pass | --prepare)
                 [[ $tier == short ]] || fail "--$tier and $1 exclude each other" "./run test --help says what each runs"
                 tier=${1#--}
                 ;;&
@@ -226,7 +227,7 @@ read_test_options() { # sets tier, only_pass, selection and options
                 [[ $only_pass == @(unit|simulator|lab|lab-timing) ]] || fail "--pass needs one of: unit, simulator, lab, lab-timing"
                 shift
                 ;;
-            --quick | --all | --rest) ;;
+            --quick | --all | --rest | --prepare) ;;
             --help | -h) tests_usage; exit ;;
             -Dtest=*) selection=${1#*=} options+=("$1") ;;
             [A-Z]*Test) fail "a class needs an option" "./run test -Dtest=$1" ;;
@@ -258,5 +259,5 @@ tests() {
         [[ ${options[*]} != *-Dlab.containers=@(all|*recent_docker)* ]] || recent_docker
     fi
     trap give_back EXIT
-    locked run_tests "${options[@]}"
+    if [[ $tier == prepare ]]; then tool versions; else locked run_tests "${options[@]}"; fi
 }
