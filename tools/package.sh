@@ -119,8 +119,6 @@ pack() { # version, seconds
 package() { # nothing, or --check: says what Debian's own check finds, and whether a second run makes the same bytes
     local version seconds first check=${1:-}
     [[ $# -eq 0 || $* == --check ]] || fail "package knows one option, --check"
-    # Checks that run at the same time must not replace the packages under each other.
-    [[ ${WEFT_KEEP_PACKAGES:-} != true || -n $check ]] || return 0
     require_packaging_tools ${check:+lintian:lintian}
     quick_starts=false build
     require_manual
