@@ -2,6 +2,7 @@
 # Builds the jars when their sources have changed.
 
 quick_starts=true # false for those who only want the jars
+lock_file=lock
 sources=(pom.xml .mvn controlplane program agent lab messaging-app LICENSE packaging/notices)
 
 sources_hash() {
@@ -25,7 +26,7 @@ locked() { # command…: one build at a time in this checkout; what it starts do
             flock 9
         fi
         "$@" 9>&-
-    ) 9>"$logs/lock"
+    ) 9>"$logs/$lock_file"
 }
 
 maven() { mvn -B -Dstyle.color=never "$@"; }

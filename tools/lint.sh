@@ -90,6 +90,7 @@ lint() { # perhaps --format, languages…
         formats=true
         shift
     fi
+    $formats || lock_file=lint.lock # the linters share no output with a build
     (($# > 0)) || set -- "${languages[@]}"
     for language; do
         [[ " ${languages[*]} " == *" $language "* ]] || fail "\"$language\" is not one of: ${languages[*]}" "for example: ./run lint shell"

@@ -17,7 +17,7 @@ Without an option it runs the short tests: the quick unit tests, the simulators 
 main job. Where no lab can be made, it runs the others and says so.
 
   --quick          the short tests without the lab; they need no root
-  --all            every test, the long ones in a short form: also browsers, firewalls and earlier versions
+  --all            also the slow tests, with browsers, firewalls and earlier versions; -Dlab.long=true adds the longest labs
   --rest           what --all has beyond the short tests
   --pass NAME      one pass of --all: unit, simulator, lab or lab-timing; -Dtest narrows it
   --prepare        only fetches the programs, and builds the earlier versions, that --all needs
@@ -99,7 +99,7 @@ long_pass() { # its name, options of Maven
         set -- "-Dsimulator.from=$((short_seeds + 1))" "$@"
     fi
     case $name in
-        unit) pass unit "$(unit_forks)" "!lab & $tags" "$classes,!dev/weft/simulator/**/*" "$@" ;;
+        unit) pass unit "$(unit_forks)" "!lab & $tags" "$classes,!dev/weft/simulator/**/*" -Dtest.javaOptions=-XX:TieredStopAtLevel=1 "$@" ;;
         simulator)
             pass simulator "$(unit_forks)" "!lab & $tags" "$classes,!dev/weft/controlplane/**/*,!dev/weft/program/**/*,!dev/weft/chat/**/*" \
                 -pl simulator -am "$@"
@@ -176,7 +176,7 @@ conclude() { # seconds
         fail "$broken"
     fi
     say "$lines"
-    [[ $tier != @(short|quick) ]] || say "These were the $tier tests; ./run test --all runs every test."
+    [[ $tier != @(short|quick) ]] || say "These were the $tier tests; ./run test --all adds the slow ones."
     say_what_is_left_out
     return "$code"
 }

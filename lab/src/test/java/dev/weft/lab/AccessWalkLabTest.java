@@ -9,6 +9,7 @@ import dev.weft.agent.rules.AccessJson;
 import dev.weft.agent.rules.EnforcementJson;
 import dev.weft.agent.rules.RulesJson;
 import dev.weft.agent.rules.RulesRequestJson;
+import dev.weft.controlplane.LongForm;
 import dev.weft.lab.LivingNetwork.PortProbe;
 import dev.weft.lab.process.Deadline;
 import java.nio.file.Path;
@@ -32,7 +33,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -50,7 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("lab")
 @Timeout(3_600)
-@EnabledIfSystemProperty(named = "lab.long", matches = "true", disabledReason = "a part of './run check'")
+@LongForm
 class AccessWalkLabTest {
     private static final int FOUNDER = 1;
     private static final List<Integer> HOSTS = List.of(1, 2, 3, 4);

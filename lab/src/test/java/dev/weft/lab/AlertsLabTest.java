@@ -3,6 +3,7 @@ package dev.weft.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.http.json.InviteJson;
+import dev.weft.controlplane.LongForm;
 import dev.weft.controlplane.Prerequisite;
 import dev.weft.lab.process.LabTool;
 import dev.weft.lab.process.Launcher;
@@ -24,12 +25,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Each alert of the package fires for a real fault, and ends after it. All faults are there at once, to save time. */
 @WithLab(nodes = 4)
 @Timeout(300)
-@EnabledIfSystemProperty(named = "lab.long", matches = "true", disabledReason = "a part of './run check'")
+@LongForm
 class AlertsLabTest {
     private static final List<Integer> ALL = List.of(1, 2, 3, 4);
     private static final String STATE = "/var/lib/weft/weft";

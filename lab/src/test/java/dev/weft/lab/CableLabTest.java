@@ -3,6 +3,7 @@ package dev.weft.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.EarlierVersion;
+import dev.weft.controlplane.LongForm;
 import dev.weft.lab.process.Deadline;
 import dev.weft.lab.process.LabTool;
 import java.time.Duration;
@@ -12,7 +13,6 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -66,7 +66,7 @@ class CableLabTest {
 
     @ParameterizedTest
     @ValueSource(ints = {SERVER, LAPTOP})
-    @EnabledIfSystemProperty(named = "lab.long", matches = "true")
+    @LongForm
     void oneEndSufficesBesideVersion04(int older) {
         nat.use(older, EarlierVersion.weft("0.4"));
         start();
@@ -79,7 +79,7 @@ class CableLabTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "lab.long", matches = "true")
+    @LongForm
     void aPathThatOnlyLooksBetterIsGivenUp() {
         start();
         connect(SERVER);
@@ -107,7 +107,7 @@ class CableLabTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "lab.long", matches = "true")
+    @LongForm
     void aQuietTunnelMovesUnderAccessRulesAndReturnsWhenTheCarrierIsLost() {
         start();
         nat.feed(FAR, "allow node3 to node5 port 22\n", "tee", "/run/lab.rules");
@@ -129,7 +129,7 @@ class CableLabTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @EnabledIfSystemProperty(named = "lab.long", matches = "true")
+    @LongForm
     void withoutAPortForwardTheTunnelMovesToo(boolean isRelayed) {
         if (isRelayed) {
             nat.block();
@@ -152,7 +152,7 @@ class CableLabTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "lab.long", matches = "true")
+    @LongForm
     void connectionSurvivesAClosedLanThatTakesTheDefaultRoute() {
         start("relay = true");
         connect(SERVER);

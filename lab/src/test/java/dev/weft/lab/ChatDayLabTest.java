@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.chat.browser.Browser;
+import dev.weft.controlplane.LongForm;
 import dev.weft.lab.command.NodeNames;
 import dev.weft.lab.network.Faults;
 import dev.weft.lab.process.Deadline;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @WithLab(nodes = 4, start = TestLab.Start.CHATS)
 @Timeout(1_200)
+@LongForm
 class ChatDayLabTest {
     private static final int MESSAGES = Integer.getInteger("lab.dayMessages", 200);
     /** More than what comes by itself. */

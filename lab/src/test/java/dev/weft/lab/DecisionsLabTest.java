@@ -15,6 +15,7 @@ import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weft.controlplane.LongForm;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.lab.process.Launcher;
 import java.io.IOException;
@@ -308,6 +309,7 @@ class DecisionsLabTest {
 
     @Test
     @Order(9)
+    @LongForm
     void successorInheritsRoutesAndTheUsersOfItsExit() {
         office.joinSpare(office.type(OWNER, "weft invite"), "node4");
         office.routing.offer(SPARE, LAN, true);
@@ -326,6 +328,7 @@ class DecisionsLabTest {
 
     @Test
     @Order(10)
+    @LongForm
     void guestOfAReplacedGatewayIsRenewedUnderItsNameAndAddress() {
         office.joinSpare(office.type(OWNER, "weft invite"), "gate");
         office.connectDevice("weft guest add phone --via gate", SPARE);
@@ -401,6 +404,7 @@ class DecisionsLabTest {
 
     @Test
     @Order(14)
+    @LongForm
     void explainKnowsWhatAGuestCannotReach() {
         office.routing.offer(ROUTER, Offer.EXIT_KEY, true);
         office.type(OWNER, "weft guest add brief --via node2 --expires 8s --output /run/brief.conf");
@@ -425,6 +429,7 @@ class DecisionsLabTest {
 
     @Test
     @Order(15)
+    @LongForm
     void explainAgreesWithThePacketsOnARoutersOwnAddress() {
         String own = "192.168.1." + ROUTER;
         office.routing.offer(ROUTER, LAN, true);
@@ -445,6 +450,7 @@ class DecisionsLabTest {
 
     @Test
     @Order(16)
+    @LongForm
     void listOfInvitesShowsTheirTerms() throws IOException {
         office.applyRules(OWNER, "tag ci =");
         for (String terms : List.of("--owner", "--admin", "--tag ci --ephemeral 10m")) {
@@ -471,6 +477,7 @@ class DecisionsLabTest {
 
     @Test
     @Order(17)
+    @LongForm
     void leavingMemberNamesThoseThatDoNotKnow() {
         office.joinSpare(office.type(OWNER, "weft invite"), "leaver");
         network.stop(SERVER);

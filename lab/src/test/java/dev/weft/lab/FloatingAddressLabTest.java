@@ -5,6 +5,7 @@ import static dev.weft.lab.NatLab.OPEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.plane.PlaneRequestJson;
+import dev.weft.controlplane.LongForm;
 import dev.weft.lab.process.Deadline;
 import dev.weft.lab.process.LabTool;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** A server is asked at its second address, by a machine whose router lets in nothing but replies from there. */
 @Tag("lab")
+@LongForm
 class FloatingAddressLabTest {
     private static final String FLOATING = "198.18.0.101";
     private static final Duration LIMIT = Duration.ofSeconds(60);

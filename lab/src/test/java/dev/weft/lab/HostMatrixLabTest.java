@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(900)
 class HostMatrixLabTest {
     /** {@link OrdinaryHostsLabTest} has ufw, Docker and radvd, and every lab test has {@code rp_filter}. */
-    private static final String SHORT_FORM = "firewalld:site,firewalld:exit_user,openvpn:exit";
+    private static final String SHORT_FORM = "firewalld:site,openvpn:exit";
 
     private static final String WORKS = "works";
     private static final String FIREWALL = "firewall";

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.chat.browser.Browser;
 import dev.weft.chat.web.Await;
+import dev.weft.controlplane.LongForm;
 import dev.weft.lab.network.Faults;
 import dev.weft.lab.page.PageServer;
 import java.io.IOException;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Acts as a teacher who breaks a mesh with the mouse and reads the results. */
 @WithLab(nodes = 3)
 @Timeout(180)
+@LongForm
 class LabPageLabTest {
     private static final String TOKEN = "a-token-for-this-test-alone";
 

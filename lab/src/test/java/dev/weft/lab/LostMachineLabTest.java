@@ -7,6 +7,7 @@ import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.RolesJson;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.controlplane.EarlierVersion;
+import dev.weft.controlplane.LongForm;
 import dev.weft.controlplane.identity.RecoveryPhrase;
 import dev.weft.lab.process.LabTool;
 import dev.weft.lab.process.Launcher;
@@ -23,7 +24,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("lab")
 @Timeout(420)
-@EnabledIfSystemProperty(named = "lab.long", matches = "true", disabledReason = "a part of './run check'")
+@LongForm
 class LostMachineLabTest {
     private static final String RULE = "allow all to node3 port 7001";
     private static final String[] ONLY_7001 = {"7001/tcp", "7001/udp"};

@@ -6,6 +6,7 @@ import dev.weft.agent.http.json.FindingJson;
 import dev.weft.agent.http.json.RoutesJson;
 import dev.weft.agent.plane.PlaneJson;
 import dev.weft.agent.plane.PlaneRequestJson;
+import dev.weft.controlplane.LongForm;
 import dev.weft.controlplane.Prerequisite;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.lab.process.Deadline;
@@ -111,6 +112,7 @@ class MovedExitLabTest {
     }
 
     @Test
+    @LongForm
     void rootAgentNamesTheSilentServerAndThenFindsItsExit() {
         enrolUser();
         useExit();
@@ -144,6 +146,7 @@ class MovedExitLabTest {
     }
 
     @Test
+    @LongForm
     void rootAgentWithoutUdpFindsItsExitOverTcp() {
         sites.sh(INTERNET, "nft add rule ip uplink through meta l4proto udp drop");
         enrolUser("relay = true", "tcpUrl = \"wss://exit.test\"");
@@ -155,6 +158,7 @@ class MovedExitLabTest {
     }
 
     @Test
+    @LongForm
     void rootAgentReachesItsCoordinatorWhileTheExitIsOff() {
         enrolUser();
         String id = network.status(EXIT).network().id();

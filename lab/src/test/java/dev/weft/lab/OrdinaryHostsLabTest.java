@@ -10,6 +10,7 @@ import static dev.weft.lab.HostLab.WEBSITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.http.json.GuestsJson;
+import dev.weft.controlplane.LongForm;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -73,6 +74,7 @@ class OrdinaryHostsLabTest {
 
     /** The container is a host of the lab on Docker's own bridge. */
     @Test
+    @LongForm
     void containersWorkOnARouterThatUsesAnExitAndChecksSourcesStrictly() {
         int container = PHONE;
         try (HostLab lab = new HostLab(HostProfile.DOCKER, scratch)) {

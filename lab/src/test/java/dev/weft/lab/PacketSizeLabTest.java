@@ -5,6 +5,7 @@ import static dev.weft.lab.NatLab.BEHIND_B;
 import static dev.weft.lab.NatLab.OPEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.controlplane.LongForm;
 import dev.weft.lab.process.Deadline;
 import java.io.IOException;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Timeout;
 /** Paths that drop large packets and tell nobody. */
 @Tag("lab")
 @Timeout(240)
+@LongForm
 class PacketSizeLabTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final long BYTES = 1_000_000;

@@ -1,12 +1,12 @@
 package dev.weft.lab;
 
+import dev.weft.controlplane.LongForm;
 import dev.weft.controlplane.walk.Walk;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("lab")
 @Timeout(7_200)
-@EnabledIfSystemProperty(named = "lab.long", matches = "true", disabledReason = "a part of './run check'")
+@LongForm
 class ProductWalkLabTest {
     @Test
     void packetsListsAndPreviewsAgreeWithTheModelOfTheManual(@TempDir Path scratch) throws IOException {

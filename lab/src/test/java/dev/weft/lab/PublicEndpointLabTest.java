@@ -4,6 +4,7 @@ import static dev.weft.lab.ForwardedLab.FOUNDER;
 import static dev.weft.lab.ForwardedLab.LAPTOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.controlplane.LongForm;
 import dev.weft.lab.process.Deadline;
 import dev.weft.lab.process.LabTool;
 import java.time.Duration;
@@ -44,6 +45,7 @@ class PublicEndpointLabTest {
     }
 
     @Test
+    @LongForm
     void aLocalTokenIsCorrectedAndALaterOneFindsTheFounderAgain() {
         ForwardedLab nat = up("corrected", 51820);
         nat.command(FOUNDER, "init");

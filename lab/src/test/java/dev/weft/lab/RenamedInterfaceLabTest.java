@@ -2,6 +2,7 @@ package dev.weft.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.controlplane.LongForm;
 import dev.weft.controlplane.routing.Offer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The setting {@code interface} changes on node2, which is a gateway with a guest and uses node1 as its exit. */
 @Tag("lab")
 @Timeout(120)
+@LongForm
 class RenamedInterfaceLabTest {
     private static final int INTERNET = 3;
     private static final String SITE = "203.0.113.9";

@@ -3,6 +3,7 @@ package dev.weft.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.EarlierVersion;
+import dev.weft.controlplane.LongForm;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.lab.process.Launcher;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** node2 is restored from a backup that was made right after it joined. */
 @Tag("lab")
 @Timeout(300)
-@EnabledIfSystemProperty(named = "lab.long", matches = "true", disabledReason = "a part of './run check'")
+@LongForm
 class RestoredKeysLabTest {
     private static final List<Integer> MEMBERS = List.of(1, 2);
     private static final int PHONE = 3;

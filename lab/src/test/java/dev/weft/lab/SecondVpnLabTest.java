@@ -8,6 +8,7 @@ import static dev.weft.lab.HostLab.SUBJECT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
+import dev.weft.controlplane.LongForm;
 import dev.weft.controlplane.routing.Offer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Tag("lab")
 @Timeout(300)
+@LongForm
 class SecondVpnLabTest {
     private static final String SITE = "203.0.113.9";
     private static final String THROUGH_VPN = "site sees 10.99.0.2";

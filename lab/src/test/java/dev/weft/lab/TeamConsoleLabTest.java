@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.agent.http.json.InviteJson;
 import dev.weft.agent.rules.RulesJson;
 import dev.weft.chat.browser.Browser;
+import dev.weft.controlplane.LongForm;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two owners share the rules, each in a real browser: Ann on node1, and Eva on node2. Bob has node3 and two phones. */
 @Tag("lab")
 @Timeout(600)
+@LongForm
 class TeamConsoleLabTest {
     private static final int BOB = 3;
     private static final String TRY = "#view-rules .actions .primary:enabled";

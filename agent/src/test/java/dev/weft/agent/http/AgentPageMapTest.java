@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.agent.testing.MadeUpMesh;
 import dev.weft.agent.testing.Samples;
 import dev.weft.chat.browser.Browser;
+import dev.weft.controlplane.LongForm;
 import dev.weft.controlplane.TunnelReport;
 import dev.weft.controlplane.TunnelReport.State;
 import dev.weft.controlplane.identity.IpPrefix;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** The map, with 3, 12 and 100 members. */
 @Tag("lab")
+@LongForm
 class AgentPageMapTest extends PageInBrowser {
     private static final String CAPTION = ".map-caption";
     private static final String PLACES =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.os.ProcessRunner;
 import dev.weft.chat.browser.Browser;
+import dev.weft.controlplane.LongForm;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The manual as this machine's Sphinx and theme write it. {@code -Dweft.manual=FOLDER} tries one written elsewhere. */
 @Tag("lab")
+@LongForm
 class ManualInBrowserTest extends PageInBrowser {
     private static final long WRITE_SECONDS = 600;
 

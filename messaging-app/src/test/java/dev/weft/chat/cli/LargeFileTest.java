@@ -8,6 +8,7 @@ import dev.weft.chat.cli.command.DaemonFile;
 import dev.weft.chat.terminal.DaemonClient;
 import dev.weft.chat.terminal.DaemonException;
 import dev.weft.chat.web.Await;
+import dev.weft.controlplane.LongForm;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("lab") // mounts the small disk, which takes root
 @Timeout(600)
+@LongForm
 class LargeFileTest {
     private static final int MEGABYTES = Integer.getInteger("chat.fileMegabytes", 60);
     private static final int MAX_RESIDENT_KIB = 150 * 1024;

@@ -3,6 +3,7 @@ package dev.weft.chat.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.chat.browser.Browser;
+import dev.weft.controlplane.LongForm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("slow")
 @Tag("lab")
+@LongForm
 class PageReadingTest extends PageInBrowser {
     private int scrollTop() {
         return browser.run("return document.getElementById('log').scrollTop").asInt();
