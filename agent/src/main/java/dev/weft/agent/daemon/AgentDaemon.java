@@ -174,6 +174,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         parts.starter().accept(announcement.currentFacts());
         parts.reconciler().onUnderlayChange(() -> {
             checkAddressesSoon();
+            parts.hints().refreshSoon();
             routesSoon.ask();
             namesSoon.ask();
         });

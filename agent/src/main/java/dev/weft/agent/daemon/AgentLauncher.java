@@ -232,6 +232,7 @@ public final class AgentLauncher {
                                 plane::setContacts,
                                 uplink::resolve,
                                 health)
+                        .callingWith(plane::call)
                         .with(new TcpTransport(plane, keeper.planes()::snapshot, config, uplink, health, clock)),
                 new RouteWatch(new Netlink(), ProcessRunner.local(), config.interfaceName()),
                 paths.recoveryPhraseFile(),

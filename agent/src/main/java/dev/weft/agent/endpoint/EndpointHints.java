@@ -1,23 +1,16 @@
 package dev.weft.agent.endpoint;
 
-import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Health;
 import dev.weft.agent.tcp.TcpEndpoints;
 import dev.weft.agent.tcp.TcpTransport;
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
-import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.invite.Contact;
-import dev.weft.controlplane.invite.NamedEndpoint;
-import java.net.Inet4Address;
-import java.net.Inet6Address;
 import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,8 +18,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,41 +31,45 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Knows endpoints that are not in the ledger: those in the tokens that this machine was given, those of its connection
- * over TCP, and what the members' DNS names stand for. A name is looked up when it first appears, and again while its
- * member is silent.
+ * over TCP, and the candidates of each {@link EndpointSource}.
  */
 public final class EndpointHints implements AutoCloseable {
     /** How soon a running agent notices a silent member, or a token that {@code weft join} has stored. */
     static final int REFRESH_SECONDS = 5;
 
-    private static final int MAX_WARNINGS = 20;
+    private static final int URGENT_SECONDS = 1;
     private static final Logger LOG = LoggerFactory.getLogger(EndpointHints.class);
 
     private final Supplier<List<Contact>> stored;
     private final Receiver controlPlane;
-    private final NameLookups lookups;
+    private final List<EndpointSource> sources = new ArrayList<>();
+    private BiConsumer<NodeId, List<Endpoint>> caller = (member, endpoints) -> {};
     private @Nullable TcpTransport tcp;
     private final ScheduledExecutorService worker = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "endpoints");
         thread.setDaemon(true);
         return thread;
     });
-    private volatile Known known = new Known(List.of(), Map.of(), Map.of(), Optional.empty());
-    private final Health.Part findings;
+    private volatile Known known = new Known(List.of(), Map.of(), Optional.empty());
+    private volatile Runnable refresh = () -> {};
+    /** Bounds the worker's queue. */
+    private final AtomicBoolean isRefreshQueued = new AtomicBoolean();
+
+    private boolean isCalling;
 
     /** Receives additional endpoints for the members' agents. */
     public interface Receiver {
         CompletableFuture<?> setContacts(List<Contact> stored, Map<NodeId, List<Endpoint>> resolved);
     }
 
-    /** The contacts from tokens, and the resolved endpoints of agents and of WireGuard, and those over TCP. */
+    /** The contacts from tokens, the sources' candidates, and the endpoints over TCP. */
     private record Known(
             List<Contact> contacts,
-            Map<NodeId, List<Endpoint>> control,
-            Map<NodeId, List<Endpoint>> wireguard,
+            Map<NodeId, Candidates> found,
             Optional<TcpEndpoints> overTcp) {
         Map<NodeId, List<Endpoint>> allControl() {
-            Map<NodeId, List<Endpoint>> all = new TreeMap<>(control);
+            Map<NodeId, List<Endpoint>> all = new TreeMap<>();
+            found.forEach((member, candidates) -> all.put(member, candidates.control()));
             overTcp.ifPresent(ends -> all.merge(
                     ends.member(),
                     List.of(ends.control()),
@@ -82,10 +82,21 @@ public final class EndpointHints implements AutoCloseable {
     /** @param stored reads the contacts from the state folder */
     public EndpointHints(
             Supplier<List<Contact>> stored, Receiver controlPlane, NameLookups.Resolver resolver, Health health) {
-        this.findings = health.register();
         this.stored = stored;
         this.controlPlane = controlPlane;
-        this.lookups = new NameLookups(resolver);
+        sources.add(new NameSource(resolver, health));
+    }
+
+    /** Adds a source before the start, and closes it in the end. Its candidates go ahead of those of earlier ones. */
+    public EndpointHints with(EndpointSource source) {
+        sources.add(source);
+        return this;
+    }
+
+    /** Sets how a member's agent is called at {@link Candidates#isUrgent urgent} candidates. */
+    public EndpointHints callingWith(BiConsumer<NodeId, List<Endpoint>> call) {
+        caller = call;
+        return this;
     }
 
     /** Also drives the transport, and closes it. */
@@ -108,29 +119,43 @@ public final class EndpointHints implements AutoCloseable {
      * @param listener is called when {@link #addTo} may have a new result
      */
     public void start(Supplier<Snapshot> snapshot, Supplier<Set<NodeId>> unreached, Runnable listener) {
-        Runnable answered = () -> {
-            if (!worker.isShutdown()) {
-                worker.execute(() -> refresh(snapshot.get(), unreached.get(), listener, null));
-            }
-        };
+        sources.forEach(source -> source.start(this::refreshSoon));
+        refresh = () -> refresh(snapshot.get(), unreached.get(), listener, false);
         worker.scheduleWithFixedDelay(
-                () -> refresh(snapshot.get(), unreached.get(), listener, answered),
-                0,
-                REFRESH_SECONDS,
-                TimeUnit.SECONDS);
+                () -> refresh(snapshot.get(), unreached.get(), listener, true), 0, REFRESH_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** @param answered is called after a lookup with a new answer, and when TCP has changed; null to start neither */
-    private void refresh(Snapshot snapshot, Set<NodeId> unreached, Runnable listener, @Nullable Runnable answered) {
+    /** Asks the sources without waiting for their turn. Any thread may call it. */
+    public void refreshSoon() {
+        if (isRefreshQueued.compareAndSet(false, true)) {
+            try {
+                worker.execute(() -> {
+                    isRefreshQueued.set(false);
+                    refresh.run();
+                });
+            } catch (RejectedExecutionException e) {
+                LOG.debug("the agent is shutting down");
+            }
+        }
+    }
+
+    private void refresh(Snapshot snapshot, Set<NodeId> unreached, Runnable listener, boolean isPeriodic) {
         try {
-            Known now = resolve(stored.get(), snapshot, unreached, answered);
-            if (tcp != null && answered != null) {
-                tcp.follow(now.contacts(), worker, answered);
+            Search search = Search.of(snapshot, stored.get(), unreached);
+            for (EndpointSource source : sources) {
+                search = ask(source, search);
+            }
+            Known now = new Known(search.contacts(), search.found(), tcp == null ? Optional.empty() : tcp.endpoints());
+            if (tcp != null && isPeriodic) {
+                tcp.follow(now.contacts(), worker, this::refreshSoon);
             }
             if (!now.equals(known)) {
                 controlPlane.setContacts(now.contacts(), now.allControl()).join();
                 known = now;
                 listener.run();
+                if (!isCalling) {
+                    callUrgent();
+                }
             }
         } catch (RuntimeException e) {
             // For example, root has replaced the file and not yet given it to the service's user.
@@ -138,68 +163,27 @@ public final class EndpointHints implements AutoCloseable {
         }
     }
 
-    private Known resolve(
-            List<Contact> contacts, Snapshot snapshot, Set<NodeId> unreached, @Nullable Runnable answered) {
-        View view = snapshot.view();
-        Map<NodeId, List<NamedEndpoint>> names = new TreeMap<>();
-        contacts.forEach(contact -> Optional.ofNullable(contact.name())
-                .ifPresent(name -> names.put(contact.node(), new ArrayList<>(List.of(name)))));
-        Map<NodeId, List<Endpoint>> wireguard = new TreeMap<>();
-        Set<NodeId> answering = new HashSet<>();
-        for (Member member : view.members()) {
-            NodeId id = member.id();
-            if (id.equals(snapshot.self()) || !(member.status().isPresent() || member.status() == MemberStatus.DEAD)) {
-                names.remove(id);
-                continue;
-            }
-            if (member.status() == MemberStatus.ALIVE && !unreached.contains(id)) {
-                answering.add(id);
-            }
-            NamedEndpoint.controlIn(member.services())
-                    .ifPresent(name ->
-                            names.computeIfAbsent(id, same -> new ArrayList<>()).add(name));
-            NamedEndpoint.wireguardIn(member.services()).ifPresent(name -> wireguard.put(id, endpoints(name, view)));
+    /** A source that fails must not cost the candidates of the others. */
+    private static Search ask(EndpointSource source, Search search) {
+        try {
+            return search.with(source.candidates(search));
+        } catch (RuntimeException e) {
+            LOG.debug("a source of endpoints has failed", e);
+            return search;
         }
-        Map<NodeId, List<Endpoint>> control = new TreeMap<>();
-        Set<String> hosts = new HashSet<>();
-        Set<String> failures = new LinkedHashSet<>();
-        names.forEach((id, ofMember) -> {
-            control.put(
-                    id,
-                    ofMember.stream()
-                            .flatMap(name -> endpoints(name, view).stream())
-                            .distinct()
-                            .toList());
-            for (NamedEndpoint name : ofMember) {
-                hosts.add(name.host());
-                Optional<NameLookups.Answer> answer = lookups.answer(name.host());
-                boolean isSilent = !answering.contains(id);
-                if (answered != null && (isSilent || answer.isEmpty())) {
-                    lookups.ask(name.host(), answered);
-                }
-                answer.filter(last -> isSilent && !last.failure().isEmpty())
-                        .ifPresent(last ->
-                                failures.add(view.member(id).map(Member::name).orElse("a member in the token")
-                                        + " is to be found at " + name.host() + ", but that name " + last.failure()));
-            }
-        });
-        lookups.forgetAllBut(hosts);
-        findings.set(failures.stream()
-                .limit(MAX_WARNINGS)
-                .map(Code.ENDPOINT_UNRESOLVED::found)
-                .toList());
-        return new Known(contacts, control, wireguard, tcp == null ? Optional.empty() : tcp.endpoints());
     }
 
-    /** An address inside the mesh would send the tunnel through itself. */
-    private List<Endpoint> endpoints(NamedEndpoint name, View view) {
-        return lookups.answer(name.host()).stream()
-                .flatMap(answer -> answer.addresses().stream())
-                .filter(address -> address instanceof Inet4Address ipv4
-                        ? view.networkName().isEmpty() || !view.ipv4Range().contains(ipv4)
-                        : !view.ipv6Range().contains((Inet6Address) address))
-                .map(address -> new Endpoint(address, name.port()))
-                .toList();
+    private void callUrgent() {
+        isCalling = false;
+        known.found().forEach((member, candidates) -> {
+            if (candidates.isUrgent()) {
+                isCalling = true;
+                caller.accept(member, candidates.control());
+            }
+        });
+        if (isCalling) {
+            worker.schedule(this::callUrgent, URGENT_SECONDS, TimeUnit.SECONDS);
+        }
     }
 
     /** The snapshot for the data plane, in which members also have the WireGuard endpoints that the hints imply. */
@@ -218,9 +202,9 @@ public final class EndpointHints implements AutoCloseable {
 
     private Member addTo(Member member) {
         Known now = known;
-        List<Endpoint> named = now.wireguard().getOrDefault(member.id(), List.of());
+        Candidates found = now.found().getOrDefault(member.id(), Candidates.NONE);
         Stream<Endpoint> beside = Stream.concat(
-                        now.control().getOrDefault(member.id(), List.of()).stream(),
+                        found.control().stream(),
                         now.contacts().stream()
                                 .filter(contact -> contact.node().equals(member.id()))
                                 .flatMap(contact -> contact.endpoints().stream()))
@@ -230,7 +214,7 @@ public final class EndpointHints implements AutoCloseable {
                 .filter(ends -> ends.member().equals(member.id()))
                 .map(TcpEndpoints::wireguard);
         List<Endpoint> implied =
-                Stream.concat(overTcp, Stream.concat(named.stream(), beside)).toList();
+                Stream.concat(overTcp, Stream.concat(found.wireguard().stream(), beside)).toList();
         return implied.isEmpty()
                 ? member
                 : member.withEndpoints(Stream.concat(implied.stream(), member.endpoints().stream())
@@ -269,7 +253,7 @@ public final class EndpointHints implements AutoCloseable {
         if (tcp != null) {
             tcp.close();
         }
-        lookups.close();
+        sources.forEach(EndpointSource::close);
         worker.shutdownNow();
     }
 }

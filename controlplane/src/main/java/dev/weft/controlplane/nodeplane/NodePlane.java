@@ -328,6 +328,14 @@ public final class NodePlane implements ControlPlane {
         });
     }
 
+    /** See {@link NodeCore#call}. Returns immediately. */
+    public void call(NodeId member, List<Endpoint> candidates) {
+        submit(now -> {
+            core.call(member, candidates, now);
+            return member;
+        });
+    }
+
     /** The keys of this node, from its state folder. */
     public IdentityKeys keys() {
         return IdentityKeys.load(folder.path());

@@ -61,8 +61,10 @@ import dev.weft.controlplane.nodeplane.step.CoreConfig;
 import dev.weft.controlplane.nodeplane.step.EveryPart;
 import dev.weft.controlplane.nodeplane.step.Outbox;
 import dev.weft.controlplane.nodeplane.step.Step;
+import dev.weft.controlplane.nodeplane.wire.Message;
 import dev.weft.controlplane.nodeplane.wire.Message.Introduced;
 import dev.weft.controlplane.nodeplane.wire.Message.Refused;
+import dev.weft.controlplane.nodeplane.wire.Packet;
 import dev.weft.controlplane.nodeplane.wire.SealedDatagrams;
 import dev.weft.controlplane.time.Moment;
 import java.net.InetSocketAddress;
@@ -389,6 +391,17 @@ public final class NodeCore {
                         contact.endpoints().stream()
                                 .map(Endpoint::toSocketAddress)
                                 .toList()));
+    }
+
+    /** Introduces this node to a member or a contact at these endpoints, and pings it there. */
+    public void call(NodeId member, List<Endpoint> candidates, Moment at) {
+        setTime(at);
+        if (phase == Phase.RUNNING && ledger.overruledBy(member).isEmpty()) {
+            List<InetSocketAddress> to = candidates.stream().map(Endpoint::toSocketAddress).toList();
+            transmitter.introduceAt(member, to);
+            Packet ping = Packet.of(new Message.Ping(random.nextLong() >>> 1, ledger.digest()), List.of());
+            to.forEach(address -> transmitter.reply(member, address, ping));
+        }
     }
 
     /** See {@link Reachability#see}. */
