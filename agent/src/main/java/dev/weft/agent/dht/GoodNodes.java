@@ -1,0 +1,51 @@
+package dev.weft.agent.dht;
+
+import dev.weft.controlplane.Endpoint;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The nodes that answered most recently, one for each address. Lookups begin with them. */
+final class GoodNodes {
+    static final int MAX_NODES = 256;
+
+    private record Known(DhtNode node, @Nullable Endpoint seenAs) {}
+
+    private final Map<InetAddress, Known> nodes = new LinkedHashMap<>();
+
+    void add(DhtNode node, @Nullable Endpoint seenAs) {
+        nodes.remove(node.endpoint().address());
+        nodes.put(node.endpoint().address(), new Known(node, seenAs));
+        if (nodes.size() > MAX_NODES) {
+            nodes.remove(nodes.keySet().iterator().next());
+        }
+    }
+
+    void remove(Endpoint endpoint) {
+        nodes.values().removeIf(known -> known.node().endpoint().equals(endpoint));
+    }
+
+    List<DhtNode> all() {
+        return nodes.values().stream().map(Known::node).toList();
+    }
+
+    /** The nodes that reported this machine's address. Those with whom most others agree come first. */
+    List<Endpoint> reflectors() {
+        Map<InetAddress, List<Endpoint>> byReport = new LinkedHashMap<>();
+        for (Known known : nodes.values()) {
+            Endpoint seenAs = known.seenAs();
+            if (seenAs != null) {
+                byReport.computeIfAbsent(seenAs.address(), address -> new ArrayList<>())
+                        .add(0, known.node().endpoint());
+            }
+        }
+        return byReport.values().stream()
+                .sorted(Comparator.comparingInt(agreeing -> -agreeing.size()))
+                .flatMap(List::stream)
+                .toList();
+    }
+}
