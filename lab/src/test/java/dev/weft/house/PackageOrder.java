@@ -59,6 +59,7 @@ public final class PackageOrder {
             "agent.wireguard",
             "agent.os.netlink",
             "agent.os.machine",
+            "agent.dht",
             "agent.portmap",
             "agent.instance",
             "agent.hosts",
