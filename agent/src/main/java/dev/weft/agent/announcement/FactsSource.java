@@ -7,6 +7,7 @@ import dev.weft.agent.portmap.PortMapping;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.LocalFacts;
+import dev.weft.controlplane.Metered;
 import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.identity.PublicKey32;
@@ -181,6 +182,9 @@ public final class FactsSource {
         }
         if (runsTwice) {
             mesh.put(CloneWatch.ATTRIBUTE, "yes");
+        }
+        if (config.metered()) {
+            mesh.put(Metered.ATTRIBUTE, "yes");
         }
         if (!carriesIpv6) {
             mesh.put(Service.MESH_CARRIES, Service.IPV4_ONLY);

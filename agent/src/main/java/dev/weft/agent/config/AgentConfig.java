@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param sshHostKey the public key to publish; null for none
  * @param relay whether this machine carries the traffic of members that cannot reach each other
  * @param readableRelays whether its own traffic may pass a relay that can read it
+ * @param metered whether its traffic is paid for by the byte
  * @param nat what the agent does about NATs by itself
  * @param tcp what it offers to members whose UDP is blocked; null if nothing
  * @param planes which control plane leads, and where each finds the members
@@ -57,6 +58,7 @@ public record AgentConfig(
         @Nullable Path sshHostKey,
         boolean relay,
         boolean readableRelays,
+        boolean metered,
         NatSettings nat,
         @Nullable TcpSettings tcp,
         PlaneSettings planes,

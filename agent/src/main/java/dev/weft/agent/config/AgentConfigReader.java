@@ -85,6 +85,10 @@ public final class AgentConfigReader {
             toml.wrong("listenPort and controlPort are both " + listenPort + ", but each needs a port of its own");
         }
         boolean relay = toml.flag(ConfigKey.RELAY, false);
+        boolean metered = toml.flag(ConfigKey.METERED, false);
+        if (relay && metered) {
+            toml.wrong("relay and metered are both true, but a metered machine is no relay; remove one of them");
+        }
         return new AgentConfig(
                 NodeName.isValid(name) ? name : toml.wrong(ConfigKey.NAME, hostsName),
                 isInterface ? interfaceName : toml.wrong(ConfigKey.INTERFACE, AgentConfig.DEFAULT_INTERFACE),
@@ -109,7 +113,8 @@ public final class AgentConfigReader {
                 toml.fileOrOff(ConfigKey.SSH_HOST_KEY, AgentConfig.DEFAULT_SSH_HOST_KEY),
                 relay,
                 toml.flag(ConfigKey.READABLE_RELAYS, true),
-                new NatSettings(!toml.has(ConfigKey.RELAY), toml.flag(ConfigKey.PORT_MAPPING, true)),
+                metered,
+                new NatSettings(!metered && !toml.has(ConfigKey.RELAY), toml.flag(ConfigKey.PORT_MAPPING, true)),
                 TcpSettings.read(toml, relay),
                 planes(toml),
                 hook(toml),

@@ -51,6 +51,9 @@ public enum ConfigKey {
     READABLE_RELAYS(
             "readableRelays",
             "whether its traffic may pass a relay that can read it, as version 0.2 needs: true or false"),
+    METERED(
+            "metered",
+            "whether this machine saves traffic, at the price that its failure is noticed later: true or false"),
     TCP_URL(
             "tcpUrl",
             "wss://HOST[:PORT][/PATH] at which members whose UDP is blocked connect to this relay, or \"off\""),

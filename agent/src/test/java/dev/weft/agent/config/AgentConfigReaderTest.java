@@ -1,6 +1,7 @@
 package dev.weft.agent.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.weft.agent.testing.OfferOfVersion01;
@@ -43,6 +44,7 @@ class AgentConfigReaderTest {
             Path.of("/etc/ssh/ssh_host_ed25519_key.pub"),
             false,
             true,
+            false,
             NatSettings.DEFAULT,
             null,
             PlaneSettings.DEFAULT,
@@ -139,6 +141,13 @@ class AgentConfigReaderTest {
         assertThat(read("readableRelays = false").readableRelays()).isFalse();
     }
 
+    @Test
+    void meteredMachineIsNoRelay() throws IOException {
+        assertThat(read("metered = true").metered()).isTrue();
+        assertThat(read("metered = true").nat().relayByDefault()).isFalse();
+        assertThatThrownBy(() -> read("metered = true\nrelay = true")).hasMessageContaining("is no relay");
+    }
+
     private static AgentConfig everySetting(PlaneSettings plane, HookSettings hook) {
         return new AgentConfig(
                 "gate",
@@ -159,6 +168,7 @@ class AgentConfigReaderTest {
                 AgentConfig.DEFAULT_SSH_HOST_KEY,
                 true,
                 true,
+                false,
                 new NatSettings(false, true),
                 null,
                 plane,
