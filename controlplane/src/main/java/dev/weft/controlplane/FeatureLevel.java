@@ -26,8 +26,11 @@ public final class FeatureLevel {
     /** From this level on, an agent follows rules that take away the tag of an invite, and checks expectations. */
     public static final int TEAM_RULES = 6;
 
+    /** From this level on, an agent takes part in the rendezvous. */
+    public static final int RENDEZVOUS = 7;
+
     /** The level of this version. */
-    public static final int CURRENT = 6;
+    public static final int CURRENT = 7;
 
     /** The attribute of {@link Service#MESH} that holds the level. */
     public static final String ATTRIBUTE = "level";

@@ -69,6 +69,7 @@ public final class PackageOrder {
             "agent.routing",
             "agent.tcp",
             "agent.endpoint",
+            "agent.rendezvous",
             "agent.reconcile.desired",
             "agent.reconcile.tunnel",
             "agent.reconcile",

@@ -20,7 +20,7 @@ final class SecretHunt {
     private static final Set<PosixFilePermission> OTHERS_READ =
             Set.of(PosixFilePermission.GROUP_READ, PosixFilePermission.OTHERS_READ);
 
-    private static final Pattern TOKEN = Pattern.compile("weft[123]-[A-Za-z0-9_-]{20}");
+    private static final Pattern TOKEN = Pattern.compile("weft[1-4]-[A-Za-z0-9_-]{20}");
 
     private final LabFolder folder;
     private final List<String> findings = new ArrayList<>();

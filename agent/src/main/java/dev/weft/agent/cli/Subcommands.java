@@ -7,6 +7,7 @@ import dev.weft.agent.cli.membership.InviteCommand;
 import dev.weft.agent.cli.membership.JoinCommand;
 import dev.weft.agent.cli.membership.LeaveCommand;
 import dev.weft.agent.cli.membership.RecoverCommand;
+import dev.weft.agent.cli.membership.RendezvousCommand;
 import dev.weft.agent.cli.membership.RevokeCommand;
 import dev.weft.agent.cli.membership.RoleCommand;
 import dev.weft.agent.cli.membership.TagCommand;
@@ -63,6 +64,7 @@ record Subcommands(List<Subcommand> list) {
                     new Subcommand(Task.MEMBERSHIP, "join", JoinCommand.class),
                     new Subcommand(Task.MEMBERSHIP, "revoke", RevokeCommand.class),
                     new Subcommand(Task.MEMBERSHIP, "leave", LeaveCommand.class),
+                    new Subcommand(Task.MEMBERSHIP, "rendezvous", RendezvousCommand.class),
                     new Subcommand(Task.ACCESS, "role", RoleCommand.class),
                     new Subcommand(Task.ACCESS, "tag", TagCommand.class),
                     new Subcommand(Task.ACCESS, "recover", RecoverCommand.class),

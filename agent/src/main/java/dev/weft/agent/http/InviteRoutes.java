@@ -17,6 +17,7 @@ import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.invite.InviteToken;
+import dev.weft.controlplane.invite.Rendezvous;
 import dev.weft.controlplane.ledger.inquiry.Invites;
 import dev.weft.controlplane.ledger.plan.InvitePlan;
 import dev.weft.controlplane.ledger.plan.RequestException;
@@ -70,7 +71,7 @@ final class InviteRoutes {
         if (!plan.replaces()) {
             new Guard(agent, context).passInvite(request.terms().tags());
         }
-        InviteToken token = read(Routes.await(invite(plan, body)));
+        InviteToken token = withTicket(read(Routes.await(invite(plan, body))));
         Answers.json(
                 context,
                 new InviteJson(
@@ -91,6 +92,13 @@ final class InviteRoutes {
             return plane.governance().replace(new TrustChange.Replace(revocation), validity, plan.role());
         }
         return plan.owner() ? plane.governance().invite(validity, plan.role(), null) : plane.invite(plan.request());
+    }
+
+    private InviteToken withTicket(InviteToken token) {
+        return Rendezvous.in(agent.controlPlane().snapshot().view())
+                .flatMap(stated -> agent.rendezvous().map(control -> control.ticket(token.invite(), stated)))
+                .map(token::withTicket)
+                .orElse(token);
     }
 
     private static InviteToken read(String token) {

@@ -73,6 +73,7 @@ final class Routes {
         new RevocationRoutes(agent, Clock.system()).register(routes);
         new OwnerRoutes(agent).register(routes);
         new TagRoutes(agent).register(routes);
+        new RendezvousRoutes(agent).register(routes);
         new PreviewRoutes(agent, Clock.system()).register(routes);
         routes.post("/v1/rotate-key", this::rotateKey);
         routes.post("/v1/leave", this::leave);

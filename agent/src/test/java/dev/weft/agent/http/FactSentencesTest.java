@@ -10,6 +10,7 @@ import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.invite.Rendezvous;
 import dev.weft.controlplane.ledger.event.EntryText;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.routing.Gateway;
@@ -53,6 +54,11 @@ class FactSentencesTest {
                     "tv",
                     new NamedHost("tv", List.of(Endpoint.parseAddress("192.168.1.5"))),
                     "gave the name tv to 192.168.1.5"),
+            new Sample(
+                    "rendezvous",
+                    Rendezvous.KEY,
+                    new Rendezvous(List.of(NAS), List.of()),
+                    "switched on the rendezvous in the public DHT, anchored at nas"),
             new Sample("ssh-host-key", "ssh-ed25519", "AAAA", "published its SSH host key"),
             new Sample(
                     "forwarding",

@@ -16,25 +16,28 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The secret that a user gives to a joining machine: the invite, its private key, and the members to contact first. A
- * token that names a coordinator or a host has a different prefix, so that older agents reject it rather than misread
+ * token that names a coordinator, a host or a rendezvous has a different prefix, so that older agents reject it rather than misread
  * it.
  *
  * @param invite the signed invite
  * @param key the invite's private key
  * @param contacts members to contact first; at most {@link #MAX_CONTACTS}
  * @param coordinator null if membership comes from the members themselves or from a file
+ * @param ticket null unless the owners have switched the rendezvous on
  */
 public record InviteToken(
         Invite invite,
         PrivateKey32 key,
         List<Contact> contacts,
-        @Nullable NamedCoordinator coordinator) {
+        @Nullable NamedCoordinator coordinator,
+        @Nullable RendezvousTicket ticket) {
     public static final int MAX_CONTACTS = 4;
     public static final int MAX_TEXT_LENGTH = 4096;
 
     private static final String PREFIX = "weft1-";
     private static final String PREFIX_WITH_COORDINATOR = "weft2-";
     private static final String PREFIX_WITH_NAMES = "weft3-";
+    private static final String PREFIX_WITH_TICKET = "weft4-";
     private static final int CHECKSUM_BYTES = 4;
 
     public InviteToken {
@@ -44,6 +47,11 @@ public record InviteToken(
         }
     }
 
+    /** Creates a token without a ticket. */
+    public InviteToken(Invite invite, PrivateKey32 key, List<Contact> contacts, @Nullable NamedCoordinator coordinator) {
+        this(invite, key, contacts, coordinator, null);
+    }
+
     /** Creates a token without a coordinator. */
     public InviteToken(Invite invite, PrivateKey32 key, List<Contact> contacts) {
         this(invite, key, contacts, null);
@@ -51,11 +59,16 @@ public record InviteToken(
 
     /** Returns a copy for machines that start with the given coordinator, or with none if it is null. */
     public InviteToken with(@Nullable NamedCoordinator other) {
-        return new InviteToken(invite, key, contacts, other);
+        return new InviteToken(invite, key, contacts, other, ticket);
+    }
+
+    /** Returns a copy whose holder also looks for the inviter in the DHT. */
+    public InviteToken withTicket(RendezvousTicket other) {
+        return new InviteToken(invite, key, contacts, coordinator, other);
     }
 
     /**
-     * The one-line form: {@code weft1-}, {@code weft2-} with a coordinator or {@code weft3-} with DNS names or URLs,
+     * The one-line form: {@code weft1-}, {@code weft2-} with a coordinator, {@code weft3-} with DNS names or URLs or {@code weft4-} with a ticket,
      * and base64url of fields and checksum.
      */
     public String toText() {
@@ -67,6 +80,9 @@ public record InviteToken(
     }
 
     private String prefix() {
+        if (ticket != null) {
+            return PREFIX_WITH_TICKET;
+        }
         if (contacts.stream().anyMatch(contact -> contact.name() != null || contact.url() != null)) {
             return PREFIX_WITH_NAMES;
         }
@@ -84,11 +100,11 @@ public record InviteToken(
      */
     public static InviteToken parse(String text, Crypto crypto) throws MalformedException {
         String line = text.strip();
-        String prefix = Stream.of(PREFIX, PREFIX_WITH_COORDINATOR, PREFIX_WITH_NAMES)
+        String prefix = Stream.of(PREFIX, PREFIX_WITH_COORDINATOR, PREFIX_WITH_NAMES, PREFIX_WITH_TICKET)
                 .filter(line::startsWith)
                 .findFirst()
                 .orElseThrow(() -> new MalformedException("this is not an invite token: a token starts with " + PREFIX
-                        + ", " + PREFIX_WITH_COORDINATOR + " or " + PREFIX_WITH_NAMES));
+                        + ", " + PREFIX_WITH_COORDINATOR + ", " + PREFIX_WITH_NAMES + " or " + PREFIX_WITH_TICKET));
         if (line.length() > MAX_TEXT_LENGTH) {
             throw new MalformedException("this is not an invite token: it is too long");
         }
@@ -118,20 +134,26 @@ public record InviteToken(
     private static byte[] encode(InviteToken token) {
         return CborWriter.write(writer -> {
             NamedCoordinator named = token.coordinator;
-            writer.array(named == null ? 3 : 4);
+            RendezvousTicket ticket = token.ticket;
+            writer.array(ticket != null ? 5 : named != null ? 4 : 3);
             token.invite.encode(writer);
             writer.bytes(token.key.toBytes()).array(token.contacts.size());
             token.contacts.forEach(contact -> contact.encode(writer));
             writer.end();
             if (named != null) {
                 writer.array(2).text(named.place()).text(named.key()).end();
+            } else if (ticket != null) {
+                writer.array(0).end();
+            }
+            if (ticket != null) {
+                ticket.encode(writer);
             }
             writer.end();
         });
     }
 
     private static InviteToken decode(CborReader reader) throws MalformedException {
-        boolean hasCoordinator = reader.array(3, 4) == 4;
+        int fields = reader.array(3, 5);
         Invite invite = Invite.decode(reader);
         PrivateKey32 key = PrivateKey32.fromBytes(reader.bytes(PrivateKey32.BYTES));
         int size = reader.array(1, MAX_CONTACTS);
@@ -140,13 +162,17 @@ public record InviteToken(
             contacts.add(Contact.decode(reader));
         }
         reader.end();
-        NamedCoordinator named = hasCoordinator ? decodeCoordinator(reader) : null;
+        NamedCoordinator named = fields > 3 ? decodeCoordinator(reader) : null;
+        RendezvousTicket ticket = fields > 4 ? RendezvousTicket.decode(reader) : null;
         reader.end();
-        return new InviteToken(invite, key, contacts, named);
+        return new InviteToken(invite, key, contacts, named, ticket);
     }
 
-    private static NamedCoordinator decodeCoordinator(CborReader reader) throws MalformedException {
-        reader.array(2);
+    private static @Nullable NamedCoordinator decodeCoordinator(CborReader reader) throws MalformedException {
+        if (reader.array(0, 2) == 0) {
+            reader.end();
+            return null;
+        }
         String place = reader.text(NamedCoordinator.MAX_PLACE_LENGTH);
         String key = reader.text(NamedCoordinator.MAX_KEY_LENGTH);
         reader.end();

@@ -15,8 +15,10 @@ import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.NodeName;
 import dev.weft.controlplane.identity.RecoveryPhrase;
+import dev.weft.controlplane.invite.BootstrapNode;
 import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.invite.InviteToken;
+import dev.weft.controlplane.invite.Rendezvous;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.Admission;
 import dev.weft.controlplane.ledger.event.Event.Genesis;
@@ -30,6 +32,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +67,16 @@ public final class Enrolment {
     /** @param recovery the phrase to whose key the network's id commits; null to found it without one */
     public static NetworkId found(
             Path stateFolder, String networkName, Ipv4Range range, @Nullable RecoveryPhrase recovery) {
+        return found(stateFolder, networkName, range, recovery, null);
+    }
+
+    /** @param bootstrap unless null, the {@link Rendezvous} is on from the start, with the founder as its anchor */
+    public static NetworkId found(
+            Path stateFolder,
+            String networkName,
+            Ipv4Range range,
+            @Nullable RecoveryPhrase recovery,
+            @Nullable List<BootstrapNode> bootstrap) {
         String name = NodeName.check(networkName);
         Crypto crypto = new BouncyCastleCrypto();
         RandomGenerator random = Entropy.secure();
@@ -79,9 +92,29 @@ public final class Enrolment {
             Entry genesis = FirstEntry.genesis(
                     crypto, keys, name, range, salt, SystemTime.now().wallMillis());
             NetworkId network = NetworkId.of(genesis.wire());
-            finish(folder, crypto, keys, genesis, network, List.of());
+            List<Entry> feed =
+                    bootstrap == null ? List.of(genesis) : List.of(genesis, rendezvous(crypto, keys, genesis, bootstrap));
+            finish(folder, crypto, keys, feed, network, List.of());
             return network;
         }
+    }
+
+    private static Entry rendezvous(Crypto crypto, IdentityKeys keys, Entry genesis, List<BootstrapNode> bootstrap) {
+        Event event = new Event.Stated(
+                Rendezvous.TOPIC.name(),
+                true,
+                Rendezvous.KEY,
+                Event.Stated.versionAfter(0),
+                new TreeMap<>(Rendezvous.TOPIC.writer().apply(new Rendezvous(List.of(genesis.author()), bootstrap))));
+        return Entry.sign(
+                crypto,
+                keys.signing(),
+                genesis.authorKey(),
+                genesis.sequence() + 1,
+                genesis.hash(),
+                genesis.time() + 1,
+                EventCodec.kind(event),
+                EventCodec.encode(event));
     }
 
     /**
@@ -99,7 +132,7 @@ public final class Enrolment {
         try (StateFolder folder = lockFresh(stateFolder)) {
             IdentityKeys keys = IdentityKeys.random(Entropy.secure());
             Entry admission = FirstEntry.admission(crypto, keys, token, wallMillis);
-            finish(folder, crypto, keys, admission, network, token.contacts());
+            finish(folder, crypto, keys, List.of(admission), network, token.contacts());
             folder.noteInvite(token.invite().inviteKey());
             return network;
         }
@@ -188,16 +221,16 @@ public final class Enrolment {
             StateFolder folder,
             Crypto crypto,
             IdentityKeys keys,
-            Entry first,
+            List<Entry> feed,
             NetworkId network,
             List<Contact> contacts) {
         folder.removeUnfinished();
         keys.save(folder.path());
         try (SqliteFeedStore store =
                 SqliteFeedStore.open(folder.ledgerFile(), network, crypto, LedgerLimits.MAX_ENTRY_BYTES)) {
-            store.append(List.of(first), true);
+            store.append(feed, true);
         }
-        folder.setJoining(first.kind() == EventCodec.ADMISSION);
+        folder.setJoining(feed.get(0).kind() == EventCodec.ADMISSION);
         folder.writeMembership(new StateFolder.Membership(network, contacts));
     }
 

@@ -4,6 +4,7 @@ import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.instance.FolderOwner;
 import dev.weft.agent.plane.InvitedPlane;
+import dev.weft.agent.rendezvous.StoredTicket;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
@@ -12,13 +13,17 @@ import dev.weft.controlplane.identity.Ipv6Range;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.RecoveryPhrase;
+import dev.weft.controlplane.invite.BootstrapNode;
+import dev.weft.controlplane.invite.InviteToken;
 import dev.weft.controlplane.nodeplane.Enrolment;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.NodePlaneConfig;
 import java.net.Inet4Address;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Founds or joins a network, using only the state folder. */
 public final class Setup {
@@ -28,19 +33,22 @@ public final class Setup {
         return Enrolment.exists(stateFolder);
     }
 
-    public static Enrolled found(AgentPaths paths, String networkName, Ipv4Range range, RecoveryPhrase recovery) {
-        Enrolment.found(paths.stateFolder(), networkName, range, recovery);
+    public static Enrolled found(AgentPaths paths, String networkName, Ipv4Range range, RecoveryPhrase recovery, @Nullable List<BootstrapNode> bootstrap) {
+        Enrolment.found(paths.stateFolder(), networkName, range, recovery, bootstrap);
         return describe(paths);
     }
 
     public static Enrolled join(AgentPaths paths, String token) {
         InvitedPlane.join(paths.stateFolder(), token);
+        StoredTicket.keep(paths.stateFolder(), Enrolment.read(token));
         return describe(paths);
     }
 
     /** Takes the members' addresses from a token of this machine's own network, also while its agent runs. */
     public static Enrolled learnContacts(AgentPaths paths, String token) {
-        Enrolment.learnContacts(paths.stateFolder(), Enrolment.read(token));
+        InviteToken read = Enrolment.read(token);
+        Enrolment.learnContacts(paths.stateFolder(), read);
+        StoredTicket.keep(paths.stateFolder(), read);
         paths.keepOwner(FolderOwner.find());
         return FormerMembership.ask(paths)
                 .map(status -> new Enrolled(

@@ -66,6 +66,9 @@ abstract class EnrolCommand extends WeftCommand {
     /** Prints what the user gets to see only this once. */
     void printSecrets() {}
 
+    /** What to know about how the machines will find each other; may be empty. */
+    abstract String meeting();
+
     final boolean isJson() {
         return json;
     }
@@ -113,6 +116,10 @@ abstract class EnrolCommand extends WeftCommand {
             });
         }
         if (!json) {
+            String meeting = meeting();
+            if (!meeting.isEmpty()) {
+                out().println(meeting);
+            }
             if (wasRunning && !settings.isEmpty()) {
                 out().println("Next: restart the agent, so that it uses these settings");
             } else if (!starts && !wasRunning) {

@@ -5,11 +5,19 @@ import dev.weft.agent.cli.command.FreeSettings;
 import dev.weft.agent.cli.command.OtherNetworks;
 import dev.weft.agent.cli.command.Setup;
 import dev.weft.agent.cli.text.RangeConverter;
+import dev.weft.agent.config.AgentConfig;
+import dev.weft.agent.config.ConfigException;
 import dev.weft.agent.config.ConfigKey;
 import dev.weft.agent.daemon.AgentPaths;
+import dev.weft.agent.os.MachineException;
+import dev.weft.agent.os.machine.Machine;
+import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.identity.NodeName;
+import dev.weft.controlplane.invite.BootstrapNode;
+import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.nodeplane.Enrolment;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,6 +36,7 @@ import picocli.CommandLine.ParameterException;
             "Examples:",
             "  weft init --network office --range 10.86.0.0/16",
             "  weft init --endpoint 203.0.113.7",
+            "  weft init --rendezvous",
             "  weft --instance office init",
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
@@ -45,8 +54,23 @@ public final class InitCommand extends EnrolCommand {
             description = "IPv4 addresses of the mesh (default: 10.86.0.0/16, or the next that is free).")
     private @Nullable Ipv4Range range;
 
+    @Option(
+            names = "--rendezvous",
+            description = "Let members find this machine through BitTorrent's DHT; see 'weft rendezvous'.")
+    private boolean rendezvous;
+
+    @Option(
+            names = "--bootstrap",
+            paramLabel = "HOST:PORT",
+            split = ",",
+            description = "With --rendezvous: up to 4 nodes that lead into the DHT (default: public).")
+    private @Nullable List<String> bootstrap;
+
     @Mixin
     private NewPhrase phrase;
+
+    /** Null while the rendezvous stays off. */
+    private @Nullable List<BootstrapNode> bootstrapNodes;
 
     private Ipv4Range freeRange = Ipv4Range.DEFAULT;
 
@@ -54,6 +78,11 @@ public final class InitCommand extends EnrolCommand {
     protected void run() {
         try {
             NodeName.check(name());
+            if (rendezvous) {
+                bootstrapNodes = bootstrap == null ? List.of() : BootstrapNode.parseAll(bootstrap);
+            } else if (bootstrap != null) {
+                throw new ParameterException(commandLine(), "--bootstrap needs --rendezvous");
+            }
         } catch (IllegalArgumentException e) {
             throw new ParameterException(commandLine(), String.valueOf(e.getMessage()));
         }
@@ -78,7 +107,7 @@ public final class InitCommand extends EnrolCommand {
 
     @Override
     Enrolled enrol(AgentPaths paths) {
-        return phrase.use(paths, !isJson(), recovery -> Setup.found(paths, name(), freeRange, recovery));
+        return phrase.use(paths, !isJson(), recovery -> Setup.found(paths, name(), freeRange, recovery, bootstrapNodes));
     }
 
     @Override
@@ -92,6 +121,31 @@ public final class InitCommand extends EnrolCommand {
                 + (range == null && !freeRange.equals(Ipv4Range.DEFAULT)
                         ? " in " + freeRange + ", since " + Ipv4Range.DEFAULT + " is in use on this machine."
                         : ".");
+    }
+
+    @Override
+    String meeting() {
+        if (rendezvous) {
+            return "The rendezvous is on: members look for this machine in BitTorrent's DHT, whose nodes see their addresses.";
+        }
+        return mayBePublic()
+                ? ""
+                : "This machine has no public address. If no port can be forwarded to it, members elsewhere need: "
+                        + command() + " rendezvous on";
+    }
+
+    private boolean mayBePublic() {
+        try {
+        AgentConfig config = config();
+        return config.publicEndpoint() != null
+                || config.tcp() != null
+                || !config.controlEndpoints().isEmpty()
+                || Machine.local().localAddresses(List.of(), config.interfaceName()).stream()
+                        .anyMatch(address -> !Contact.isPrivate(new Endpoint(address, config.controlPort())));
+        } catch (ConfigException | MachineException e) {
+            // The network has been founded, and the agent will report this itself.
+            return true;
+        }
     }
 
     @Override

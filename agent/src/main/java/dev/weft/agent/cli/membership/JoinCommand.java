@@ -9,6 +9,7 @@ import dev.weft.agent.cli.text.HiddenInput;
 import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.instance.Service;
 import dev.weft.agent.os.ProcessRunner;
+import dev.weft.controlplane.nodeplane.Enrolment;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -112,6 +113,13 @@ public final class JoinCommand extends EnrolCommand {
                 ? "This machine keeps its identity in network " + enrolled.networkId()
                         + ", and will look for the members at the token's addresses."
                 : "Ready to join network " + enrolled.networkId() + ".";
+    }
+
+    @Override
+    String meeting() {
+        return Enrolment.read(found).ticket() == null
+                ? ""
+                : "This network uses the rendezvous: the agent also looks for members in BitTorrent's DHT.";
     }
 
     @Override

@@ -27,7 +27,7 @@ final class TokenReach {
                 outside.address()
                         .map(address -> inviter.preferring(List.of(new Endpoint(address, port))))
                         .orElseGet(() -> inviter.named(new NamedEndpoint(outside.host(), port))));
-        return new InviteToken(token.invite(), token.key(), contacts, token.coordinator()).toText();
+        return new InviteToken(token.invite(), token.key(), contacts, token.coordinator(), token.ticket()).toText();
     }
 
     /** A warning if the token has nothing but private addresses. */
@@ -37,6 +37,7 @@ final class TokenReach {
                 .flatMap(contact -> contact.endpoints().stream())
                 .toList();
         if (token.coordinator() != null
+                || token.ticket() != null
                 || token.contacts().stream().anyMatch(contact -> contact.name() != null || contact.url() != null)
                 || endpoints.isEmpty()
                 || !endpoints.stream().allMatch(Contact::isPrivate)) {
@@ -44,7 +45,8 @@ final class TokenReach {
         }
         return Optional.of("This token works only inside the local network: it holds only private addresses, such as "
                 + endpoints.get(0).address().getHostAddress() + ".\nIf a NAT or a port forward leads here, name its"
-                + " public address: " + command + " invite --endpoint HOST[:PORT], or publicEndpoint in the settings.");
+                + " public address: " + command + " invite --endpoint HOST[:PORT], or publicEndpoint in the settings."
+                + "\nIf none does, an owner can let machines find each other: " + command + " rendezvous on");
     }
 
     private static InviteToken parse(String text) {

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * stop, or among other words. The token's checksum decides what matches, so nothing is guessed.
  */
 final class TokenText {
-    private static final Pattern PREFIX = Pattern.compile("weft[123]-");
+    private static final Pattern PREFIX = Pattern.compile("weft[1-4]-");
     private static final int MAX_PIECES = 256;
     /** Invisible characters that programs insert: byte-order mark, zero-width spaces, soft hyphen. */
     private static final Pattern INVISIBLE = Pattern.compile("[\\uFEFF\\u200B-\\u200D\\u2060\\u00AD]");

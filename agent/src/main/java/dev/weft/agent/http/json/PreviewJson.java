@@ -16,7 +16,7 @@ public record PreviewJson(
      * One difference; the texts are for people.
      *
      * @param kind {@code member}, {@code role}, {@code tags}, {@code invite}, {@code rules}, {@code access},
-     *     {@code route}, {@code guest} or {@code name}
+     *     {@code route}, {@code guest}, {@code name} or {@code dht}
      * @param id identifies the subject among those of its kind: a member's id, or a name
      * @param remedy how to repair what would stop working; empty if nothing is needed
      */

@@ -8,6 +8,7 @@ import dev.weft.agent.http.json.RotationJson;
 import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.http.routing.RoutingMachine;
 import dev.weft.agent.plane.PlaneControl;
+import dev.weft.agent.rendezvous.RendezvousControl;
 import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.agent.rules.RulesControl;
 import dev.weft.controlplane.ControlPlane;
@@ -19,6 +20,7 @@ import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.metrics.MetricsText;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The running agent, as the HTTP interface queries and controls it. All methods may be called from any thread. */
@@ -38,6 +40,11 @@ public interface AgentNode {
     PlaneControl planes();
 
     RulesControl rules();
+
+    /** Empty for an agent that cannot take part in the rendezvous. */
+    default Optional<RendezvousControl> rendezvous() {
+        return Optional.empty();
+    }
 
     /** What guests and exits mean for the names on this machine. */
     default NameDuties nameDuties() {

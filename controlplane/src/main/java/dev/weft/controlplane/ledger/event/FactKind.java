@@ -1,6 +1,7 @@
 package dev.weft.controlplane.ledger.event;
 
 import dev.weft.controlplane.Topic;
+import dev.weft.controlplane.invite.Rendezvous;
 import dev.weft.controlplane.ledger.event.Event.Stated;
 import dev.weft.controlplane.routing.Gateway;
 import dev.weft.controlplane.routing.Guest;
@@ -19,6 +20,7 @@ public enum FactKind {
     OFFER(Offer.OFFERED.name(), false, EntryTopic.ROUTES),
     APPROVAL(Offer.APPROVED.name(), true, EntryTopic.ROUTES),
     NAME(ReservedNames.TOPIC, true, EntryTopic.NAMES),
+    RENDEZVOUS(Rendezvous.TOPIC.name(), true, EntryTopic.MACHINES),
     HOST_KEY("ssh-host-key", false, EntryTopic.MACHINES),
     FORWARDING("forwarding", false, EntryTopic.ROUTES),
     STRANDED_GUESTS(StrandedGuests.TOPIC.name(), false, EntryTopic.PHONES),
@@ -61,7 +63,11 @@ public enum FactKind {
         if (one.equals(other)) {
             return one;
         }
-        return this == GUEST ? stricter(Guest.TOPIC, Guest::stricter, key, one, other) : Map.of();
+        return switch (this) {
+            case GUEST -> stricter(Guest.TOPIC, Guest::stricter, key, one, other);
+            case RENDEZVOUS -> stricter(Rendezvous.TOPIC, Rendezvous::stricter, key, one, other);
+            default -> Map.of();
+        };
     }
 
     private static <T> Map<String, String> stricter(

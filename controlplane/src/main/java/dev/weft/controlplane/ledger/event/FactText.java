@@ -5,6 +5,7 @@ import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.NodeName;
+import dev.weft.controlplane.invite.Rendezvous;
 import dev.weft.controlplane.ledger.event.Event.Stated;
 import dev.weft.controlplane.routing.Gateway;
 import dev.weft.controlplane.routing.Guest;
@@ -50,6 +51,7 @@ public final class FactText {
                 before == null || before.isRemoval() || before.fields().equals(fact.fields())
                         ? "gave the name " + NodeName.check(fact.key()) + " to " + addresses(fact)
                         : "moved the name " + NodeName.check(fact.key()) + " to " + addresses(fact);
+            case RENDEZVOUS -> "switched on the rendezvous " + read(Rendezvous.TOPIC, fact).text(names);
             case HOST_KEY -> "published " + (fact.followsVersion(0) ? "its" : "a new") + " SSH host key";
             case FORWARDING ->
                 "reported that it cannot carry "
@@ -82,6 +84,7 @@ public final class FactText {
             case OFFER -> "stopped offering " + offer(fact.key());
             case APPROVAL -> "withdrew the approval of " + approval(fact.key());
             case NAME -> "removed the name " + NodeName.check(fact.key());
+            case RENDEZVOUS -> "switched off the rendezvous";
             case HOST_KEY -> "withdrew its SSH host key";
             case FORWARDING -> "reported that its trouble with carrying traffic is over";
             case STRANDED_GUESTS -> "withdrew its report of a lost key for guests";

@@ -64,11 +64,12 @@ public final class Conflicts {
         String subject = switch (kind) {
             case GUEST -> "the guest " + key;
             case NAME -> "the name " + key;
+            case RENDEZVOUS -> "the rendezvous";
             case APPROVAL -> "the approval of " + key.substring(key.indexOf(' ') + 1);
             default -> "the fact " + newest.topic() + " " + key;
         };
         String outcome = history.fields().isEmpty()
-                ? "it is removed"
+                ? (kind == FactKind.RENDEZVOUS ? "it is switched off" : "it is removed")
                 : "0".equals(history.fields().get("expires"))
                         ? "its tags differed, so it is expired until you run: weft guest set " + key
                                 + " --tag TAG --expires TIME"

@@ -9,6 +9,7 @@ import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.Hashes;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.invite.Rendezvous;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.GuestState;
 import dev.weft.controlplane.routing.Offer;
@@ -53,6 +54,7 @@ public final class Difference {
         ROUTE("none"),
         GUEST("none"),
         NAME("none"),
+        DHT("off"),
         EXPECT("");
 
         private final String absent;
@@ -97,6 +99,7 @@ public final class Difference {
                 .forEach(this::add);
         rulebook.ruleSets().forEach(this::add);
         addRoutes();
+        Rendezvous.in(view).ifPresent(this::add);
         Guest.in(view).forEach(guest -> add(guest.value(), GuestState.of(guest, view, now.getEpochSecond())));
         view.facts()
                 .shelves()
@@ -221,6 +224,17 @@ public final class Difference {
                                     : "save 'weft rules --author " + names.of(ruleSet.author())
                                             + "' first, for somebody else to sign"));
         }
+    }
+
+    private void add(Rendezvous rendezvous) {
+        boolean isAnchored = rendezvous.isAnchoredIn(view);
+        items.put(
+                new Key(Kind.DHT, Rendezvous.KEY),
+                new Item(
+                        "rendezvous",
+                        isAnchored ? rendezvous.text(names::label) : "without an anchor",
+                        isAnchored ? "" : "weft rendezvous on MEMBER",
+                        ""));
     }
 
     private void addRoutes() {

@@ -1,0 +1,93 @@
+package dev.weft.agent.http;
+
+import dev.weft.agent.http.connection.Answers;
+import dev.weft.agent.http.json.NamedNodeJson;
+import dev.weft.agent.http.json.RendezvousJson;
+import dev.weft.agent.http.view.AgentNode;
+import dev.weft.agent.http.view.Views;
+import dev.weft.agent.rendezvous.RendezvousControl;
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.TrustChange;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.invite.BootstrapNode;
+import dev.weft.controlplane.invite.Contact;
+import dev.weft.controlplane.invite.NamedEndpoint;
+import dev.weft.controlplane.invite.Rendezvous;
+import dev.weft.controlplane.invite.TcpUrl;
+import dev.weft.controlplane.ledger.plan.RendezvousPlan;
+import dev.weft.controlplane.ledger.plan.RequestException;
+import dev.weft.controlplane.rules.MemberNames;
+import dev.weft.program.http.RequestBody;
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Shows the rendezvous, and switches it on and off. */
+final class RendezvousRoutes {
+    private final AgentNode agent;
+
+    RendezvousRoutes(AgentNode agent) {
+        this.agent = agent;
+    }
+
+    void register(RoutesConfig routes) {
+        Answers.read(routes, "/v1/rendezvous", context -> Answers.json(context, show(plan().view())));
+        routes.post("/v1/rendezvous", context -> sign(context, on(context)));
+        routes.delete("/v1/rendezvous", context -> sign(context, RendezvousPlan.OFF));
+        routes.post(
+                DryRun.PATH + "/rendezvous",
+                context -> Answers.json(context, DryRun.of(agent, List.of(on(context)), plan().notes())));
+        routes.delete(
+                DryRun.PATH + "/rendezvous",
+                context -> Answers.json(context, DryRun.of(agent, List.of(RendezvousPlan.OFF))));
+    }
+
+    private RendezvousPlan plan() {
+        Snapshot snapshot = agent.controlPlane().snapshot();
+        return new RendezvousPlan(snapshot.view(), snapshot.self());
+    }
+
+    private TrustChange on(Context context) throws IOException {
+        RendezvousJson.Request request =
+                RequestBody.read(context, RendezvousJson.Request.class, AgentServer.MAX_BODY_BYTES);
+        List<String> anchors = Objects.requireNonNullElse(texts("anchors", request.anchors()), List.of());
+        return plan().on(
+                anchors.stream().map(name -> Views.find(agent.controlPlane().snapshot(), name)).toList(),
+                texts("bootstrap", request.bootstrap()));
+    }
+
+    private static @Nullable List<String> texts(String field, @Nullable List<@Nullable String> given) {
+        return given == null ? null : given.stream().map(text -> RequestException.required(field, text)).toList();
+    }
+
+    private void sign(Context context, TrustChange change) throws IOException {
+        Answers.json(context, show(Routes.await(agent.controlPlane().governance().sign(change))));
+    }
+
+    private RendezvousJson show(View view) {
+        Optional<Rendezvous> rendezvous = Rendezvous.in(view);
+        return new RendezvousJson(
+                rendezvous.isPresent(),
+                rendezvous.stream()
+                        .flatMap(stated -> stated.anchors().stream())
+                        .map(anchor -> NamedNodeJson.of(anchor, view))
+                        .toList(),
+                rendezvous.map(stated -> BootstrapNode.texts(stated.bootstrap())).orElse(List.of()),
+                rendezvous.isEmpty()
+                        && agent.controlPlane().snapshot().standing() == Snapshot.Standing.MEMBER
+                        && view.members().stream().filter(MemberNames::isCurrent).noneMatch(RendezvousRoutes::isPublic),
+                plan().tooOld().orElse(null),
+                agent.rendezvous().map(RendezvousControl::searches).orElse(List.of()));
+    }
+
+    private static boolean isPublic(Member member) {
+        return !member.controlEndpoints().stream().allMatch(Contact::isPrivate)
+                || NamedEndpoint.controlIn(member.services()).isPresent()
+                || TcpUrl.in(member.services()).isPresent();
+    }
+}
