@@ -5,6 +5,23 @@
 host_packages=(ufw iptables firewalld docker.io network-manager systemd systemd-resolved dbus-daemon radvd openvpn podman runc dnsmasq-base)
 
 hosts() {
+    host_programs
+    dht_programs
+}
+
+# What lab/src/test/dht runs. libtorrent's package is a library, and starts nothing.
+dht_programs() {
+    local folder=$root/target/dht-programs sources=$root/lab/src/test/dht
+    /usr/bin/python3 -c 'import libtorrent' 2>/dev/null || install_programs python3-libtorrent
+    require_programs node:nodejs npm:npm
+    ! cmp -s "$sources/package-lock.json" "$folder/installed" || return 0
+    mkdir -p "$folder"
+    cp "$sources"/package*.json "$folder"
+    step "Fetching bittorrent-dht" dht-programs "is this machine online?" npm --prefix "$folder" ci --ignore-scripts
+    cp "$sources/package-lock.json" "$folder/installed"
+}
+
+host_programs() {
     local folder=$root/target/host-programs part package wanted=("${host_packages[@]}")
     local work=$folder.new
     [[ ! -d $folder || $(cat "$folder/packages" 2>/dev/null) != "${host_packages[*]}" ]] || return 0

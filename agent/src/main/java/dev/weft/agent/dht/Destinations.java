@@ -25,7 +25,7 @@ final class Destinations implements Predicate<Endpoint> {
     private final Predicate<InetAddress> isInMesh;
 
     /**
-     * @param bootstrap if all these nodes are in a lab, queries stay in that lab
+     * @param bootstrap a lab's range counts as public only if all these nodes are in it
      * @param links the networks of the machine's interfaces, since a LAN may have public addresses
      */
     Destinations(List<Endpoint> bootstrap, List<IpPrefix> links, Predicate<InetAddress> isInMesh) {
@@ -40,8 +40,8 @@ final class Destinations implements Predicate<Endpoint> {
         if (endpoint.port() < FIRST_UNPRIVILEGED_PORT || isInMesh.test(address)) {
             return false;
         }
-        return isLab
-                ? LAB.contains(address) && links.stream().noneMatch(link -> link.address().equals(address))
+        return isLab && LAB.contains(address)
+                ? links.stream().noneMatch(link -> link.address().equals(address))
                 : Stream.concat(NOT_PUBLIC.stream(), links.stream()).noneMatch(range -> range.contains(address));
     }
 }
