@@ -68,6 +68,7 @@ public final class PackageOrder {
             "agent.kernel",
             "agent.routing",
             "agent.tcp",
+            "agent.nat",
             "agent.endpoint",
             "agent.rendezvous",
             "agent.reconcile.desired",

@@ -19,6 +19,7 @@ import dev.weft.agent.http.view.AnswerText;
 import dev.weft.agent.instance.FolderOwner;
 import dev.weft.agent.kernel.InterfaceConfig;
 import dev.weft.agent.metrics.DiskMetrics;
+import dev.weft.agent.nat.NatTraversal;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.PortHolder;
@@ -51,6 +52,7 @@ import dev.weft.controlplane.nodeplane.Enrolment;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.NodePlaneConfig;
 import dev.weft.controlplane.planes.PlaneSwitch;
+import dev.weft.controlplane.underlay.Underlay;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -157,6 +159,7 @@ public final class AgentLauncher {
             LocalSettings settings = settings(plane, paths, config, new SettingsRules(config.rules(), null));
             Health health = new Health();
             names(paths, config, plane, health).remove(plane.snapshot());
+            new NatTraversal(config, Underlay.SYSTEM, plane::snapshot).close();
             return new ReconcilePass(machine, settings, health, new SteadyTime(Clock.system()))
                     .tearDown(plane.snapshot());
         }
@@ -211,6 +214,8 @@ public final class AgentLauncher {
         Uplink uplink = new Uplink(() -> settings.exit().get() != null, plane::snapshot, clock);
         PlaneKeeper keeper = new PlaneKeeper(
                 plane, config.planes(), paths.stateFolder(), uplink, () -> Instant.ofEpochSecond(clock.epochSeconds()));
+        NatTraversal nat = new NatTraversal(config, uplink, keeper.planes()::snapshot);
+        nat.prepare(plane.snapshot());
         return new AgentDaemon.Parts(
                 keeper.planes(),
                 facts -> start(keeper.planes(), config, facts),
@@ -233,6 +238,7 @@ public final class AgentLauncher {
                                 uplink::resolve,
                                 health)
                         .callingWith(plane::call)
+                        .with(nat)
                         .with(new TcpTransport(plane, keeper.planes()::snapshot, config, uplink, health, clock)),
                 new RouteWatch(new Netlink(), ProcessRunner.local(), config.interfaceName()),
                 paths.recoveryPhraseFile(),

@@ -1,6 +1,7 @@
 package dev.weft.agent.endpoint;
 
 import dev.weft.agent.finding.Health;
+import dev.weft.agent.nat.NatTraversal;
 import dev.weft.agent.tcp.TcpEndpoints;
 import dev.weft.agent.tcp.TcpTransport;
 import dev.weft.controlplane.DataPath;
@@ -45,6 +46,7 @@ public final class EndpointHints implements AutoCloseable {
     private final List<EndpointSource> sources = new ArrayList<>();
     private BiConsumer<NodeId, List<Endpoint>> caller = (member, endpoints) -> {};
     private @Nullable TcpTransport tcp;
+    private @Nullable NatTraversal nat;
     private final ScheduledExecutorService worker = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "endpoints");
         thread.setDaemon(true);
@@ -105,10 +107,19 @@ public final class EndpointHints implements AutoCloseable {
         return this;
     }
 
+    /** Also keeps the traversal informed, and closes it. */
+    public EndpointHints with(NatTraversal traversal) {
+        nat = traversal;
+        return this;
+    }
+
     /** Takes the data plane's current paths. */
     public void see(DataPath path) {
         if (tcp != null) {
             tcp.see(path);
+        }
+        if (nat != null) {
+            nat.see(path);
         }
     }
 
@@ -188,6 +199,9 @@ public final class EndpointHints implements AutoCloseable {
 
     /** The snapshot for the data plane, in which members also have the WireGuard endpoints that the hints imply. */
     public Snapshot addTo(Snapshot snapshot) {
+        if (nat != null) {
+            nat.prepare(snapshot);
+        }
         View view = snapshot.view();
         List<Member> members = view.members().stream().map(this::addTo).toList();
         return members.equals(view.members())
@@ -254,6 +268,9 @@ public final class EndpointHints implements AutoCloseable {
             tcp.close();
         }
         sources.forEach(EndpointSource::close);
+        if (nat != null) {
+            nat.close();
+        }
         worker.shutdownNow();
     }
 }

@@ -37,6 +37,11 @@ public record Footprint(String meshInterface) {
         return accessTable() + ".move";
     }
 
+    /** The table that exists only while NATs are being opened. The reconciler leaves it alone. */
+    public String punchTable() {
+        return accessTable() + ".punch";
+    }
+
     /** The table that guards the machine from its boot until the agent has taken over. */
     public String bootTable() {
         return accessTable() + ".boot";
