@@ -60,6 +60,8 @@ class NatLab extends TestLab {
     enum Kind {
         /** The same port for all peers, but not the internal one. A direct path through this NAT is possible. */
         ENDPOINT_INDEPENDENT,
+        /** The internal port, unless the peer's packet came first. The homes have private addresses. */
+        ACCEPTING,
         /** A random port for each peer. There is no direct path through two such NATs. */
         SYMMETRIC
     }
@@ -75,6 +77,10 @@ class NatLab extends TestLab {
 
     private void putBehind(int router, String wan, int node, Kind kind) {
         run(node, "ip", "link", "delete", "eth0");
+        if (kind == Kind.ACCEPTING) {
+            new Router(host(router)).serve(host(node), "192.168.1.1", "192.168.1.1" + node, Uplink.ACCEPTING);
+            return;
+        }
         new Router(host(router))
                 .serve(host(node), ROUTER_INSIDE, NODE_INSIDE, kind == Kind.SYMMETRIC ? Uplink.SYMMETRIC : Uplink.EASY);
         if (kind == Kind.ENDPOINT_INDEPENDENT) {

@@ -43,6 +43,7 @@ final class MatrixBench extends BenchCommand {
             Uplink.ONE_TO_ONE,
             Uplink.PORT_FORWARD,
             Uplink.EASY,
+            Uplink.ACCEPTING,
             Uplink.SYMMETRIC,
             Uplink.DOUBLE,
             Uplink.IPV6_ONLY,

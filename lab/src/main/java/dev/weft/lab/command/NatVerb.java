@@ -19,6 +19,7 @@ import picocli.CommandLine.Parameters;
             "  one-to-one     a private address to which everything is forwarded, as in a cloud",
             "  port-forward   a home router that forwards UDP 51820 and 51821",
             "  easy           a home router: one outer port for all peers, and only replies get in",
+            "  accepting      the same, but the router itself accepts packets that nobody asked for",
             "  symmetric      a new outer port for each peer",
             "  double         a home router behind a carrier's NAT",
             "  no-udp         a NAT that blocks UDP",

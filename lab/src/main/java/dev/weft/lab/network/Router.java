@@ -35,6 +35,7 @@ public record Router(ProcessMark host) {
     /**
      * Like a home router, it drops what nobody asked for before it is tracked. Otherwise a peer's early packet would
      * occupy the port that the node's own packet to that peer is about to need.
+     * That is what the accepting kind does. The bridge is no hop, so it drops what one hop of the internet would end.
      */
     private static String rules(Uplink kind, String address) {
         String forwarded = switch (kind) {
@@ -58,7 +59,7 @@ public record Router(ProcessMark host) {
                 table ip guard {
                   chain in {
                     type filter hook input priority 0; policy accept;
-                    iifname eth0 meta l4proto udp ct state new drop
+                    iifname eth0 meta l4proto udp %s drop
                   }
                   chain through {
                     type filter hook forward priority 0; policy accept;
@@ -70,6 +71,7 @@ public record Router(ProcessMark host) {
                 """.formatted(
                         forwarded,
                         kind == Uplink.SYMMETRIC ? "fully-random" : "",
+                        kind == Uplink.ACCEPTING ? "ip ttl 1" : "ct state new",
                         kind == Uplink.NO_UDP ? "meta l4proto udp drop" : "");
     }
 }

@@ -13,6 +13,7 @@ public enum Uplink {
     ONE_TO_ONE("one-to-one", 1, "is behind a one-to-one NAT"),
     PORT_FORWARD("port-forward", 1, "is behind a NAT that forwards its two ports"),
     EASY("easy", 1, "is behind a NAT that keeps one port for all peers"),
+    ACCEPTING("accepting", 1, "is behind a NAT whose router accepts packets that nobody asked for"),
     SYMMETRIC("symmetric", 1, "is behind a NAT that takes a new port for each peer"),
     DOUBLE("double", 2, "is behind two NATs"),
     NO_UDP("no-udp", 1, "is behind a NAT that blocks UDP");

@@ -6,7 +6,8 @@ const DELAY_MILLIS = 300;
 const LOSS_PERCENT = 30;
 /** The kinds of `weft lab nat`. */
 export const UPLINKS = {
-  public: 'no NAT', 'one-to-one': 'one-to-one NAT', 'port-forward': 'port forward', easy: 'easy NAT', symmetric: 'symmetric NAT',
+  public: 'no NAT', 'one-to-one': 'one-to-one NAT', 'port-forward': 'port forward', easy: 'easy NAT', accepting: 'accepting NAT',
+  symmetric: 'symmetric NAT',
   double: 'double NAT', 'no-udp': 'UDP blocked', 'ipv6-only': 'IPv6 only', 'dual-stack': 'IPv4 and IPv6',
 };
 

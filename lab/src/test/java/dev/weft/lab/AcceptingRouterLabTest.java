@@ -1,0 +1,72 @@
+package dev.weft.lab;
+
+import static dev.weft.lab.NatLab.BEHIND_A;
+import static dev.weft.lab.NatLab.BEHIND_B;
+import static dev.weft.lab.NatLab.OPEN;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.lab.process.Deadline;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/** Two homes whose routers accept packets that nobody asked for, and a public member that does not relay. */
+@Tag("lab")
+@EnabledIfSystemProperty(named = "lab.long", matches = "true", disabledReason = "a part of './run check'")
+class AcceptingRouterLabTest {
+
+    @Test
+    void newcomerGetsADirectPathAtOnce() {
+        try (NatLab lab = withResident("accepting")) {
+            lab.joinAndPing(BEHIND_B, BEHIND_A, "NAT and NAT, accepting");
+
+            assertDirect(lab);
+            assertThat(lab.lab.attempt(OPEN, List.of("weft", "ledger", "--kind", "dead", "--json")).output()).contains("\"total\" : 0");
+        }
+    }
+
+    @Test
+    void pairBeginsAgainAfterAnEarlyPacketHasTakenThePort() {
+        try (NatLab lab = withResident("taken")) {
+            lab.feed(4, """
+                    table ip early {
+                      chain arriving {
+                        type filter hook prerouting priority raw
+                        iifname lan0 ip ttl set 64
+                      }
+                    }
+                    """, "nft", "-f", "-");
+            lab.join(BEHIND_B, "");
+            assertThat(Deadline.of(Duration.ofSeconds(20)).eventually(() -> lab.pings(BEHIND_B, BEHIND_A)))
+                    .as("a path in spite of the early packets")
+                    .isFalse();
+
+            lab.run(4, "nft", "delete table ip early");
+            Deadline clock = Deadline.of(Duration.ofMinutes(5));
+
+            assertThat(clock.eventually(() -> lab.pings(BEHIND_B, BEHIND_A))).as(lab::story).isTrue();
+            Figures.report("accepting routers, port taken: first ping after %d ms".formatted(clock.elapsedMillis()));
+            assertDirect(lab);
+        }
+    }
+
+    private static NatLab withResident(String name) {
+        NatLab lab = new NatLab(name, NatLab.Kind.ACCEPTING);
+        try {
+            lab.found("relay = false\n");
+            lab.joinAndPing(BEHIND_A, OPEN, "public and accepting NAT");
+            lab.await("the resident announces its outer endpoint", () -> lab.mesh.member(OPEN, BEHIND_A).orElseThrow().endpoints().contains(NatLab.WAN_A + ":51820"));
+            return lab;
+        } catch (RuntimeException | AssertionError e) {
+            lab.close();
+            throw e;
+        }
+    }
+
+    private static void assertDirect(NatLab lab) {
+        assertThat(lab.mesh.session(BEHIND_B, BEHIND_A).endpoint().orElseThrow()).hasToString(NatLab.WAN_A + ":51820");
+        lab.await("the table is removed", () -> !lab.run(BEHIND_B, "nft", "list tables").contains("punch"));
+    }
+}
