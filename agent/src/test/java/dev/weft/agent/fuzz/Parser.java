@@ -1,5 +1,6 @@
 package dev.weft.agent.fuzz;
 
+import dev.weft.agent.dht.DhtInput;
 import dev.weft.agent.portmap.RouterInput;
 import dev.weft.agent.tcp.TcpInput;
 import java.util.List;
@@ -12,6 +13,7 @@ enum Parser {
     TOKENS,
     RULES,
     TCP,
+    DHT,
     ROUTERS;
 
     static Parser named(String word) {
@@ -30,6 +32,7 @@ enum Parser {
             case TOKENS -> LedgerInput.token(input);
             case RULES -> RulesInput.read(input);
             case TCP -> TcpInput.read(input);
+            case DHT -> DhtInput.read(input);
             case ROUTERS -> RouterInput.read(input);
         };
     }
@@ -41,6 +44,7 @@ enum Parser {
             case TOKENS -> LedgerInput.tokenSeeds();
             case RULES -> RulesInput.seeds();
             case TCP -> TcpInput.seeds();
+            case DHT -> DhtInput.seeds();
             case ROUTERS -> RouterInput.seeds();
         };
     }
