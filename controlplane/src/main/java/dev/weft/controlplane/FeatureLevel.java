@@ -29,6 +29,9 @@ public final class FeatureLevel {
     /** From this level on, an agent takes part in the rendezvous. */
     public static final int RENDEZVOUS = 7;
 
+    /** From this level on, an agent leaves {@link Metered} members out of the schedule of probes. */
+    public static final int METERED = 6;
+
     /** The level of this version. */
     public static final int CURRENT = 7;
 

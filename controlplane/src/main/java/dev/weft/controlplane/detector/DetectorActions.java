@@ -17,8 +17,13 @@ public interface DetectorActions {
     /** Asks a helper to ping the target and forward the response; see {@link FailureDetector#acknowledgedByHelper}. */
     void askToPing(NodeId helper, NodeId target, long probeId);
 
-    /** Checks whether a dead member is back. */
-    void contact(NodeId dead);
+    /**
+     * Checks whether a dead member is back.
+     *
+     * @param isThorough whether to allow for its having forgotten this node, or being at another address, which costs
+     *     several times as much
+     */
+    void contact(NodeId dead, boolean isThorough);
 
     /** Appends a suspicion to this node's feed. */
     void suspect(NodeId target, Evidence evidence);

@@ -60,6 +60,7 @@ public final class FailureDetector {
     private final DetectorActions actions;
     private final RandomGenerator random;
     private final Rounds rounds;
+    private final MeteredProbes metered;
     private final LocalHealth health = new LocalHealth();
     private final Strain strain = new Strain();
     private final Suspicions suspicions;
@@ -84,12 +85,13 @@ public final class FailureDetector {
         this.actions = actions;
         this.random = random;
         this.rounds = new Rounds(self, config, members);
+        this.metered = new MeteredProbes(self, members);
         this.startQuiet = new StartupGrace(self, config, members, strain);
         this.probes = new Probes(config, members, actions, random, health, strain, startQuiet);
         this.suspicions = new Suspicions(self, config, members, strain);
         this.isolation = new Isolation(config);
         this.queries = new MemberStatusQueries(self, config, members, suspicions);
-        this.contacts = new DeadContacts(config, random);
+        this.contacts = new DeadContacts(self, config, members, random);
         this.rollCall = new RollCall(self, config, members, suspicions, probes, strain, startQuiet, random);
         this.reunion = new Reunion(config, members, actions, strain, random);
     }
@@ -101,6 +103,7 @@ public final class FailureDetector {
         startQuiet.start(now);
         isolation.start(now);
         rounds.start(now, wallMillis);
+        metered.start(now);
         contacts.start(now);
         members.dead().forEach(node -> members.incarnation(node).ifPresent(life -> deaths.settle(node, life)));
         members.present().forEach(node -> review(node, now));
@@ -149,6 +152,7 @@ public final class FailureDetector {
         }
         long next = Math.min(Math.min(rounds.nextMillis(), contacts.nextMillis()), probes.nextMillis());
         next = Math.min(next, Math.min(rollCall.nextMillis(), reunion.nextMillis()));
+        next = Math.min(next, metered.nextMillis());
         return Math.min(next, Math.min(suspicions.nextMillis(), deaths.nextMillis()));
     }
 
@@ -175,8 +179,12 @@ public final class FailureDetector {
                 }
             }
         }
-        contacts.due(now, members).ifPresent(dead -> {
-            actions.contact(dead);
+        for (NodeId node : metered.due(now)) {
+            isolation.rested(now);
+            probes.begin(node, now);
+        }
+        contacts.due(now).ifPresent(attempt -> {
+            actions.contact(attempt.member(), attempt.isThorough());
             pronounceForOldAgents();
         });
     }
@@ -217,6 +225,16 @@ public final class FailureDetector {
         health.worse(1);
         suspicions.postpone(lateMillis, now);
         probes.resumeAfterStall(now);
+        if (lateMillis >= config.suspicionMaxMillis()) {
+            contacts.hurry(now);
+        }
+    }
+
+    /** This machine has other addresses now, from which dead members may be within reach. */
+    public void moved(long now) {
+        if (running) {
+            contacts.hurry(now);
+        }
     }
 
     /** Records a ping from another member. */
@@ -264,6 +282,7 @@ public final class FailureDetector {
             probes.resume(now);
         }
         startQuiet.heardFrom(node, now);
+        metered.heardFrom(node, now);
         probes.heardFrom(node);
         suspicions.heardFrom(node);
         rollCall.heardFrom(node, now);
@@ -306,6 +325,8 @@ public final class FailureDetector {
             reunion.review(now);
             reviewMember(node, now);
             rollCall.review(now);
+            rounds.review(now, now + wallAhead);
+            metered.review(now);
         }
     }
 
@@ -326,6 +347,7 @@ public final class FailureDetector {
         if (status == MemberStatus.LEFT || status == MemberStatus.REVOKED) {
             strain.forget(node);
         }
+        contacts.review(node, status == MemberStatus.DEAD && !node.equals(self), now);
         if (node.equals(self) || life == null) {
             return;
         }
@@ -349,7 +371,6 @@ public final class FailureDetector {
                 }
             }
             case DEAD -> {
-                contacts.someoneIsDead(now);
                 boolean isAgreed = (queries.isAccuser(node) && !wasHeard) || deaths.isConfirmed(node, life);
                 if (isAgreed && couldRefute(node, now) && !deaths.isOpen(node)) {
                     deaths.confirm(node, life);

@@ -9,6 +9,7 @@ final class Isolation {
     private final DetectorConfig config;
     private long heardAt;
     private boolean isLikely;
+    private boolean hasRested;
 
     Isolation(DetectorConfig config) {
         this.config = config;
@@ -18,6 +19,15 @@ final class Isolation {
     void start(long now) {
         heardAt = now;
         isLikely = false;
+        hasRested = false;
+    }
+
+    /** Where metered members make it normal to hear nothing for a while, silence counts from the first probe. */
+    void rested(long now) {
+        if (!hasRested) {
+            hasRested = true;
+            heardAt = now;
+        }
     }
 
     /** Records a message from a member, and returns whether this node appeared to be cut off until now. */

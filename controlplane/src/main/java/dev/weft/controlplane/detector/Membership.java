@@ -6,11 +6,22 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event.Incarnation;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The detector's queries about members, answered from the ledger. */
 public interface Membership {
     /** All present members (alive or suspect) except this node, in id order. */
     List<NodeId> present();
+
+    /** The present members that are spared traffic, which may include this node; see {@link MeteredProbes}. */
+    default Set<NodeId> metered() {
+        return Set.of();
+    }
+
+    /** {@link #present} without {@link #metered}. */
+    default List<NodeId> unmetered() {
+        return present();
+    }
 
     /** All members that are dead. */
     List<NodeId> dead();

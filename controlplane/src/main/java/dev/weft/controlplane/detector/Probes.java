@@ -295,7 +295,9 @@ final class Probes {
             return false;
         }
         probe.askedAt = now;
-        List<NodeId> helpers = Shuffle.some(members.present(), config.helpers() + 1, random).stream()
+        // Without any helper, two members with a broken link between them would accuse each other for ever.
+        boolean hasUnmetered = members.unmetered().stream().anyMatch(helper -> !helper.equals(target));
+        List<NodeId> helpers = Shuffle.some(hasUnmetered ? members.unmetered() : members.present(), config.helpers() + 1, random).stream()
                 .filter(helper -> !helper.equals(target))
                 .limit(config.helpers())
                 .toList();

@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
  * expected ping did not arrive.
  */
 final class Rounds {
+    private static final long NEVER = Long.MAX_VALUE;
+
+    private final NodeId self;
     private final DetectorConfig config;
     private final Membership members;
     private final ProbeSchedule schedule;
@@ -18,6 +21,7 @@ final class Rounds {
     private long nextAt;
 
     Rounds(NodeId self, DetectorConfig config, Membership members) {
+        this.self = self;
         this.config = config;
         this.members = members;
         this.schedule = new ProbeSchedule(self, config);
@@ -28,10 +32,21 @@ final class Rounds {
         plan(now, wallMillis);
     }
 
+    /** Called when the members may have changed, since a node with nobody to probe sets no timer. */
+    void review(long now, long wallMillis) {
+        if (nextAt == NEVER) {
+            plan(now, wallMillis);
+        }
+    }
+
+    private List<NodeId> scheduled() {
+        return members.metered().contains(self) ? List.of() : members.unmetered();
+    }
+
     private void plan(long now, long wallMillis) {
-        List<NodeId> present = members.present();
+        List<NodeId> present = scheduled();
         if (present.isEmpty()) {
-            nextAt = now + config.probePeriodMillis();
+            nextAt = NEVER;
             nextTarget = null;
             return;
         }
@@ -42,11 +57,13 @@ final class Rounds {
 
     /** Records a ping from another member. */
     void pinged(NodeId sender, long now) {
-        expectedPings.pinged(sender, count(), config.roundMillis(count()), now);
+        if (!members.metered().contains(sender)) {
+            expectedPings.pinged(sender, count(), config.roundMillis(count()), now);
+        }
     }
 
     private int count() {
-        return members.present().size() + 1;
+        return scheduled().size() + 1;
     }
 
     long nextMillis() {

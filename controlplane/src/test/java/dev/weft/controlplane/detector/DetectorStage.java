@@ -204,7 +204,7 @@ final class DetectorStage implements DetectorActions {
     }
 
     @Override
-    public void contact(NodeId dead) {
+    public void contact(NodeId dead, boolean isThorough) {
         deeds.add(new Deed.Contact(now, dead));
     }
 

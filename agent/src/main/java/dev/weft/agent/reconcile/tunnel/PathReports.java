@@ -80,12 +80,13 @@ public final class PathReports {
         SortedSet<NodeId> unreached = new TreeSet<>();
         SortedSet<NodeId> quiet = new TreeSet<>();
         Set<NodeId> onDemand = new HashSet<>();
+        Set<PublicKey32> ageing = MeteredSessions.due(view, desired.config().ownKey(), peers, idle, nowSeconds);
         for (Member member : view.members()) {
             PeerState peer = direct.get(member.wireguardKey());
             if (idle.isOnDemand(member.wireguardKey())) {
                 onDemand.add(member.id());
             }
-            if (quietPeers.contains(member.wireguardKey())) {
+            if (quietPeers.contains(member.wireguardKey()) || ageing.contains(member.wireguardKey())) {
                 quiet.add(member.id());
             }
             if (peer != null && peer.hasSession(nowSeconds)) {

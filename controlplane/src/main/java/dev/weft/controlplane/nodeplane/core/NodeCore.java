@@ -130,6 +130,7 @@ public final class NodeCore {
     private Phase phase = Phase.IDLE;
     private @Nullable Startup startup;
     private boolean isExpelled;
+    private List<Endpoint> ownEndpoints = List.of();
 
     /**
      * A node with the entries that its store holds.
@@ -364,6 +365,10 @@ public final class NodeCore {
         announcedKey.give(facts);
         followOwnKey();
         reachability.announces(facts);
+        if (!facts.controlEndpoints().equals(ownEndpoints)) {
+            ownEndpoints = facts.controlEndpoints();
+            detector.moved(clock.millis());
+        }
     }
 
     private void followOwnKey() {

@@ -87,14 +87,20 @@ final class ProbeActions implements DetectorActions {
     }
 
     @Override
-    public void contact(NodeId dead) {
+    public void contact(NodeId dead, boolean isThorough) {
         // After a split, the introductions of all members to the other side would be much of the load.
         if (!transmitter.wasHeard(dead)
-                || ledger.record(dead).filter(NodeRecord::isDeadByOutage).isEmpty()) {
+                || (isThorough && ledger.record(dead).filter(NodeRecord::isDeadByOutage).isEmpty())) {
             transmitter.introduce(dead, clock.millis());
         }
-        transmitter.send(dead, new Ping(random.nextLong() >>> 1, ledger.digest()), clock.millis());
-        transmitter.seek(dead, clock.millis());
+        Ping ping = new Ping(random.nextLong() >>> 1, ledger.digest());
+        if (isThorough) {
+            transmitter.send(dead, ping, clock.millis());
+            transmitter.seek(dead, clock.millis());
+        } else {
+            // The accusations would be most of the bytes, and the digest starts a sync that brings them.
+            transmitter.send(dead, Packet.of(ping, List.of()), clock.millis());
+        }
     }
 
     @Override

@@ -24,6 +24,9 @@ public final class AddressBook {
     /** An address that was heard from within this time is used alone. */
     static final long FRESH_MILLIS = 5_000;
 
+    /** The same for a metered member and its watcher, which hear from each other less often. */
+    private static final long METERED_FRESH_MILLIS = 15_000;
+
     /** How long an address outside the tunnel is preferred to the one inside. */
     static final long OUTSIDE_MILLIS = 30_000;
 
@@ -87,6 +90,15 @@ public final class AddressBook {
         Heard last = heard.get(peer);
         if (last != null && now - last.at < FRESH_MILLIS) {
             return List.of(last.address);
+        }
+        if (last != null && tunnels.isMetered(peer)) {
+            // No regular probes hold a NAT open for this pair, but the tunnel's keepalives do.
+            Set<InetSocketAddress> first = new LinkedHashSet<>(List.of(last.address));
+            if (now - last.at < METERED_FRESH_MILLIS && !isInside(last.address)) {
+                return List.copyOf(first);
+            }
+            tunnels.to(peer).ifPresent(first::add);
+            return announcedBy(peer, first);
         }
         return last == null ? announcedBy(peer) : announcedBy(peer, Set.of(last.address));
     }

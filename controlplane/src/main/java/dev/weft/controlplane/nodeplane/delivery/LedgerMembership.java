@@ -1,6 +1,8 @@
 package dev.weft.controlplane.nodeplane.delivery;
 
+import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Metered;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.detector.KnownOutages;
 import dev.weft.controlplane.detector.Membership;
@@ -17,6 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Answers the detector's membership queries from the ledger. The lists are rebuilt only after a change. */
@@ -25,6 +29,8 @@ public final class LedgerMembership implements Membership {
     private final NodeId self;
     private List<NodeId> present = List.of();
     private List<NodeId> dead = List.of();
+    private Set<NodeId> metered = Set.of();
+    private List<NodeId> unmetered = List.of();
     private KnownOutages outages = KnownOutages.NONE;
     private boolean stale = true;
     private boolean awaitsFirstSync;
@@ -43,6 +49,18 @@ public final class LedgerMembership implements Membership {
     public List<NodeId> present() {
         refresh();
         return present;
+    }
+
+    @Override
+    public Set<NodeId> metered() {
+        refresh();
+        return metered;
+    }
+
+    @Override
+    public List<NodeId> unmetered() {
+        refresh();
+        return unmetered;
     }
 
     @Override
@@ -159,6 +177,21 @@ public final class LedgerMembership implements Membership {
         return all.stream().limit(maximum).toList();
     }
 
+    /** An older agent would keep them in its schedule, and schedules that differ find every failure later. */
+    private Set<NodeId> findMetered() {
+        Set<NodeId> found = Stream.concat(Stream.of(self), present.stream())
+                .filter(node -> meshAttribute(node, Metered.ATTRIBUTE).isPresent())
+                .collect(Collectors.toUnmodifiableSet());
+        return found.isEmpty() || present.stream().anyMatch(this::ignoresMetered) ? Set.of() : found;
+    }
+
+    private boolean ignoresMetered(NodeId node) {
+        return ledger.record(node)
+                .flatMap(NodeRecord::announced)
+                .filter(announced -> FeatureLevel.of(announced.services()) < FeatureLevel.METERED)
+                .isPresent();
+    }
+
     private void refresh() {
         if (!stale) {
             return;
@@ -185,6 +218,8 @@ public final class LedgerMembership implements Membership {
         }
         present = List.copyOf(nowPresent);
         dead = List.copyOf(nowDead);
+        metered = findMetered();
+        unmetered = metered.isEmpty() ? present : present.stream().filter(node -> !metered.contains(node)).toList();
         outages = new KnownOutages(
                 areUnderstood,
                 deadByOutage,

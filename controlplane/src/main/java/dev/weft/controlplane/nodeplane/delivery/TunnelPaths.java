@@ -3,6 +3,7 @@ package dev.weft.controlplane.nodeplane.delivery;
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
+import dev.weft.controlplane.Metered;
 import dev.weft.controlplane.identity.Ipv6Range;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
@@ -21,6 +22,8 @@ import java.util.Set;
  * after it has dropped its mapping for the control plane's port.
  */
 public final class TunnelPaths {
+    private static final int METERED_PERIODS = 30;
+
     private final Ledger ledger;
     private final Ipv6Range ipv6Range;
     private DataPath path = DataPath.NONE;
@@ -55,6 +58,23 @@ public final class TunnelPaths {
     /** Whether the tunnel's session may lapse, so that no periodic probe should keep it alive. */
     public boolean mayLapse(NodeId peer) {
         return path.onDemand().contains(peer) && !reliedOn.contains(peer);
+    }
+
+    /** Whether this node or the peer is metered. */
+    public boolean isMetered(NodeId peer) {
+        return saysMetered(peer) || saysMetered(ledger.self());
+    }
+
+    private boolean saysMetered(NodeId node) {
+        return ledger.record(node)
+                .flatMap(NodeRecord::announced)
+                .filter(announced -> Metered.isAnnounced(announced.services()))
+                .isPresent();
+    }
+
+    /** The period of a routine check of the path to the peer, which is much longer if that is metered. */
+    public long periodMillis(NodeId peer, long usualMillis) {
+        return isMetered(peer) ? METERED_PERIODS * usualMillis : usualMillis;
     }
 
     public boolean hasTunnel(NodeId peer) {

@@ -95,7 +95,7 @@ public final class BlockedPaths {
         State state = states.get(peer);
         if (state != null) {
             state.asked = 0;
-            state.nextAt = now + pace.settledMillis + states.size() * SPREAD_MILLIS;
+            state.nextAt = now + tunnels.periodMillis(peer, pace.settledMillis) + states.size() * SPREAD_MILLIS;
         }
     }
 
@@ -112,7 +112,7 @@ public final class BlockedPaths {
             if (state.askedBy > pace.minUnanswered) {
                 state.asked = pace.minUnanswered + 1;
             }
-            state.nextAt = Math.max(state.nextAt, now + pace.settledMillis / 4 * 3);
+            state.nextAt = Math.max(state.nextAt, now + tunnels.periodMillis(peer, pace.settledMillis) / 4 * 3);
         }
     }
 
@@ -135,7 +135,7 @@ public final class BlockedPaths {
             if (now >= state.nextAt && sent < MAX_AT_ONCE) {
                 boolean isAsked = isExpected.test(entry.getKey());
                 state.asked = isAsked ? Math.min(state.asked, pace.minUnanswered) + 1 : 0;
-                state.nextAt = now + (state.asked > pace.minUnanswered ? pace.closedMillis : pace.periodMillis);
+                state.nextAt = now + (state.asked > pace.minUnanswered ? tunnels.periodMillis(entry.getKey(), pace.closedMillis) : pace.periodMillis);
                 if (isAsked) {
                     sent++;
                     ask.accept(entry.getKey());

@@ -72,6 +72,7 @@ public final class TunnelProbes {
 
         private OptionalLong roundTripMillis = OptionalLong.empty();
         private int unanswered;
+        private boolean isMetered;
         private List<Endpoint> announced = List.of();
     }
 
@@ -181,6 +182,11 @@ public final class TunnelProbes {
     void ledgerChanged(long now) {
         states.forEach((peer, state) -> {
             List<Endpoint> announced = announced(peer);
+            if (state.isMetered && !tunnels.isMetered(peer)) {
+                // From now on, only these probes renew the session.
+                state.isMetered = false;
+                atOnce(peer, now);
+            }
             if (!announced.equals(state.announced)) {
                 state.announced = announced;
                 soon(peer, now);
@@ -216,8 +222,9 @@ public final class TunnelProbes {
         }
         state.probeId = 0;
         state.unanswered = 0;
+        state.isMetered = tunnels.isMetered(peer);
         state.roundTripMillis = OptionalLong.of(Math.max(1, now - state.sentAt));
-        state.nextAt = tunnels.mayLapse(peer) ? NEVER : now + PERIOD_MILLIS - random.nextLong(PERIOD_MILLIS / 5);
+        state.nextAt = tunnels.mayLapse(peer) ? NEVER : now + tunnels.periodMillis(peer, PERIOD_MILLIS - random.nextLong(PERIOD_MILLIS / 5));
         silent.remove(peer);
     }
 

@@ -369,7 +369,7 @@ public final class WeftPeer implements Peer, DetectorActions {
     }
 
     @Override
-    public void contact(NodeId dead) {
+    public void contact(NodeId dead, boolean isThorough) {
         int to = Population.index(dead);
         introduce(to);
         send(to, new WeftMessage.Ping(random.nextLong() >>> 1, ledger.digest()), ProductionSizes.PING, 0);
