@@ -45,6 +45,7 @@ class GrammarTest {
             "agent",
             "doctor",
             "take-over",
+            "locate",
             "rotate-key",
             "exit use",
             "exit off",

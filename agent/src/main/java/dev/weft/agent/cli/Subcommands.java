@@ -78,6 +78,7 @@ record Subcommands(List<Subcommand> list) {
                     new Subcommand(Task.MACHINE, "agent", AgentCommand.class),
                     new Subcommand(Task.MACHINE, "config", ConfigCommand.class),
                     new Subcommand(Task.MACHINE, "whoami", WhoamiCommand.class),
+                    new Subcommand(Task.MACHINE, "locate", LocateCommand.class),
                     new Subcommand(Task.MACHINE, "rotate-key", RotateKeyCommand.class),
                     new Subcommand(Task.MACHINE, "hosts", HostsCommand.class),
                     new Subcommand(Task.MACHINE, "plan", PlanCommand.class),

@@ -85,6 +85,11 @@ public record AgentConfig(
         shortNames = Set.copyOf(shortNames);
     }
 
+    /** Whether beacons are sent and answered. An answer would name the machine's own addresses. */
+    public boolean searchesLan() {
+        return nat.lanDiscovery() && announceLocalAddresses;
+    }
+
     /** Whether the router is asked for a mapping. A user who sets the endpoints has already configured the router. */
     public boolean mapsPorts() {
         return nat.portMapping() && publicEndpoint == null && endpoints.isEmpty() && announceLocalAddresses;

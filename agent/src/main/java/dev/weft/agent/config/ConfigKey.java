@@ -41,6 +41,9 @@ public enum ConfigKey {
     SSH_HOST_KEY(
             "sshHostKey",
             "the public Ed25519 key of this machine's SSH server, which the members are told: an absolute path, or \"off\""),
+    LAN_DISCOVERY(
+            "lanDiscovery",
+            "whether silent members are looked for on the local network, and their beacons answered: true or false"),
     PORT_MAPPING(
             "portMapping",
             "whether a home router is asked to forward both ports, by PCP, NAT-PMP or UPnP: true or false"),

@@ -4,11 +4,13 @@ import dev.weft.agent.announcement.FactsSource;
 import dev.weft.agent.announcement.OwnAddresses;
 import dev.weft.agent.announcement.OwnAnnouncement;
 import dev.weft.agent.config.AgentConfig;
+import dev.weft.agent.config.PublicEndpoint;
 import dev.weft.agent.diagnosis.Diagnosis;
 import dev.weft.agent.diagnosis.LoopWatch;
 import dev.weft.agent.diagnosis.RouteWatch;
 import dev.weft.agent.dns.NameService;
 import dev.weft.agent.endpoint.EndpointHints;
+import dev.weft.agent.endpoint.ManualSource;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.finding.Health;
@@ -31,6 +33,7 @@ import dev.weft.agent.rules.SignedRulesControl;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneStatus;
 import dev.weft.controlplane.LocalFacts;
+import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MeshSize;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
@@ -174,7 +177,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         parts.starter().accept(announcement.currentFacts());
         parts.reconciler().onUnderlayChange(() -> {
             checkAddressesSoon();
-            parts.hints().refreshSoon();
+            parts.hints().networkChanged();
             routesSoon.ask();
             namesSoon.ask();
         });
@@ -312,6 +315,11 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     @Override
     public CompletableFuture<RotationJson> rotateKey() {
         return rotation.rotate(controlPlane().snapshot().standing());
+    }
+
+    @Override
+    public ManualSource.Outcome locate(Member member, PublicEndpoint where) throws InterruptedException {
+        return parts.hints().manual().locate(member, where);
     }
 
     @Override

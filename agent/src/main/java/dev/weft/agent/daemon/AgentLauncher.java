@@ -7,6 +7,8 @@ import dev.weft.agent.diagnosis.RouteWatch;
 import dev.weft.agent.dns.NameService;
 import dev.weft.agent.dns.Uplink;
 import dev.weft.agent.endpoint.EndpointHints;
+import dev.weft.agent.endpoint.LanSource;
+import dev.weft.agent.endpoint.ManualSource;
 import dev.weft.agent.finding.Health;
 import dev.weft.agent.hook.EventHook;
 import dev.weft.agent.hosts.HostKeyPublisher;
@@ -238,6 +240,8 @@ public final class AgentLauncher {
                                 uplink::resolve,
                                 health)
                         .callingWith(plane::call)
+                        .with(new LanSource(plane, new Netlink()::links, config))
+                        .withManual(new ManualSource(plane, uplink::resolve, clock))
                         .with(nat)
                         .with(new TcpTransport(plane, keeper.planes()::snapshot, config, uplink, health, clock)),
                 new RouteWatch(new Netlink(), ProcessRunner.local(), config.interfaceName()),

@@ -31,8 +31,8 @@ final class PortFindings {
         if (alive.isEmpty() && dead.size() > 1) {
             return List.of(
                     Code.MEMBERS_UNREACHABLE.found("none of " + dead.size() + " members answers" + tried(dead.stream())
-                            + ": this machine may be cut off, or a firewall on it or on its way out may block "
-                            + ownPort(snapshot)));
+                            + ": they may be off or have new addresses, this machine may be offline, or a firewall may block "
+                            + ownPort(snapshot) + ". If you know where one is now: weft locate NODE HOST"));
         }
         List<Member> inside =
                 alive.stream().filter(member -> closed.contains(member.id())).toList();

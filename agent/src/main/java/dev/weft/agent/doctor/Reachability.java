@@ -57,7 +57,7 @@ final class Reachability {
         String text = List.of(
                         named(inside, "answer through the mesh"),
                         named(outside, "answer outside of the mesh"),
-                        named(silent, "do not answer: switched off, cut off, or behind a NAT or firewall"))
+                        named(silent, "do not answer: switched off, moved, cut off, or behind a NAT or firewall"))
                 .stream()
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining("; "));

@@ -14,6 +14,7 @@ import dev.weft.controlplane.invite.Contact;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -46,6 +47,7 @@ public final class EndpointHints implements AutoCloseable {
     private final List<EndpointSource> sources = new ArrayList<>();
     private BiConsumer<NodeId, List<Endpoint>> caller = (member, endpoints) -> {};
     private @Nullable TcpTransport tcp;
+    private @Nullable ManualSource manual;
     private @Nullable NatTraversal nat;
     private final ScheduledExecutorService worker = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "endpoints");
@@ -95,6 +97,17 @@ public final class EndpointHints implements AutoCloseable {
         return this;
     }
 
+    /** Adds the source that takes a user's hints. */
+    public EndpointHints withManual(ManualSource source) {
+        manual = source;
+        return with(source);
+    }
+
+    /** The source that takes a user's hints. */
+    public ManualSource manual() {
+        return Objects.requireNonNull(manual);
+    }
+
     /** Sets how a member's agent is called at {@link Candidates#isUrgent urgent} candidates. */
     public EndpointHints callingWith(BiConsumer<NodeId, List<Endpoint>> call) {
         caller = call;
@@ -134,6 +147,12 @@ public final class EndpointHints implements AutoCloseable {
         refresh = () -> refresh(snapshot.get(), unreached.get(), listener, false);
         worker.scheduleWithFixedDelay(
                 () -> refresh(snapshot.get(), unreached.get(), listener, true), 0, REFRESH_SECONDS, TimeUnit.SECONDS);
+    }
+
+    /** Tells the sources that the machine's network may have changed, and asks them. */
+    public void networkChanged() {
+        sources.forEach(EndpointSource::networkChanged);
+        refreshSoon();
     }
 
     /** Asks the sources without waiting for their turn. Any thread may call it. */

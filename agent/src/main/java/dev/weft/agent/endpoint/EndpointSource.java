@@ -21,6 +21,9 @@ public interface EndpointSource extends AutoCloseable {
      */
     Map<NodeId, Candidates> candidates(Search search);
 
+    /** Is called, on any thread, when the machine's links, addresses or routes may have changed. */
+    default void networkChanged() {}
+
     @Override
     default void close() {}
 }

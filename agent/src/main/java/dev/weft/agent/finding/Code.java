@@ -89,9 +89,10 @@ public enum Code {
     MEMBERS_UNREACHABLE(
             Symptom.MEMBERSHIP,
             Severity.WARNING,
-            "No other member answers, so the fault probably lies with this machine's connection or firewall.",
-            "Check that this machine is online, and that it may send and receive UDP on the control port, 51821"
-                    + " by default."),
+            "No other member answers. They may be off, they may have changed their addresses while this machine was"
+                    + " away or changed its own, or this machine's connection or firewall may be at fault.",
+            "If you know where one member is now, run `weft locate NODE HOST`. Otherwise check that this machine is"
+                    + " online, and that it may send and receive UDP on the control port, 51821 by default."),
     AGENT_DOWN(
             Symptom.MEMBERSHIP,
             Severity.WARNING,

@@ -169,7 +169,7 @@ class AgentConfigReaderTest {
                 true,
                 true,
                 false,
-                new NatSettings(false, true),
+                new NatSettings(false, true, true),
                 null,
                 plane,
                 hook,
@@ -194,7 +194,7 @@ class AgentConfigReaderTest {
     void version01FilesKeepTheirMeaning() {
         AgentConfig sample = AgentConfigReader.read(OfferOfVersion01.file("weft.toml"), "myhost");
         assertThat(sample).usingRecursiveComparison().ignoringFields("nat").isEqualTo(DEFAULTS);
-        assertThat(sample.nat()).as("its 'relay = false' stays a refusal").isEqualTo(new NatSettings(false, true));
+        assertThat(sample.nat()).as("its 'relay = false' stays a refusal").isEqualTo(new NatSettings(false, true, true));
         assertThat(AgentConfigReader.read(OfferOfVersion01.file("every-setting.toml"), "myhost"))
                 .isEqualTo(everySetting(PlaneSettings.DEFAULT, HookSettings.NONE));
     }

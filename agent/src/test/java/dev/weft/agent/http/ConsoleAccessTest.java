@@ -134,6 +134,7 @@ class ConsoleAccessTest {
                 "POST /v1/recovery/key",
                 "POST /v1/leave",
                 "POST /v1/down",
+                "POST /v1/locate",
                 "POST /v1/rotate-key",
                 "POST /v1/plane",
                 "POST /v1/routes",

@@ -304,6 +304,8 @@ class OpenApiTest {
                                 + RecoveryPhrase.random(new Random(1)).reveal() + "\"}",
                         "POST|/v1/revocations|/v1/revocations|{}",
                         "POST|/v1/revocations|/v1/revocations|{\"node\":\"node2\"}",
+                        "POST|/v1/locate|/v1/locate|{\"node\":\"node2\"}",
+                        "POST|/v1/locate|/v1/locate|{\"node\":\"node2\",\"endpoint\":\"192.0.2.2\"}",
                         "GET|/healthz|/healthz|",
                         "GET|/readyz|/readyz|",
                         "GET|/metrics|/metrics|",

@@ -1,7 +1,9 @@
 package dev.weft.agent.testing;
 
 import dev.weft.agent.cli.CommandText;
+import dev.weft.agent.config.PublicEndpoint;
 import dev.weft.agent.diagnosis.Diagnosis;
+import dev.weft.agent.endpoint.ManualSource;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.finding.Health;
@@ -15,6 +17,7 @@ import dev.weft.agent.http.view.AnswerText;
 import dev.weft.agent.metrics.DiskMetrics;
 import dev.weft.agent.plane.PlaneControl;
 import dev.weft.agent.rules.RulesControl;
+import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
@@ -110,6 +113,11 @@ public final class FakeAgentNode implements AgentNode {
                 .add(findings)
                 .findings());
         return health;
+    }
+
+    @Override
+    public ManualSource.Outcome locate(Member member, PublicEndpoint where) {
+        return new ManualSource.Outcome(member.controlEndpoints(), member.controlEndpoints());
     }
 
     @Override

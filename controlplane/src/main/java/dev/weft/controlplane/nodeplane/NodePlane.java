@@ -33,6 +33,7 @@ import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
 import dev.weft.controlplane.ledger.plan.Plan;
 import dev.weft.controlplane.nodeplane.core.NodeCore;
+import dev.weft.controlplane.nodeplane.delivery.LanAddress;
 import dev.weft.controlplane.time.SystemTime;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -41,6 +42,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -326,6 +328,19 @@ public final class NodePlane implements ControlPlane {
             core.setContacts(contacts, now);
             return contacts;
         });
+    }
+
+    /** See {@code LanSearch#searchOn}. Returns immediately. */
+    public void searchOn(List<LanAddress> addresses, BiConsumer<NodeId, List<Endpoint>> found) {
+        submit(now -> {
+            core.lan().searchOn(addresses, found);
+            return addresses;
+        });
+    }
+
+    /** See {@code SourceWatch#take}. */
+    public CompletableFuture<List<Endpoint>> takeSources(NodeId member) {
+        return submit(now -> core.sources().take(member));
     }
 
     /** See {@link NodeCore#call}. Returns immediately. */

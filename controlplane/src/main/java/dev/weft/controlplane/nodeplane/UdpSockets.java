@@ -3,6 +3,7 @@ package dev.weft.controlplane.nodeplane;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.nodeplane.ConnectedSockets.Connected;
 import dev.weft.controlplane.nodeplane.step.Step;
+import dev.weft.controlplane.nodeplane.wire.Beacons;
 import dev.weft.controlplane.udp.AddressSockets;
 import java.io.IOException;
 import java.net.BindException;
@@ -105,6 +106,10 @@ final class UdpSockets implements AutoCloseable {
     }
 
     void send(Step.Send send, long now) throws IOException {
+        if (Beacons.isBeacon(send.datagram())) {
+            broadcast(send);
+            return;
+        }
         if (addresses.send(send.datagram(), send.address(), now)) {
             return;
         }
@@ -120,6 +125,16 @@ final class UdpSockets implements AutoCloseable {
         } catch (IOException e) {
             // The error may belong to an earlier datagram; only sending another one raises it again.
             writeAgain(own.channel, send);
+        }
+    }
+
+    /** Only beacons may be broadcast, whatever address a member announces. */
+    private void broadcast(Step.Send send) throws IOException {
+        common.setOption(StandardSocketOptions.SO_BROADCAST, true);
+        try {
+            common.send(ByteBuffer.wrap(send.datagram()), send.address());
+        } finally {
+            common.setOption(StandardSocketOptions.SO_BROADCAST, false);
         }
     }
 
@@ -189,7 +204,10 @@ final class UdpSockets implements AutoCloseable {
             }
             byte[] datagram = new byte[buffer.flip().remaining()];
             buffer.get(datagram);
-            addresses.received(from, bound, now);
+            // A broadcast does not show which of this machine's addresses its sender uses.
+            if (!Beacons.isBeacon(datagram)) {
+                addresses.received(from, bound, now);
+            }
             receiver.received(datagram, from);
         }
         return true;

@@ -4,8 +4,8 @@ import dev.weft.agent.config.PublicEndpoint;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads the value of {@code --endpoint}. */
-final class EndpointConverter implements ITypeConverter<PublicEndpoint> {
+/** Reads HOST or HOST:PORT. */
+public final class EndpointConverter implements ITypeConverter<PublicEndpoint> {
     @Override
     public PublicEndpoint convert(String text) {
         try {

@@ -1,5 +1,7 @@
 package dev.weft.agent.http.view;
 
+import dev.weft.agent.config.PublicEndpoint;
+import dev.weft.agent.endpoint.ManualSource;
 import dev.weft.agent.finding.Health;
 import dev.weft.agent.hosts.NameDuties;
 import dev.weft.agent.http.json.ExplanationJson;
@@ -13,6 +15,7 @@ import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.agent.rules.RulesControl;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.LocalFacts;
+import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
@@ -68,6 +71,9 @@ public interface AgentNode {
 
     /** Generates and announces a new key for the WireGuard interface; completes once the change is stored. */
     CompletableFuture<RotationJson> rotateKey();
+
+    /** See {@link ManualSource#locate}. */
+    ManualSource.Outcome locate(Member member, PublicEndpoint where) throws InterruptedException;
 
     /** The services this machine offers, excluding those derived from its settings. */
     List<Service> services();

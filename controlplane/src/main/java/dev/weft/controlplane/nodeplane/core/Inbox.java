@@ -104,6 +104,9 @@ final class Inbox {
         /** Whether this node's token names the sender, and its first sync is not complete. */
         boolean areAwaitedFrom(NodeId sender);
 
+        /** A member's datagram has been authenticated. */
+        void heardFrom(NodeId sender, InetSocketAddress from);
+
         /** A peer holds exactly the same entries. */
         void isEqual();
 
@@ -280,6 +283,7 @@ final class Inbox {
 
     private void take(NodeId sender, InetSocketAddress from, Packet packet) {
         sources.isMember(from);
+        answers.heardFrom(sender, from);
         dialogue.heardFrom(sender);
         reachability.heardFrom(sender, from);
         detector.heardFrom(sender, clock.millis());

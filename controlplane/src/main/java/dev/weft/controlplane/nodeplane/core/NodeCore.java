@@ -34,8 +34,10 @@ import dev.weft.controlplane.nodeplane.admission.Sweeper;
 import dev.weft.controlplane.nodeplane.delivery.ActiveRole;
 import dev.weft.controlplane.nodeplane.delivery.AddressBook;
 import dev.weft.controlplane.nodeplane.delivery.GossipQueue;
+import dev.weft.controlplane.nodeplane.delivery.LanSearch;
 import dev.weft.controlplane.nodeplane.delivery.LedgerMembership;
 import dev.weft.controlplane.nodeplane.delivery.PeerDirectory;
+import dev.weft.controlplane.nodeplane.delivery.SourceWatch;
 import dev.weft.controlplane.nodeplane.delivery.Transmitter;
 import dev.weft.controlplane.nodeplane.delivery.TunnelPaths;
 import dev.weft.controlplane.nodeplane.reach.Firewalls;
@@ -61,6 +63,7 @@ import dev.weft.controlplane.nodeplane.step.CoreConfig;
 import dev.weft.controlplane.nodeplane.step.EveryPart;
 import dev.weft.controlplane.nodeplane.step.Outbox;
 import dev.weft.controlplane.nodeplane.step.Step;
+import dev.weft.controlplane.nodeplane.wire.Beacons;
 import dev.weft.controlplane.nodeplane.wire.Message;
 import dev.weft.controlplane.nodeplane.wire.Message.Introduced;
 import dev.weft.controlplane.nodeplane.wire.Message.Refused;
@@ -127,6 +130,8 @@ public final class NodeCore {
     private final Reachability reachability;
     private final CloneWarning cloneWarning;
     private final CloneEcho cloneEcho;
+    private final LanSearch lan;
+    private final SourceWatch sources = new SourceWatch();
     private Phase phase = Phase.IDLE;
     private @Nullable Startup startup;
     private boolean isExpelled;
@@ -227,6 +232,8 @@ public final class NodeCore {
                 random);
         this.cloneWarning = new CloneWarning(clock, outbox);
         this.cloneEcho = new CloneEcho(clock, ownFeed, intake, announcer::announce);
+        Beacons beacons = new Beacons(crypto, ledger.network(), sealed, directory::controlKeyOf, salts);
+        this.lan = new LanSearch(self, clock, directory, members, activeRole, beacons, outbox, random);
     }
 
     public NodeId self() {
@@ -365,6 +372,7 @@ public final class NodeCore {
         announcedKey.give(facts);
         followOwnKey();
         reachability.announces(facts);
+        lan.announces(facts);
         if (!facts.controlEndpoints().equals(ownEndpoints)) {
             ownEndpoints = facts.controlEndpoints();
             detector.moved(clock.millis());
@@ -413,6 +421,14 @@ public final class NodeCore {
     public void see(DataPath path, Moment at) {
         setTime(at);
         reachability.see(path);
+    }
+
+    public LanSearch lan() {
+        return lan;
+    }
+
+    public SourceWatch sources() {
+        return sources;
     }
 
     public Reachability reachability() {
@@ -522,6 +538,7 @@ public final class NodeCore {
                 renewal.nextWakeMillis(),
                 announcer.nextWakeMillis(),
                 cloneEcho.nextWakeMillis(),
+                lan.nextWakeMillis(),
                 sweeper.nextWakeMillis(),
                 retention.nextWakeMillis(),
                 ownTimes.nextWakeMillis());
@@ -564,6 +581,7 @@ public final class NodeCore {
                     () -> renewal.wake(now),
                     () -> announcer.wake(now),
                     () -> cloneEcho.wake(now),
+                    () -> lan.wake(now),
                     () -> retention.wake(now),
                     () -> ownTimes.wake(now),
                     () -> sweeper.wake(now));
@@ -582,7 +600,11 @@ public final class NodeCore {
         setTime(at);
         outbox.count("datagrams.received");
         outbox.count("bytes.received", datagram.length);
-        if (phase != Phase.IDLE && phase != Phase.GONE) {
+        if (Beacons.isBeacon(datagram) || Beacons.isAnswer(datagram)) {
+            if (phase == Phase.RUNNING) {
+                lan.receive(datagram, from);
+            }
+        } else if (phase != Phase.IDLE && phase != Phase.GONE) {
             inbox.receive(datagram, from);
         } else if (isExpelled) {
             inbox.receiveExpelled(datagram, from);
@@ -730,6 +752,12 @@ public final class NodeCore {
         @Override
         public boolean areAwaitedFrom(NodeId sender) {
             return contacts.containsKey(sender) && !members.isSynced();
+        }
+
+        @Override
+        public void heardFrom(NodeId sender, InetSocketAddress from) {
+            lan.heardFrom(sender);
+            sources.heardFrom(sender, from);
         }
 
         @Override

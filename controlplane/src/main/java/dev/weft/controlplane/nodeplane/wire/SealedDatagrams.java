@@ -275,7 +275,7 @@ public final class SealedDatagrams {
     }
 
     /** Cached: the secret is expensive to compute, and the same for both directions and all sessions. */
-    private byte @Nullable [] secretWith(PublicKey32 peerKey) {
+    byte @Nullable [] secretWith(PublicKey32 peerKey) {
         byte[] known = secrets.get(peerKey);
         if (known != null) {
             return known;

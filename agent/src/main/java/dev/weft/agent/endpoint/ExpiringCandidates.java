@@ -1,0 +1,40 @@
+package dev.weft.agent.endpoint;
+
+import dev.weft.controlplane.identity.NodeId;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Holds each member's latest candidates for a while. Any thread may use it. */
+final class ExpiringCandidates {
+    private final Map<NodeId, Held> held = new ConcurrentHashMap<>();
+    private final AtomicLong puts = new AtomicLong();
+    private volatile Runnable changed = () -> {};
+
+    /** @param number keeps an earlier timer from removing the same candidates */
+    private record Held(long number, Candidates candidates) {}
+
+    void onChange(Runnable listener) {
+        changed = listener;
+    }
+
+    void put(NodeId member, Candidates candidates, long millis) {
+        Held latest = new Held(puts.incrementAndGet(), candidates);
+        held.put(member, latest);
+        changed.run();
+        CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, Runnable::run).execute(() -> {
+            if (held.remove(member, latest)) {
+                changed.run();
+            }
+        });
+    }
+
+    Map<NodeId, Candidates> all() {
+        Map<NodeId, Candidates> all = new HashMap<>();
+        held.forEach((member, latest) -> all.put(member, latest.candidates()));
+        return all;
+    }
+}

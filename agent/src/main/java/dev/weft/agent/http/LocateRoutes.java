@@ -1,0 +1,68 @@
+package dev.weft.agent.http;
+
+import dev.weft.agent.config.PublicEndpoint;
+import dev.weft.agent.endpoint.ManualSource;
+import dev.weft.agent.http.connection.Answers;
+import dev.weft.agent.http.json.LocateRequestJson;
+import dev.weft.agent.http.json.LocationJson;
+import dev.weft.agent.http.json.NamedNodeJson;
+import dev.weft.agent.http.view.AgentNode;
+import dev.weft.agent.http.view.Views;
+import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.ledger.plan.RequestException;
+import dev.weft.program.http.Problem;
+import dev.weft.program.http.RequestBody;
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import java.io.IOException;
+
+/** Takes a user's word on where a member is, and answers whether it was found there. */
+final class LocateRoutes {
+    private final AgentNode agent;
+
+    LocateRoutes(AgentNode agent) {
+        this.agent = agent;
+    }
+
+    void register(RoutesConfig routes) {
+        routes.post("/v1/locate", this::locate);
+    }
+
+    private void locate(Context context) throws IOException, InterruptedException {
+        LocateRequestJson body = RequestBody.read(context, LocateRequestJson.class, AgentServer.MAX_BODY_BYTES);
+        String node = body.node();
+        String endpoint = body.endpoint();
+        if (node == null) {
+            throw Problem.ofField("node", "name the member to look for");
+        }
+        if (endpoint == null) {
+            throw Problem.ofField("endpoint", "say where the member is: HOST or HOST:PORT");
+        }
+        PublicEndpoint where = RequestException.checked("endpoint", () -> PublicEndpoint.parse(endpoint));
+        Member member = otherMember(node);
+        ManualSource.Outcome outcome = agent.locate(member, where);
+        Answers.json(context, new LocationJson(
+                NamedNodeJson.of(member),
+                outcome.confirmed().isPresent(),
+                outcome.tried().stream().map(Endpoint::toString).toList(),
+                outcome.heard().stream().map(Endpoint::toString).toList()));
+    }
+
+    private Member otherMember(String node) {
+        Snapshot snapshot = agent.controlPlane().snapshot();
+        if (snapshot.standing() == Snapshot.Standing.REVOKED || snapshot.standing() == Snapshot.Standing.LEFT) {
+            throw new Problem(409, "this machine is no longer a member: it needs a new invite");
+        }
+        Member member = Views.find(snapshot, node);
+        if (member.id().equals(snapshot.self())) {
+            throw new Problem(409, member.name() + " is this machine: name the member that it should look for");
+        }
+        if (!member.status().isPresent() && member.status() != MemberStatus.DEAD) {
+            throw new Problem(409, member.name() + " is no longer a member: it needs a new invite");
+        }
+        return member;
+    }
+}
