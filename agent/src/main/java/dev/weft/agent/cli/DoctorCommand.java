@@ -21,9 +21,11 @@ import dev.weft.agent.firewall.Duties;
 import dev.weft.agent.http.ManualFiles;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.client.AgentNotRunningException;
+import dev.weft.agent.http.client.RefusedException;
 import dev.weft.agent.http.connection.SocketException;
 import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.MembersJson;
+import dev.weft.agent.http.json.RendezvousJson;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.ProcessRunner;
@@ -36,6 +38,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -198,6 +201,7 @@ final class DoctorCommand extends WeftCommand {
                     .map(KnownMember::of)
                     .toList();
             findings.addAll(doctor.ofRunning(status, others, duties, Version.text()));
+            suggestRendezvous(agent).ifPresent(findings::add);
         } catch (AgentNotRunningException e) {
             findings.addAll(ofStopped(doctor, config));
         } catch (SocketException e) {
@@ -205,6 +209,21 @@ final class DoctorCommand extends WeftCommand {
             findings.add(Check.found("agent", Code.NOT_PERMITTED, String.valueOf(e.getMessage())));
         }
         return findings;
+    }
+
+    private Optional<Check> suggestRendezvous(AgentClient agent) {
+        try {
+            return agent.get("/v1/rendezvous", RendezvousJson.class).suggested()
+                    ? Optional.of(Check.found(
+                            "internet",
+                            Code.NO_PUBLIC_MEMBER,
+                            "no member has a public address; machines in other networks need a forwarded port, or: "
+                                    + command() + " rendezvous on"))
+                    : Optional.empty();
+        } catch (RefusedException e) {
+            // The running agent is of an earlier version.
+            return Optional.empty();
+        }
     }
 
     private List<Check> ofStopped(Doctor doctor, AgentConfig config) {

@@ -346,6 +346,36 @@ public enum Code {
             Severity.NOTE,
             "The hosts file holds no names of this network.",
             "Start the agent, which writes them."),
+    NO_PUBLIC_MEMBER(
+            Symptom.MEMBERSHIP,
+            Severity.NOTE,
+            "No member announces a public address or a name, so machines in other networks cannot join or find the members.",
+            "Nothing is needed if all machines share a local network. Otherwise forward two UDP ports to one member and set its 'publicEndpoint', or have an owner run 'weft rendezvous on'."),
+
+    DHT_UNREACHABLE(
+            Symptom.MEMBERSHIP,
+            Severity.WARNING,
+            "The rendezvous is on and somebody is being looked for, but no node of the DHT answers.",
+            "Check this machine's IPv4 connection and resolver, and whether a firewall blocks UDP or BitTorrent. An owner can name other nodes with 'weft rendezvous on --bootstrap HOST:PORT'."),
+
+    OUTER_PORTS_UNKNOWN(
+            Symptom.MEMBERSHIP,
+            Severity.NOTE,
+            "The agent cannot learn at which ports its NAT shows it to others, so its records in the DHT hold only the endpoints that it announces.",
+            "Install nftables if it is missing. A machine behind a symmetric NAT needs a member with a public address or forwarded ports."),
+
+    INVITER_NOT_FOUND(
+            Symptom.MEMBERSHIP,
+            Severity.NOTE,
+            "This machine was given a token for the rendezvous, but has not found the inviter's record in the DHT.",
+            "Check that 'weft rendezvous' on the inviter lists the invite as published, and that the two clocks differ by less than an hour. Otherwise join again with a new invite."),
+
+    ANCHORS_GONE(
+            Symptom.MEMBERSHIP,
+            Severity.WARNING,
+            "All anchors of the rendezvous have left or were revoked, so the members no longer look for each other.",
+            "On an owner, name members that are usually on with 'weft rendezvous on MEMBER', or run 'weft rendezvous off'."),
+
     ENDPOINT_UNRESOLVED(
             Symptom.NAMES,
             Severity.WARNING,

@@ -1,0 +1,56 @@
+package dev.weft.agent.rendezvous;
+
+import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.encoding.CborReader;
+import dev.weft.controlplane.encoding.CborWriter;
+import dev.weft.controlplane.encoding.MalformedException;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.invite.Contact;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+
+/** Where a machine says that it is, best first. */
+record EndpointRecord(NodeId node, List<Endpoint> control, List<Endpoint> wireguard) {
+    static final int MAX_ENDPOINTS = 4;
+
+    /** All records have this size, so that it tells nothing about the machine. */
+    static final int BYTES = 256;
+
+    EndpointRecord {
+        control = control.stream().distinct().limit(MAX_ENDPOINTS).toList();
+        wireguard = wireguard.stream().distinct().limit(MAX_ENDPOINTS).toList();
+    }
+
+    /** The length of the fields, the fields, and padding that readers ignore. */
+    byte[] toBytes() {
+        byte[] fields = encode();
+        return ByteBuffer.allocate(BYTES).put((byte) fields.length).put(fields).array();
+    }
+
+    static EndpointRecord fromBytes(byte[] bytes) throws MalformedException {
+        if (bytes.length != BYTES) {
+            throw new MalformedException("a record of " + bytes.length + " bytes");
+        }
+        byte[] fields = Arrays.copyOfRange(bytes, 1, 1 + Byte.toUnsignedInt(bytes[0]));
+        return CborReader.read(fields, EndpointRecord::decode, EndpointRecord::encode);
+    }
+
+    private byte[] encode() {
+        return CborWriter.write(writer -> {
+            Contact.encodeEndpoints(writer.array(3).bytes(node.toBytes()), control);
+            Contact.encodeEndpoints(writer, wireguard);
+            writer.end();
+        });
+    }
+
+    private static EndpointRecord decode(CborReader reader) throws MalformedException {
+        reader.array(3);
+        EndpointRecord record = new EndpointRecord(
+                NodeId.fromBytes(reader.bytes(NodeId.BYTES)),
+                Contact.decodeEndpoints(reader, MAX_ENDPOINTS),
+                Contact.decodeEndpoints(reader, MAX_ENDPOINTS));
+        reader.end();
+        return record;
+    }
+}

@@ -1,0 +1,191 @@
+package dev.weft.agent.rendezvous;
+
+import dev.weft.agent.dht.DhtResult;
+import dev.weft.agent.endpoint.Candidates;
+import dev.weft.agent.endpoint.EndpointSource;
+import dev.weft.agent.endpoint.Search;
+import dev.weft.agent.finding.Code;
+import dev.weft.agent.finding.Health;
+import dev.weft.agent.nat.NatTraversal;
+import dev.weft.agent.nat.OuterEndpoints;
+import dev.weft.agent.os.Clock;
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.identity.BouncyCastleCrypto;
+import dev.weft.controlplane.identity.Crypto;
+import dev.weft.controlplane.identity.Entropy;
+import dev.weft.controlplane.identity.Invite;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.invite.Rendezvous;
+import dev.weft.controlplane.invite.RendezvousTicket;
+import dev.weft.controlplane.nodeplane.NodePlane;
+import dev.weft.controlplane.underlay.Underlay;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Drives the {@link Schedule}. It contacts nobody, and has no timer, while there is nobody to look for. */
+public final class RendezvousSource implements EndpointSource, RendezvousControl {
+    private static final Logger LOG = LoggerFactory.getLogger(RendezvousSource.class);
+
+    private final Crypto crypto = new BouncyCastleCrypto();
+    private final Schedule schedule = new Schedule(Entropy.secure());
+    private final ScheduledThreadPoolExecutor worker = new ScheduledThreadPoolExecutor(1, task -> {
+        Thread thread = new Thread(task, "rendezvous");
+        thread.setDaemon(true);
+        return thread;
+    });
+    private final Supplier<Snapshot> snapshot;
+    private final Partners partners;
+    private final NatTraversal nat;
+    private final Underlay underlay;
+    private final Health.Part findings;
+    private final Clock clock;
+
+    private volatile Runnable changed = () -> {};
+    private @Nullable DhtAccess dht;
+    private @Nullable ScheduledFuture<?> timer;
+    private boolean holdsPorts;
+    private List<EndpointRecord> expected = List.of();
+
+    public RendezvousSource(NodePlane plane, Path stateFolder, NatTraversal nat, Underlay underlay, Health health, Clock clock) {
+        this.snapshot = plane::snapshot;
+        this.partners = new Partners(plane, stateFolder, crypto, clock);
+        this.nat = nat;
+        this.underlay = underlay;
+        this.findings = health.register();
+        this.clock = clock;
+        worker.setRemoveOnCancelPolicy(true);
+    }
+
+    @Override
+    public void start(Runnable listener) {
+        changed = listener;
+    }
+
+    @Override
+    public RendezvousTicket ticket(Invite invite, Rendezvous rendezvous) {
+        RendezvousTicket ticket = new RendezvousTicket(partners.issued(invite), rendezvous.bootstrap());
+        changed.run();
+        return ticket;
+    }
+
+    @Override
+    public synchronized List<SearchJson> searches() {
+        return schedule.describe(partner -> partner.label(snapshot.get().view()), clock.monotonicMillis());
+    }
+
+    @Override
+    public synchronized Map<NodeId, Candidates> candidates(Search search) {
+        Partners.Wanted wanted = partners.wanted(search);
+        long now = clock.monotonicMillis();
+        if (!wanted.partners().isEmpty() && (dht == null || !dht.isFor(wanted.bootstrap()))) {
+            // Nothing is published in this DHT yet, and the nodes of a former one must not be asked any more.
+            schedule.want(List.of(), partners::mailbox, now);
+            releasePorts();
+            dht = new DhtAccess(wanted.bootstrap(), snapshot, underlay, crypto, clock);
+        }
+        schedule.want(wanted.partners(), partners::mailbox, now);
+        DhtAccess asked = schedule.isSearching(now) ? dht : null;
+        if (asked != null && !asked.reflectors().isEmpty()) {
+            holdsPorts = true;
+            nat.hold(asked::reflectors, changed);
+            expect(search);
+        } else {
+            releasePorts();
+        }
+        OuterEndpoints outer = nat.outer();
+        schedule.setOwn(ownRecord(search.snapshot(), outer), !outer.equals(OuterEndpoints.UNKNOWN), now);
+        if (timer != null) {
+            timer.cancel(false);
+        }
+        schedule.dueMillis().ifPresent(due -> timer = worker.schedule(this::lookUp, due - now, TimeUnit.MILLISECONDS));
+        report(search.snapshot(), wanted, asked == null ? "" : asked.problem(), outer);
+        return schedule.candidates(search.silent(), now);
+    }
+
+    private static EndpointRecord ownRecord(Snapshot snapshot, OuterEndpoints outer) {
+        Optional<Member> self = snapshot.view().member(snapshot.self());
+        return new EndpointRecord(
+                snapshot.self(),
+                Stream.concat(outer.control().stream(), self.stream().flatMap(own -> own.controlEndpoints().stream())).toList(),
+                Stream.concat(outer.wireguard().stream(), self.stream().flatMap(own -> own.endpoints().stream())).toList());
+    }
+
+    /** Opens the router for silent members, and for newcomers, whom the control plane cannot address yet. */
+    private void expect(Search search) {
+        List<EndpointRecord> records = schedule.found()
+                .filter(record -> search.silent().contains(record.node())
+                        || search.snapshot().view().member(record.node()).isEmpty())
+                .toList();
+        if (records.equals(expected)) {
+            return;
+        }
+        records.stream()
+                .filter(record -> !expected.contains(record))
+                .forEach(record -> LOG.atInfo()
+                        .addKeyValue("node", record.node().shortText())
+                        .addKeyValue("endpoints", record.control())
+                        .log("rendezvous.found"));
+        expected = records;
+        nat.expect(
+                records.stream().flatMap(record -> record.control().stream()).toList(),
+                records.stream().flatMap(record -> record.wireguard().stream()).toList());
+    }
+
+    private void releasePorts() {
+        if (holdsPorts) {
+            holdsPorts = false;
+            expected = List.of();
+            nat.release();
+        }
+    }
+
+    private void lookUp() {
+        List<Exchange.Task> tasks;
+        DhtAccess asked;
+        synchronized (this) {
+            tasks = schedule.begin(clock.monotonicMillis(), clock.epochSeconds());
+            asked = dht;
+        }
+        if (asked != null && !tasks.isEmpty()) {
+            List<DhtResult> results = asked.run(tasks.stream().map(Exchange.Task::request).toList());
+            synchronized (this) {
+                for (int i = 0; i < results.size(); i++) {
+                    tasks.get(i).done().accept(results.get(i), clock.monotonicMillis());
+                }
+            }
+        }
+        changed.run();
+    }
+
+    private void report(Snapshot current, Partners.Wanted wanted, String dhtProblem, OuterEndpoints outer) {
+        boolean missesInviter = current.standing() == Snapshot.Standing.JOINING
+                && searches().stream().anyMatch(search -> search.published() && search.found() == null);
+        boolean lacksAnchor = current.standing() == Snapshot.Standing.MEMBER
+                && Rendezvous.in(current.view()).filter(stated -> !stated.isAnchoredIn(current.view())).isPresent();
+        findings.set(List.of(
+                Code.DHT_UNREACHABLE.found(dhtProblem),
+                Code.OUTER_PORTS_UNKNOWN.found(dhtProblem.isEmpty() ? outer.problem() : ""),
+                Code.INVITER_NOT_FOUND.found(
+                        missesInviter
+                                ? "the inviter has no record in the DHT yet: its agent must run, and the invite must be open"
+                                : wanted.problem()),
+                Code.ANCHORS_GONE.found(
+                        lacksAnchor ? "no anchor of the rendezvous is a member any more: run 'weft rendezvous on MEMBER'" : "")));
+    }
+
+    @Override
+    public void close() {
+        worker.shutdownNow();
+    }
+}

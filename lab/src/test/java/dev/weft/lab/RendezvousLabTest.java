@@ -1,0 +1,216 @@
+package dev.weft.lab;
+
+import static dev.weft.lab.TwoHomes.BOTH;
+import static dev.weft.lab.TwoHomes.ELSEWHERE;
+import static dev.weft.lab.TwoHomes.FIRST;
+import static dev.weft.lab.TwoHomes.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.agent.rendezvous.RendezvousControl;
+import dev.weft.controlplane.identity.BouncyCastleCrypto;
+import dev.weft.controlplane.identity.Crypto;
+import dev.weft.controlplane.identity.IdentityKeys;
+import dev.weft.controlplane.identity.NetworkId;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.nodeplane.Enrolment;
+import dev.weft.lab.network.Uplink;
+import dev.weft.lab.process.Deadline;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/** Two homes meet through the lab's own DHT, and captures show what strangers get to see. */
+@Tag("lab")
+@SuppressWarnings("try") // the DHT only has to run
+class RendezvousLabTest {
+    private static final String NETWORK = "family-network";
+    private static final long WATCH_MILLIS = 30_000;
+
+    @Test
+    void twoHomesJoinWithinAMinute() throws IOException {
+        try (TwoHomes homes = new TwoHomes("homes", Uplink.EASY);
+                LabDht dht = new LabDht(homes.lab)) {
+            begin(homes);
+        }
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "lab.long", matches = "true")
+    void homesFollowEachOtherButStrangersAndTheRevokedDoNot() throws IOException, InterruptedException {
+        try (TwoHomes homes = new TwoHomes("follow", Uplink.EASY);
+                LabDht dht = new LabDht(homes.lab);
+                Capture first = new Capture(homes.lab, FIRST);
+                Capture second = new Capture(homes.lab, SECOND)) {
+            begin(homes);
+            moveWhileOff(homes);
+            revokedMemberLosesTrack(homes);
+            assertAnonymous(homes, Stream.concat(first.packets().stream(), second.packets().stream()).toList());
+
+            homes.sh(FIRST, "weft rendezvous off --yes");
+            homes.await(minute(), "the other home has switched off too", () -> !homes.rendezvous(SECOND).on());
+            homes.switchOff(List.of(FIRST));
+            int before = toDht(second.packets()).size();
+            Thread.sleep(WATCH_MILLIS);
+            assertThat(toDht(second.packets()).size()).isEqualTo(before);
+        }
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "lab.long", matches = "true")
+    void homesMeetThroughRoutersThatAcceptUnsolicitedPackets() throws IOException {
+        try (TwoHomes homes = new TwoHomes("accepting-homes", Uplink.ACCEPTING);
+                LabDht dht = new LabDht(homes.lab)) {
+            begin(homes);
+            moveWhileOff(homes);
+        }
+    }
+
+    /** An open invite and a silent member are what would start a search. */
+    @Test
+    @EnabledIfSystemProperty(named = "lab.long", matches = "true")
+    void defaultSettingsContactNoStranger() throws IOException, InterruptedException {
+        try (TwoHomes homes = new TwoHomes("no-stranger", Uplink.EASY);
+                Capture capture = new Capture(homes.lab, FIRST)) {
+            homes.sh(ELSEWHERE, "weft init");
+            homes.lab.start(List.of(ELSEWHERE));
+            homes.sh(FIRST, "weft join " + homes.sh(ELSEWHERE, "weft invite --admin"));
+            homes.lab.start(List.of(FIRST));
+            homes.await(minute(), "a ping with default settings", () -> homes.pingsByName(FIRST, ELSEWHERE));
+            assertThat(homes.sh(FIRST, "weft invite")).startsWith("weft1-");
+            homes.switchOff(List.of(ELSEWHERE));
+            Thread.sleep(WATCH_MILLIS);
+
+            List<Capture.Packet> packets = capture.packets();
+            Figures.report("packets with default settings, by destination: "
+                    + packets.stream().collect(Collectors.groupingBy(packet -> packet.to().getHostAddress(), Collectors.counting())));
+            assertThat(packets.stream().map(Capture.Packet::to).filter(to -> !isOnLan(to)).map(InetAddress::getHostAddress))
+                    .containsOnly("198.18.0." + ELSEWHERE);
+            assertThat(packets).as("questions for the public bootstrap nodes").noneMatch(packet -> packet.text().contains("torrent"));
+        }
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "lab.long", matches = "true")
+    void commandsSayWhatIsMissing() throws IOException {
+        try (TwoHomes homes = new TwoHomes("missing", Uplink.SYMMETRIC)) {
+            assertThat(homes.sh(FIRST, "weft init")).contains("no public address", "rendezvous on");
+            homes.lab.start(List.of(FIRST));
+            assertThat(homes.sh(FIRST, "weft doctor || true")).contains("[no-public-member]");
+            homes.sh(FIRST, "weft rendezvous on --yes --bootstrap " + LabDht.BOOTSTRAP);
+            String token = homes.sh(FIRST, "weft invite");
+            awaitFinding(homes, FIRST, "dht-unreachable");
+            homes.switchOff(List.of(FIRST));
+            try (LabDht dht = new LabDht(homes.lab)) {
+                homes.sh(SECOND, "weft join " + token);
+                homes.lab.start(List.of(SECOND));
+                awaitFinding(homes, SECOND, "inviter-not-found");
+                awaitFinding(homes, SECOND, "outer-ports-unknown");
+                homes.lab.start(List.of(FIRST));
+                homes.await(minute(), "an invite is served after a restart",
+                        () -> homes.rendezvous(FIRST).searches().stream().anyMatch(RendezvousControl.SearchJson::published));
+                Figures.report(homes.sh(SECOND, "weft status; weft rendezvous"));
+            }
+        }
+    }
+
+    private static void awaitFinding(TwoHomes homes, int node, String code) {
+        homes.await(minute(), code, () -> homes.sh(node, "sleep 1; weft status").contains("[" + code + "]"));
+    }
+
+    private static Deadline minute() {
+        return Deadline.of(Duration.ofMinutes(1));
+    }
+
+    private static void begin(TwoHomes homes) {
+        Deadline deadline = minute();
+        homes.sh(FIRST, "weft init --network " + NETWORK + " --rendezvous --bootstrap " + LabDht.BOOTSTRAP);
+        homes.lab.start(List.of(FIRST));
+        assertThat(homes.join(SECOND)).startsWith("weft4-");
+        homes.await(deadline, "init, invite, join and a ping by name", () -> homes.pingsByName(SECOND, FIRST));
+    }
+
+    private static void moveWhileOff(TwoHomes homes) {
+        homes.switchOff(BOTH);
+        homes.renumber();
+        homes.lab.start(BOTH);
+        homes.await(Deadline.of(Duration.ofMinutes(2)), "a ping between two new outer addresses", () -> homes.pingsByName(SECOND, FIRST));
+    }
+
+    /** It is off while it is revoked, so it goes on searching with all the keys that it ever had. */
+    private static void revokedMemberLosesTrack(TwoHomes homes) throws IOException, InterruptedException {
+        homes.join(ELSEWHERE);
+        homes.await(minute(), "a third member's ping", () -> homes.pingsByName(ELSEWHERE, FIRST));
+        homes.switchOff(List.of(ELSEWHERE));
+        homes.await(minute(), "a record for the third member", () -> homes.rendezvous(FIRST).searches().stream()
+                .anyMatch(search -> search.subject().equals("node" + ELSEWHERE) && search.published()));
+        homes.sh(FIRST, "weft revoke --yes node" + ELSEWHERE);
+        homes.await(minute(), "the revocation", () -> homes.mesh.allSee(BOTH, ELSEWHERE, "revoked"));
+        String former = homes.outerAddress(FIRST);
+        moveWhileOff(homes);
+        try (Capture capture = new Capture(homes.lab, ELSEWHERE)) {
+            homes.lab.start(List.of(ELSEWHERE));
+            homes.await(minute(), "the revoked member reads its last record", () -> homes.rendezvous(ELSEWHERE).searches().stream()
+                    .anyMatch(search -> search.published() && String.valueOf(search.found()).startsWith(former + ":")));
+            Thread.sleep(WATCH_MILLIS);
+            assertThat(capture.packets().stream().map(packet -> packet.to().getHostAddress()).distinct())
+                    .isNotEmpty()
+                    .doesNotContain(homes.outerAddress(FIRST), homes.outerAddress(SECOND));
+            assertThat(homes.rendezvous(ELSEWHERE).searches())
+                    .singleElement()
+                    .satisfies(search -> assertThat(search.found()).startsWith(former + ":"));
+        }
+        homes.switchOff(List.of(ELSEWHERE));
+    }
+
+    private static void assertAnonymous(TwoHomes homes, List<Capture.Packet> all) {
+        Crypto crypto = new BouncyCastleCrypto();
+        List<String> names = new ArrayList<>(List.of(NETWORK));
+        List<String> ids = new ArrayList<>();
+        for (int home : BOTH) {
+            Path state = homes.folder.node("node" + home).state();
+            NetworkId network = Enrolment.network(state).orElseThrow();
+            IdentityKeys keys = IdentityKeys.load(state);
+            PublicKey32 identity = crypto.signingPublicKey(keys.signing());
+            names.addAll(List.of("node" + home, network.shortText(), NodeId.of(identity).shortText()));
+            Stream.of(
+                            network.toBytes(),
+                            NodeId.of(identity).toBytes(),
+                            identity.toBytes(),
+                            crypto.agreementPublicKey(keys.control()).toBytes(),
+                            crypto.agreementPublicKey(keys.wireguard()).toBytes())
+                    .forEach(bytes -> ids.add(Capture.text(Arrays.copyOf(bytes, Long.BYTES))));
+        }
+        List<Capture.Packet> toDht = toDht(all);
+        assertThat(toDht).anyMatch(packet -> packet.text().contains("1:q3:put"));
+        assertThat(containing(toDht, ids) + containing(toDht, names)).isZero();
+        // Datagrams between members name their sender, which shows that the search would find an id.
+        assertThat(containing(all, ids)).isPositive();
+        Figures.report("none of %d packets to the DHT holds a name, an id or a key".formatted(toDht.size()));
+    }
+
+    private static long containing(List<Capture.Packet> packets, List<String> texts) {
+        return packets.stream().filter(packet -> texts.stream().anyMatch(packet.text()::contains)).count();
+    }
+
+    private static List<Capture.Packet> toDht(List<Capture.Packet> packets) {
+        return packets.stream().filter(packet -> packet.to().getHostAddress().matches("198\\.18\\.0\\.2[0-9]{2}")).toList();
+    }
+
+    private static boolean isOnLan(InetAddress address) {
+        return address.getHostAddress().startsWith(TwoHomes.lan(FIRST))
+                || address.getHostAddress().equals("255.255.255.255")
+                || address.isLinkLocalAddress()
+                || address.isMCLinkLocal()
+                || address.isMCSiteLocal();
+    }
+}
