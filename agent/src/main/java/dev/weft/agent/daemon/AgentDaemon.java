@@ -28,6 +28,7 @@ import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.plane.PlaneControl;
 import dev.weft.agent.portmap.PortMapKeeper;
 import dev.weft.agent.reconcile.Reconciler;
+import dev.weft.agent.rendezvous.RendezvousControl;
 import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.agent.rules.SignedRulesControl;
 import dev.weft.controlplane.ControlPlane;
@@ -103,6 +104,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
             PlaneControl planes,
             NameService names,
             EndpointHints hints,
+            Optional<RendezvousControl> rendezvous,
             RouteWatch routes,
             Path recoveryPhraseFile,
             Consumer<MetricsText> metrics) {}
@@ -305,6 +307,11 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     @Override
     public SignedRulesControl rules() {
         return new SignedRulesControl(controlPlane(), parts.reconciler(), parts.health());
+    }
+
+    @Override
+    public Optional<RendezvousControl> rendezvous() {
+        return parts.rendezvous();
     }
 
     @Override

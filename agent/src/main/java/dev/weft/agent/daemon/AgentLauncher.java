@@ -38,6 +38,7 @@ import dev.weft.agent.reconcile.LocalSettings;
 import dev.weft.agent.reconcile.ReconcilePass;
 import dev.weft.agent.reconcile.Reconciler;
 import dev.weft.agent.reconcile.SettingsRules;
+import dev.weft.agent.rendezvous.RendezvousSource;
 import dev.weft.agent.tcp.TcpTransport;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;
@@ -218,6 +219,7 @@ public final class AgentLauncher {
                 plane, config.planes(), paths.stateFolder(), uplink, () -> Instant.ofEpochSecond(clock.epochSeconds()));
         NatTraversal nat = new NatTraversal(config, uplink, keeper.planes()::snapshot);
         nat.prepare(plane.snapshot());
+        RendezvousSource rendezvous = new RendezvousSource(plane, paths.stateFolder(), nat, uplink, health, clock);
         return new AgentDaemon.Parts(
                 keeper.planes(),
                 facts -> start(keeper.planes(), config, facts),
@@ -240,10 +242,12 @@ public final class AgentLauncher {
                                 uplink::resolve,
                                 health)
                         .callingWith(plane::call)
+                        .with(rendezvous)
                         .with(new LanSource(plane, new Netlink()::links, config))
                         .withManual(new ManualSource(plane, uplink::resolve, clock))
                         .with(nat)
                         .with(new TcpTransport(plane, keeper.planes()::snapshot, config, uplink, health, clock)),
+                Optional.of(rendezvous),
                 new RouteWatch(new Netlink(), ProcessRunner.local(), config.interfaceName()),
                 paths.recoveryPhraseFile(),
                 text -> {

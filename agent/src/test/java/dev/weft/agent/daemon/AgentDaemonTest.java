@@ -110,6 +110,7 @@ class AgentDaemonTest {
                                 (stored, resolved) -> CompletableFuture.completedFuture(stored),
                                 host -> new InetAddress[0],
                                 health),
+                        Optional.empty(),
                         new RouteWatch(new Netlink(), ProcessRunner.local(), "weft-absent"),
                         Path.of("no-such-phrase"),
                         text -> {}),

@@ -104,6 +104,7 @@ class SecretsTest {
                                 (stored, resolved) -> CompletableFuture.completedFuture(stored),
                                 host -> new InetAddress[0],
                                 health),
+                        Optional.empty(),
                         new RouteWatch(new Netlink(), ProcessRunner.local(), "weft-absent"),
                         Path.of("no-such-phrase"),
                         text -> {}),
