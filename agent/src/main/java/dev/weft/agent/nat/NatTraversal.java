@@ -103,6 +103,11 @@ public final class NatTraversal implements AutoCloseable {
         expect(List.of(), List.of());
     }
 
+    /** Names the endpoints of the next {@link #expect} whose routers are known to be open for this machine. */
+    public synchronized void setOpened(List<Endpoint> endpoints) {
+        punching.setOpened(endpoints);
+    }
+
     public OuterEndpoints outer() {
         return outer;
     }

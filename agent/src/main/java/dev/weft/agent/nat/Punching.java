@@ -30,6 +30,7 @@ final class Punching {
     private final PunchSchedule schedule = new PunchSchedule();
     private final Predicate<Endpoint> leavesFromPrivateAddress;
     private Set<Flow> expected = Set.of();
+    private List<Endpoint> opened = List.of();
     private Optional<Endpoint> learned = Optional.empty();
     private long introducedMillis = Long.MIN_VALUE;
     private long publishedMillis = Long.MIN_VALUE;
@@ -49,6 +50,10 @@ final class Punching {
         expected = Stream.concat(Flow.across(Flow.Port.CONTROL, control), Flow.across(Flow.Port.WIREGUARD, wireguard))
                 .limit(PunchSchedule.MAX_FLOWS)
                 .collect(Collectors.toSet());
+    }
+
+    void setOpened(List<Endpoint> endpoints) {
+        opened = endpoints;
     }
 
     boolean isExpected(Flow flow) {
@@ -80,7 +85,7 @@ final class Punching {
         Set<Flow> ofLiveMembers = NatPeers.flows(snapshot, member -> !expected.isEmpty()).collect(Collectors.toSet());
         return schedule.at(
                 unanswered,
-                flow -> isExpected(flow) && !ofLiveMembers.contains(flow) ? isUnpublished : isArriving,
+                flow -> isExpected(flow) && !ofLiveMembers.contains(flow) ? (isUnpublished && !opened.contains(flow.to())) : isArriving,
                 this::isExpected,
                 epochSeconds);
     }

@@ -10,8 +10,13 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 
-/** Where a machine says that it is, best first. */
-record EndpointRecord(NodeId node, List<Endpoint> control, List<Endpoint> wireguard) {
+/**
+ * Where a machine says that it is, best first.
+ *
+ * @param awaited the first control endpoint in the record that it has read, if any. Its router is open for that
+ *     record's writer, who therefore need not hold back
+ */
+record EndpointRecord(NodeId node, List<Endpoint> control, List<Endpoint> wireguard, List<Endpoint> awaited) {
     static final int MAX_ENDPOINTS = 4;
 
     /** All records have this size, so that it tells nothing about the machine. */
@@ -20,6 +25,15 @@ record EndpointRecord(NodeId node, List<Endpoint> control, List<Endpoint> wiregu
     EndpointRecord {
         control = control.stream().distinct().limit(MAX_ENDPOINTS).toList();
         wireguard = wireguard.stream().distinct().limit(MAX_ENDPOINTS).toList();
+        awaited = awaited.stream().limit(1).toList();
+    }
+
+    EndpointRecord(NodeId node, List<Endpoint> control, List<Endpoint> wireguard) {
+        this(node, control, wireguard, List.of());
+    }
+
+    EndpointRecord awaiting(EndpointRecord other) {
+        return new EndpointRecord(node, control, wireguard, other.control);
     }
 
     /** The length of the fields, the fields, and padding that readers ignore. */
@@ -38,18 +52,20 @@ record EndpointRecord(NodeId node, List<Endpoint> control, List<Endpoint> wiregu
 
     private byte[] encode() {
         return CborWriter.write(writer -> {
-            Contact.encodeEndpoints(writer.array(3).bytes(node.toBytes()), control);
+            Contact.encodeEndpoints(writer.array(4).bytes(node.toBytes()), control);
             Contact.encodeEndpoints(writer, wireguard);
+            Contact.encodeEndpoints(writer, awaited);
             writer.end();
         });
     }
 
     private static EndpointRecord decode(CborReader reader) throws MalformedException {
-        reader.array(3);
+        reader.array(4);
         EndpointRecord record = new EndpointRecord(
                 NodeId.fromBytes(reader.bytes(NodeId.BYTES)),
                 Contact.decodeEndpoints(reader, MAX_ENDPOINTS),
-                Contact.decodeEndpoints(reader, MAX_ENDPOINTS));
+                Contact.decodeEndpoints(reader, MAX_ENDPOINTS),
+                Contact.decodeEndpoints(reader, 1));
         reader.end();
         return record;
     }

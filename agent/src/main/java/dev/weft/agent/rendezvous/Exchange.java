@@ -73,7 +73,11 @@ final class Exchange {
     }
 
     boolean hasPublished(@Nullable EndpointRecord own) {
-        return own != null && own.equals(published);
+        return own != null && reply(own).equals(published);
+    }
+
+    private EndpointRecord reply(EndpointRecord own) {
+        return found.isEmpty() ? own : own.awaiting(found().get(found.size() - 1).record());
     }
 
     /** The newest last. */
@@ -98,8 +102,9 @@ final class Exchange {
         List<Task> tasks = new ArrayList<>();
         if (own != null && !(hasPublished(own) && isFresh(epochSeconds))) {
             sequence = Math.max(sequence + 1, epochSeconds);
-            DhtItem item = mailbox.seal(own, mailbox.day(epochSeconds), sequence, random);
-            tasks.add(new Task(DhtRequest.put(item), (result, at) -> stored(own, item, result, epochSeconds)));
+            EndpointRecord record = reply(own);
+            DhtItem item = mailbox.seal(record, mailbox.day(epochSeconds), sequence, random);
+            tasks.add(new Task(DhtRequest.put(item), (result, at) -> stored(record, item, result, epochSeconds)));
         }
         for (long day : mailbox.daysToRead(epochSeconds)) {
             tasks.add(new Task(
@@ -138,7 +143,12 @@ final class Exchange {
         if (old != null && old.sequence() >= item.sequence()) {
             return;
         }
-        long urgentUntil = old != null && old.record().equals(record) ? old.urgentUntilMillis() : nowMillis + URGENT_MILLIS;
+        long urgentUntil = nowMillis + URGENT_MILLIS;
+        if (old != null && old.record().equals(record)) {
+            urgentUntil = old.urgentUntilMillis();
+        } else {
+            dueMillis = Math.min(dueMillis, nowMillis + MIN_GAP_MILLIS);
+        }
         found.remove(record.node());
         found.put(record.node(), new Found(record, item.sequence(), urgentUntil));
         if (found.size() > MAX_FOUND) {

@@ -56,6 +56,7 @@ public final class RendezvousSource implements EndpointSource, RendezvousControl
     private @Nullable ScheduledFuture<?> timer;
     private boolean holdsPorts;
     private List<EndpointRecord> expected = List.of();
+    private OuterEndpoints expectedAt = OuterEndpoints.UNKNOWN;
 
     public RendezvousSource(NodePlane plane, Path stateFolder, NatTraversal nat, Underlay underlay, Health health, Clock clock) {
         this.snapshot = plane::snapshot;
@@ -127,16 +128,22 @@ public final class RendezvousSource implements EndpointSource, RendezvousControl
                 .filter(record -> search.silent().contains(record.node())
                         || search.snapshot().view().member(record.node()).isEmpty())
                 .toList();
-        if (records.equals(expected)) {
+        OuterEndpoints outer = nat.outer();
+        if (records.equals(expected) && outer.equals(expectedAt)) {
             return;
         }
         records.stream()
-                .filter(record -> !expected.contains(record))
+                .filter(record -> expected.stream().noneMatch(old -> old.control().equals(record.control())))
                 .forEach(record -> LOG.atInfo()
                         .addKeyValue("node", record.node().shortText())
                         .addKeyValue("endpoints", record.control())
                         .log("rendezvous.found"));
         expected = records;
+        expectedAt = outer;
+        nat.setOpened(records.stream()
+                .filter(record -> outer.control().filter(record.awaited()::contains).isPresent())
+                .flatMap(record -> Stream.concat(record.control().stream(), record.wireguard().stream()))
+                .toList());
         nat.expect(
                 records.stream().flatMap(record -> record.control().stream()).toList(),
                 records.stream().flatMap(record -> record.wireguard().stream()).toList());

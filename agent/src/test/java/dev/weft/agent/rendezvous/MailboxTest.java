@@ -72,7 +72,7 @@ class MailboxTest {
     @Test
     void theLargestRecordHasTheSizeOfTheSmallest() {
         List<Endpoint> many = IntStream.range(1, 9).mapToObj(i -> Endpoint.parse("[2001:db8::" + i + "]:65535")).toList();
-        EndpointRecord largest = new EndpointRecord(record.node(), many, many);
+        EndpointRecord largest = new EndpointRecord(record.node(), many, many, many);
         byte[] value = between(writer, reader).seal(largest, DAY, 1, random).value();
         assertThat(value).hasSameSizeAs(item.value());
         assertThat(between(reader, writer).open(value, DAY)).contains(largest);

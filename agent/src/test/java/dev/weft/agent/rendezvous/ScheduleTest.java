@@ -111,6 +111,13 @@ class ScheduleTest {
     }
 
     @Test
+    void eachSideLearnsThatItIsAwaited() {
+        run(10, anchor, laptop);
+        assertThat(anchor.schedule.found()).flatMap(EndpointRecord::awaited).extracting(Endpoint::port).containsExactly(1);
+        assertThat(laptop.schedule.found()).flatMap(EndpointRecord::awaited).extracting(Endpoint::port).containsExactly(2);
+    }
+
+    @Test
     void ownMoveIsPublishedAtOnceAndRenewsTheUrgency() {
         run(HOUR, anchor, laptop);
         assertThat(laptop.candidatesOf(1).isUrgent()).isFalse();
