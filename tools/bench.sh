@@ -20,6 +20,8 @@ Usage: ./run bench NAME [OPTION…]
   fleet [--nodes 10,100] [--parts rest,join,kill,split,restart] [--settle 180] [--rest 60] [--earlier] [--json FILE]
                   a large mesh of whole agents: coming up, rest, a join, a kill, a split, a restart of all; beside Serf if that is here,
                   and with --earlier beside version 0.3
+  waiting [--nodes 4] [--cases up,half,offline,metered] [--settle 180] [--rest 80] [--runs 3] [--beside FILE] [--json FILE]
+                  traffic, CPU and wake-ups of idle agents: all up, half switched off, without a network, and metered; beside Serf
   strain [--only starved|far] [--minutes 10] [--json FILE]
                   whether agents stay calm with a tenth of the CPU, and with 300 ms and packet loss between them
   scale [--nodes 100,1000] [--loss 0,20] [--faults | --soak] [--json FILE]
@@ -59,6 +61,7 @@ bench() {
         commands) class=dev.weft.bench.lab.CommandBench ;;
         membership) class=dev.weft.bench.membership.MembershipBench ;;
         fleet) class=dev.weft.bench.fleet.FleetBench ;;
+        waiting) class=dev.weft.bench.fleet.WaitingBench ;;
         strain) class=dev.weft.bench.fleet.StrainBench ;;
         reconcile) class=dev.weft.bench.reconcile.ReconcileBench ;;
         agent) class=dev.weft.bench.lab.AgentBench ;;

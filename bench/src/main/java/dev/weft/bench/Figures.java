@@ -54,6 +54,14 @@ public final class Figures {
         return TextTable.aligned(lines);
     }
 
+    /** Formats the figures as a text table with the range of each. */
+    public List<String> tableOfRanges() {
+        List<List<String>> lines = new ArrayList<>();
+        lines.add(List.of("", "median (range)"));
+        rows.values().forEach(row -> lines.add(List.of(row.words(), row.series().textWithRange(row.decimals()))));
+        return TextTable.aligned(lines);
+    }
+
     private static String limit(Row row) {
         Double limit = row.limit();
         if (limit == null) {

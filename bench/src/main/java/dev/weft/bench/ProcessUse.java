@@ -2,9 +2,12 @@ package dev.weft.bench;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Reads process and loopback interface statistics from {@code /proc}. */
 public final class ProcessUse {
@@ -72,6 +75,23 @@ public final class ProcessUse {
         return (int) number("Threads:", lines("/proc/" + pid + "/status"));
     }
 
+    /** How often each thread has gone to sleep, and so had to be woken. */
+    public static Map<String, Long> wakeUpsByThread(long pid) {
+        Map<String, Long> counts = new HashMap<>();
+        try (DirectoryStream<Path> threads = Files.newDirectoryStream(Path.of("/proc/" + pid + "/task"))) {
+            for (Path thread : threads) {
+                try {
+                    counts.put(thread.toString(), number("voluntary_ctxt_switches:", lines(thread + "/status")));
+                } catch (UncheckedIOException e) {
+                    // The thread has just ended.
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot list the threads of process " + pid, e);
+        }
+        return counts;
+    }
+
     private static long number(String name, List<String> status) {
         return status.stream()
                 .filter(line -> line.startsWith(name))
@@ -91,6 +111,10 @@ public final class ProcessUse {
     /** What an interface in this process's network namespace has sent, with link-layer headers. */
     public static long sentBytes(long pid, String device) {
         return deviceCounter(pid, device, 9);
+    }
+
+    public static long receivedBytes(long pid, String device) {
+        return deviceCounter(pid, device, 1);
     }
 
     public static long sentPackets(long pid, String device) {

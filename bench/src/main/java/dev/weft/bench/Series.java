@@ -68,6 +68,12 @@ public final class Series {
                 : number(median(), decimals) + " (worst " + number(worst(), decimals) + ")";
     }
 
+    /** {@code 0.41 (0.38 to 0.93)}. */
+    public String textWithRange(int decimals) {
+        OptionalDouble least = values.stream().mapToDouble(Double::doubleValue).min();
+        return "%s (%s to %s)".formatted(number(median(), decimals), number(least, decimals), number(worst(), decimals));
+    }
+
     private static String number(OptionalDouble value, int decimals) {
         return value.isPresent() ? String.format(Locale.ROOT, "%." + decimals + "f", value.getAsDouble()) : "never";
     }

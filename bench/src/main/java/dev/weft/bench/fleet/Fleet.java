@@ -9,6 +9,7 @@ import dev.weft.lab.process.Deadline;
 import dev.weft.lab.process.GrowingLog;
 import dev.weft.lab.process.LabException;
 import dev.weft.lab.process.LabFolder;
+import dev.weft.lab.process.Launcher;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,8 @@ import java.util.stream.LongStream;
 
 /** One program on each host of a lab. It is watched through its logs, since asking would add to its load. */
 abstract class Fleet implements AutoCloseable {
+    static final String LAB_NAME = "bench";
+
     private static final Duration LIMIT = Duration.ofMinutes(15);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
@@ -27,8 +30,8 @@ abstract class Fleet implements AutoCloseable {
     protected final Beliefs beliefs = new Beliefs();
     private final Map<Integer, GrowingLog> logs = new TreeMap<>();
 
-    Fleet(int hosts) {
-        lab = LabUp.bareHosts(LabFolder.of("bench"), hosts, line -> {});
+    Fleet(String labName, int hosts, Launcher launcher) {
+        lab = LabUp.bareHosts(LabFolder.of(labName), hosts, line -> {}).runBy(launcher);
         numbers(1, hosts)
                 .forEach(number -> logs.put(
                         number,
@@ -108,6 +111,10 @@ abstract class Fleet implements AutoCloseable {
     /** All that these nodes have put on the wire, with Ethernet headers and ARP. */
     final long sentBytes(List<Integer> nodes) {
         return hostPids(nodes).map(pid -> ProcessUse.sentBytes(pid, "eth0")).sum();
+    }
+
+    final long receivedBytes(List<Integer> nodes) {
+        return hostPids(nodes).map(pid -> ProcessUse.receivedBytes(pid, "eth0")).sum();
     }
 
     final long sentPackets(List<Integer> nodes) {

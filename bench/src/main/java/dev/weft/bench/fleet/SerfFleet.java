@@ -5,6 +5,7 @@ import dev.weft.lab.network.LabState;
 import dev.weft.lab.network.Namespaces;
 import dev.weft.lab.process.Deadline;
 import dev.weft.lab.process.LabTool;
+import dev.weft.lab.process.Launcher;
 import dev.weft.lab.process.ProcessMark;
 import dev.weft.lab.process.ProcessTable;
 import java.time.Duration;
@@ -24,7 +25,11 @@ final class SerfFleet extends Fleet {
     private final Map<Integer, ProcessMark> processes = new TreeMap<>();
 
     SerfFleet(int hosts) {
-        super(hosts);
+        this(LAB_NAME, hosts);
+    }
+
+    SerfFleet(String labName, int hosts) {
+        super(labName, hosts, Launcher.find());
     }
 
     static boolean isInstalled() {

@@ -6,6 +6,7 @@ import dev.weft.lab.MeshStart;
 import dev.weft.lab.network.LabState;
 import dev.weft.lab.process.Deadline;
 import dev.weft.lab.process.LabException;
+import dev.weft.lab.process.Launcher;
 import dev.weft.lab.process.ProcessMark;
 import dev.weft.lab.process.ProcessTable;
 import dev.weft.program.log.LogfmtPairs;
@@ -30,7 +31,11 @@ class WeftFleet extends Fleet {
     private final Map<String, Long> lastMillis = new HashMap<>();
 
     WeftFleet(int hosts) {
-        super(hosts);
+        this(LAB_NAME, hosts, Launcher.find());
+    }
+
+    WeftFleet(String labName, int hosts, Launcher launcher) {
+        super(labName, hosts, launcher);
     }
 
     @Override
