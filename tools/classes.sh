@@ -79,5 +79,10 @@ record_all() { # weft, weft-chat, folder: inside namespaces of its own, which en
     "$weft" lab stop node2
     JDK_JAVA_OPTIONS="-XX:DumpLoadedClassList=$folder/%p" "$weft" lab start node2
     sleep 3
+    # When a split heals, all members are busy at once, and should not have classes to load as well.
+    "$weft" lab partition node1
+    sleep 20
+    "$weft" lab heal
+    sleep 10
     "$weft" lab down
 }
