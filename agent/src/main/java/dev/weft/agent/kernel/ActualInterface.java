@@ -6,11 +6,12 @@ import dev.weft.agent.wireguard.PeerState;
 import dev.weft.agent.wireguard.WireGuardState;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.PublicKey32;
-import java.util.Arrays;
+import java.util.Iterator;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -75,13 +76,18 @@ public record ActualInterface(
                 && routes.equals(other.routes);
     }
 
-    boolean isSameAs(ActualInterface other) {
+    boolean isSameAs(ActualInterface other, BiPredicate<PeerState, PeerState> isSamePeer) {
+        Iterator<PeerState> others = other.peers().values().iterator();
+        for (PeerState peer : peers().values()) {
+            if (!others.hasNext() || !isSamePeer.test(peer, others.next())) {
+                return false;
+            }
+        }
         return hasSameLink(other)
                 && publicKey().equals(other.publicKey())
                 && listenPort() == other.listenPort()
                 && failure.equals(other.failure)
-                && Arrays.equals(
-                        peers().values().toArray(), other.peers().values().toArray());
+                && !others.hasNext();
     }
 
     public boolean hasHandshake(PublicKey32 key) {

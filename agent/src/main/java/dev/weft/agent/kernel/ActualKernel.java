@@ -3,9 +3,11 @@ package dev.weft.agent.kernel;
 import dev.weft.agent.os.network.Ipv4Settings;
 import dev.weft.agent.os.network.Rule;
 import dev.weft.agent.os.network.TableRoute;
+import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.identity.IpPrefix;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 
@@ -44,10 +46,13 @@ public record ActualKernel(
         return tables.getOrDefault(name, "");
     }
 
-    /** Whether nothing differs, not even a counter. Much faster than {@link #equals} with hundreds of peers. */
-    public boolean isSameAs(ActualKernel other) {
+    /**
+     * Whether nothing differs but the byte counters of one interface's peers. Much faster than {@link #equals} with
+     * hundreds of peers.
+     */
+    public boolean differsOnlyInTraffic(ActualKernel other, String interfaceName) {
         return interfaces.keySet().equals(other.interfaces.keySet())
-                && interfaces.keySet().stream().allMatch(name -> of(name).isSameAs(other.of(name)))
+                && interfaces.keySet().stream().allMatch(name -> of(name).isSameAs(other.of(name), name.equals(interfaceName) ? PeerState::differsOnlyInTraffic : Objects::equals))
                 && tables.equals(other.tables)
                 && routing.equals(other.routing)
                 && bootAddresses.equals(other.bootAddresses);

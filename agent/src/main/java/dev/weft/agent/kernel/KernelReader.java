@@ -36,6 +36,7 @@ public final class KernelReader {
     private final Map<String, InterfaceReader> interfaces = new HashMap<>();
 
     private volatile boolean hasChanged = true;
+    private volatile boolean mayHaveLostRoutes;
     private ActualKernel.@Nullable Routing routing;
     private long readMillis;
     private List<IpPrefix> bootAddresses = List.of();
@@ -58,6 +59,11 @@ public final class KernelReader {
         hasChanged = true;
     }
 
+    /** Takes a change outside the mesh interface, which is how the kernel reports one of an unreachable route. */
+    public void invalidateRoutes() {
+        mayHaveLostRoutes = true;
+    }
+
     /**
      * Reads the kernel. On a plain member, links and routes are read again only if they may have changed. Changes to
      * rules and settings produce no event, so a machine that has any is read whole.
@@ -67,12 +73,13 @@ public final class KernelReader {
         boolean isWhole = known == null
                 || hasChanged
                 || !known.rules().isEmpty()
-                || !known.routes().isEmpty()
+                || known.routes().stream().anyMatch(route -> mayHaveLostRoutes || !route.isUnreachable())
                 || time.monotonicMillis() - readMillis >= MAX_AGE_MILLIS;
         boolean readsLoopback = known == null || hasChanged;
         if (isWhole) {
             routing = null;
             hasChanged = false;
+            mayHaveLostRoutes = false;
             readMillis = time.monotonicMillis();
         }
         Map<String, ActualInterface> found = new TreeMap<>();

@@ -123,6 +123,7 @@ public final class ReconcilePass {
             reader.invalidate();
         }
         if (!isOfMesh || change.isLost()) {
+            reader.invalidateRoutes();
             underlay.changed();
         }
         return isOfMesh;
@@ -192,13 +193,13 @@ public final class ReconcilePass {
         return !Derivation.isUnknown(snapshot)
                 && (before == null
                         || inputs.follow(snapshot)
-                        || !isStillWanted(before, snapshot, before.actual())
+                        || !isStillWanted(before, snapshot)
                         || !enforcement.isUpToDate(snapshot.view())
                         || !snapshot.reach().silent().isEmpty());
     }
 
-    private boolean isStillWanted(PassResult before, Snapshot snapshot, ActualKernel actual) {
-        DesiredState now = derive(snapshot, actual, withoutTable());
+    private boolean isStillWanted(PassResult before, Snapshot snapshot) {
+        DesiredState now = derive(snapshot, before.actual(), withoutTable());
         return now.kernel().equals(before.desired().kernel())
                 && now.routing().topology().equals(before.desired().routing().topology());
     }
@@ -236,9 +237,14 @@ public final class ReconcilePass {
             guard.check(snapshot, settledLink);
             inputs.follow(snapshot);
             PassResult previous = last;
-            result = previous != null && canSkipPeerPlanning(previous, snapshot, before)
-                    ? previous
-                    : reconcile(snapshot, before);
+            if (previous == null || !isNothingToPlan(previous, snapshot, before)) {
+                result = reconcile(snapshot, before);
+            } else if (status.needsUpdates()) {
+                result = previous;
+            } else {
+                log.worked();
+                return;
+            }
         } catch (RuntimeException e) {
             status.interrupted(String.valueOf(e.getMessage()));
             throw e;
@@ -264,14 +270,14 @@ public final class ReconcilePass {
         log.worked();
     }
 
-    /** Whether there is nothing to plan, which is most of a pass's work in a large mesh. */
-    @SuppressWarnings("ReferenceEquality") // a snapshot that is merely equal may as well get a whole pass
-    private boolean canSkipPeerPlanning(PassResult before, Snapshot snapshot, ActualKernel actual) {
-        return snapshot == before.desired().routing().inputs().snapshot()
-                && before.failures().isEmpty()
-                && actual.isSameAs(before.actual())
-                && isStillWanted(before, snapshot, actual)
-                && tunnels.staysSteady();
+    /** Whether the last pass's result still holds, as it does in nearly every poll. */
+    @SuppressWarnings("ReferenceEquality") // a state that is merely equal may as well get a whole pass
+    private boolean isNothingToPlan(PassResult before, Snapshot snapshot, ActualKernel actual) {
+        return before.failures().isEmpty()
+                && actual.differsOnlyInTraffic(before.actual(), interfaceName)
+                && derive(snapshot, actual, withoutTable()) == before.desired()
+                && tunnels.staysSteady(
+                        snapshot.view(), before.desired().mesh(), actual.of(interfaceName).peers());
     }
 
     private PassResult reconcile(Snapshot snapshot, ActualKernel found) {

@@ -38,6 +38,7 @@ final class StatusKeeper {
     private final Health.Part interrupted;
     private final DropWatch drops = new DropWatch();
     private volatile InterfaceStatus status;
+    private boolean needsUpdates = true;
 
     StatusKeeper(Machine machine, Health health, boolean hasOwnRules, Clock clock) {
         this.machine = machine;
@@ -68,11 +69,18 @@ final class StatusKeeper {
 
     /** A pass has ended before it could read anything back. */
     void interrupted(String reason) {
+        needsUpdates = true;
         interrupted.set(List.of(Code.INTERFACE_BROKEN.found(reason)));
+    }
+
+    /** Whether the same result may give other findings next time, because packets are counted or a failure may end. */
+    boolean needsUpdates() {
+        return needsUpdates;
     }
 
     /** @param fileFailures why files of the state folder cannot be read or written; empty texts count as none */
     void update(PassResult result, Enforcement enforcement, StandingWish wish, List<String> fileFailures) {
+        needsUpdates = true;
         RoutingReport routing = new RoutingReport(result, dropped(result));
         List<Finding> findings = new ArrayList<>();
         findings.add(Code.INTERFACE_BROKEN.found(result.failures().getOrDefault(Feature.MESH, "")));
@@ -98,14 +106,21 @@ final class StatusKeeper {
                 collision.announced());
         readBack.set(findings).forEach(finding -> log(finding, result));
         interrupted.clear();
+        needsUpdates = !countingTables(result).isEmpty()
+                || result.desired().routing().topology().forwards()
+                || !fileFailures.stream().allMatch(String::isEmpty);
+    }
+
+    private static List<String> countingTables(PassResult result) {
+        Footprint names = result.desired().routing().names();
+        return Stream.of(names.routingTable(), names.relayTable())
+                .filter(result.actual().tables()::containsKey)
+                .toList();
     }
 
     private List<Flow.Counted> dropped(PassResult result) {
-        Footprint names = result.desired().routing().names();
         Map<String, Long> counters = new HashMap<>();
-        Stream.of(names.routingTable(), names.relayTable())
-                .filter(result.actual().tables()::containsKey)
-                .forEach(table -> counters.putAll(machine.filterCounters(table)));
+        countingTables(result).forEach(table -> counters.putAll(machine.filterCounters(table)));
         return drops.update(
                 counters,
                 counters.isEmpty() ? OptionalInt.empty() : machine.filterGeneration(),

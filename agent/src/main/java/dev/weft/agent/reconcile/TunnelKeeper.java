@@ -42,6 +42,7 @@ import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.routing.OfferedRoute;
 import java.net.InetAddress;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -64,7 +65,7 @@ import org.jspecify.annotations.Nullable;
  * be recreated. It goes by WireGuard's counters, and tells the control plane what it sees.
  */
 final class TunnelKeeper {
-    /** How long tunnels that are idle or well are left alone while no counter moves. */
+    /** How long tunnels that are idle, well or silent go without a whole pass. */
     private static final long MAX_STEADY_MILLIS = 30_000;
 
     /** An older session is about to become overdue, or to expire. */
@@ -112,6 +113,10 @@ final class TunnelKeeper {
     private @Nullable Snapshot followed;
     private long followedMillis;
     private long steadyUntilMillis = Long.MIN_VALUE;
+    /** The peers as the last pass or poll saw them. */
+    private Map<PublicKey32, PeerState> counted = Map.of();
+    /** The peers of silent members, for which there is nothing to do but try their endpoints in turn. */
+    private final Set<PublicKey32> awaited = new HashSet<>();
 
     /** The members that were silent in the last pass. */
     private Set<NodeId> wereSilent = Set.of();
@@ -397,10 +402,14 @@ final class TunnelKeeper {
         directTries.run(view, desired, peers);
         long seconds = clock.epochSeconds();
         long millis = clock.monotonicMillis();
+        counted = peers;
+        awaited.clear();
         long steadyMillis = watch.isEmpty() && !isOverTcp && !hasStandby ? MAX_STEADY_MILLIS : 0;
         for (Member member : view.members()) {
             PeerState peer = peers.get(member.wireguardKey());
-            if (peer != null && !idle.idle().contains(peer.key())) {
+            if (peer != null && isAwaited(member, peer)) {
+                awaited.add(peer.key());
+            } else if (peer != null && !idle.idle().contains(peer.key())) {
                 boolean isWell = member.status() != MemberStatus.DEAD
                         && quiet.unansweredMillis(peer.key(), millis) == 0
                         && !RelayPorts.isNested(peer, view);
@@ -409,6 +418,10 @@ final class TunnelKeeper {
             }
         }
         steadyUntilMillis = millis + Math.max(0, steadyMillis);
+    }
+
+    private boolean isAwaited(Member member, PeerState peer) {
+        return wereSilent.contains(member.id()) && !peer.hasHandshake() && !idle.isOnDemand(peer.key());
     }
 
     /** A peer lacks its IPv4 address if another network of this machine has taken that. */
@@ -427,14 +440,47 @@ final class TunnelKeeper {
         steadyUntilMillis = Long.MIN_VALUE;
     }
 
-    /** Whether no tunnel needs anything as long as no counter moves, and if so, notes that none has. */
-    boolean staysSteady() {
+    /**
+     * Takes the counters, and returns whether no tunnel needs a pass.
+     *
+     * @param peers differ only in their counters from those of the last pass
+     */
+    boolean staysSteady(View view, DesiredInterface desired, SortedMap<PublicKey32, PeerState> peers) {
         long millis = clock.monotonicMillis();
         if (millis >= steadyUntilMillis || mover.isDue()) {
             return false;
         }
-        quiet.unchanged(millis);
+        for (PublicKey32 key : awaited) {
+            DesiredPeer wanted = desired.peers().get(key);
+            PeerState present = peers.get(key);
+            if (wanted == null || present == null || nextEndpoint(wanted, present, view, desired).isPresent()) {
+                return false;
+            }
+        }
+        List<PeerState> used = peers.values().stream()
+                .filter(peer -> !Objects.equals(peer, counted.get(peer.key())))
+                .toList();
+        if (used.isEmpty()) {
+            quiet.unchanged(millis);
+            return true;
+        }
+        quiet.observe(peers, millis);
+        if (!used.stream().allMatch(peer -> hasUsualTraffic(peer, millis))) {
+            return false;
+        }
+        counted = peers;
+        idle.observe(peers, clock.epochSeconds(), millis);
+        report(view, desired, peers);
         return true;
+    }
+
+    /** Whether a silent peer has stayed silent, or one with a session has answered. */
+    private boolean hasUsualTraffic(PeerState peer, long millis) {
+        return awaited.contains(peer.key())
+                ? peer.receivedBytes() == Objects.requireNonNull(counted.get(peer.key())).receivedBytes()
+                : peer.hasSession(clock.epochSeconds())
+                        && !idle.idle().contains(peer.key())
+                        && quiet.unansweredMillis(peer.key(), millis) == 0;
     }
 
     private void report(View view, DesiredInterface desired, SortedMap<PublicKey32, PeerState> peers) {

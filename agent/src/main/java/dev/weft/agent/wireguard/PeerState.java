@@ -57,6 +57,15 @@ public record PeerState(
         return bytes % INITIATION_BYTES == 0 && bytes <= MAX_INITIATIONS * INITIATION_BYTES;
     }
 
+    /** Whether everything but the byte counters is equal. */
+    public boolean differsOnlyInTraffic(PeerState other) {
+        return key.equals(other.key)
+                && endpoint.equals(other.endpoint)
+                && allowedIps.equals(other.allowedIps)
+                && latestHandshakeSeconds == other.latestHandshakeSeconds
+                && keepaliveSeconds == other.keepaliveSeconds;
+    }
+
     public boolean hasHandshake() {
         return latestHandshakeSeconds > 0;
     }

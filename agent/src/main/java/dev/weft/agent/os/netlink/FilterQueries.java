@@ -35,10 +35,11 @@ final class FilterQueries {
     private static final byte FAMILY_INET = 1;
     private static final int ATTRIBUTE_HEADER_BYTES = 4;
 
-    private FilterQueries() {}
+    /** Kept open, because every poll asks for the generation, and opening costs more than asking. */
+    private @Nullable NetlinkSocket socket;
 
     /** The number that every change increments; empty if the kernel does not report it. */
-    static OptionalInt generation() {
+    OptionalInt generation() {
         return ask(GET_GENERATION, REQUEST_AND_ACKNOWLEDGE, new byte[0]).stream()
                 .flatMap(answer -> number(answer.get(GENERATION_NUMBER), Integer.BYTES).stream())
                 .mapToInt(number -> number.getInt(0))
@@ -46,14 +47,14 @@ final class FilterQueries {
     }
 
     /** The names of the tables of the family {@code inet}. */
-    static Set<String> tables() {
+    Set<String> tables() {
         return ask(GET_TABLE, REQUEST_AND_DUMP, new byte[0]).stream()
                 .flatMap(table -> NetlinkMessage.text(table, TABLE_NAME).stream())
                 .collect(Collectors.toSet());
     }
 
     /** The packets that each named counter of a table has seen; none if there is no such table. */
-    static Map<String, Long> counters(String table) {
+    Map<String, Long> counters(String table) {
         byte[] name = (table + '\0').getBytes(StandardCharsets.UTF_8);
         byte[] attribute = ByteBuffer.allocate(ATTRIBUTE_HEADER_BYTES + NetlinkMessage.aligned(name.length))
                 .order(ByteOrder.nativeOrder())
@@ -78,7 +79,7 @@ final class FilterQueries {
     }
 
     /** The attributes of each message of the answer; none if the question fails. */
-    private static List<Map<Integer, ByteBuffer>> ask(int type, int flags, byte[] attributes) {
+    private synchronized List<Map<Integer, ByteBuffer>> ask(int type, int flags, byte[] attributes) {
         int headers = NetlinkMessage.HEADER_BYTES + FILTER_HEADER_BYTES;
         byte[] request = ByteBuffer.allocate(headers + attributes.length)
                 .order(ByteOrder.nativeOrder())
@@ -88,12 +89,16 @@ final class FilterQueries {
                 .put(NetlinkMessage.HEADER_BYTES, FAMILY_INET)
                 .put(headers, attributes)
                 .array();
-        try (NetlinkSocket socket = NetlinkSocket.openFilter()) {
+        try {
+            if (socket == null) {
+                socket = NetlinkSocket.openFilter();
+            }
             socket.send(request);
             List<Map<Integer, ByteBuffer>> answer = new ArrayList<>();
             while (true) {
                 List<NetlinkMessage> messages = socket.receive(ANSWER_WITHIN_MILLIS);
                 if (messages.isEmpty()) {
+                    close();
                     return List.of();
                 }
                 for (NetlinkMessage message : messages) {
@@ -104,7 +109,16 @@ final class FilterQueries {
                 }
             }
         } catch (MachineException | NetlinkSocket.OverrunException e) {
+            close();
             return List.of();
+        }
+    }
+
+    /** The rest of an answer would be mistaken for the next one. */
+    private void close() {
+        if (socket != null) {
+            socket.close();
+            socket = null;
         }
     }
 }

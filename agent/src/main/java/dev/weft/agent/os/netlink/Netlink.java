@@ -37,6 +37,7 @@ public final class Netlink implements NetworkState {
 
     private static final int ANSWER_WITHIN_MILLIS = 5_000;
 
+    private final FilterQueries filter = new FilterQueries();
     private @Nullable NetlinkSocket socket;
     private int sequence;
 
@@ -156,7 +157,7 @@ public final class Netlink implements NetworkState {
 
     @Override
     public Set<String> filterTables() {
-        return FilterQueries.tables();
+        return filter.tables();
     }
 
     @Override
@@ -219,12 +220,12 @@ public final class Netlink implements NetworkState {
 
     @Override
     public OptionalInt filterGeneration() {
-        return FilterQueries.generation();
+        return filter.generation();
     }
 
     @Override
     public Map<String, Long> filterCounters(String table) {
-        return FilterQueries.counters(table);
+        return filter.counters(table);
     }
 
     @Override

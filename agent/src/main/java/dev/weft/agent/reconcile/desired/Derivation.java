@@ -16,7 +16,6 @@ import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.routing.Guest;
-import dev.weft.controlplane.rules.RulesInForce;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.List;
@@ -30,6 +29,7 @@ import java.util.TreeSet;
 
 /** Derives the desired state. The result depends on the {@link Inputs} alone; the fields only save time. */
 public final class Derivation {
+    private final Memo<DesiredState> whole = new Memo<>();
     private final Memo<AccessTable> accessTable = new Memo<>();
     private final Memo<DesiredInterface> meshInterface = new Memo<>();
     private final Memo<Collision> collisions = new Memo<>();
@@ -41,7 +41,12 @@ public final class Derivation {
         return snapshot.standing() == Snapshot.Standing.JOINING;
     }
 
+    /** Returns the same object as long as the inputs stay the same. */
     public DesiredState derive(Inputs inputs) {
+        return whole.of(inputs.snapshot().view(), inputs.values(), () -> deriveAnew(inputs));
+    }
+
+    private DesiredState deriveAnew(Inputs inputs) {
         Footprint names = inputs.footprint();
         InterfaceConfig config = inputs.settings().mesh();
         if (config.mtu() == InterfaceConfig.MTU_OF_UNDERLAY) {
@@ -97,10 +102,7 @@ public final class Derivation {
         return accessTable.of(
                 view,
                 List.of(
-                        rules.rulebook().ruleSets(),
-                        rules.trialEnds().stream()
-                                .map(RulesInForce.TrialEnd::trial)
-                                .toList(),
+                        rules.values(),
                         inputs.topology(),
                         config.name(),
                         ports),

@@ -55,7 +55,14 @@ public record Inputs(
      *
      * @param trialEnds earliest first
      */
-    public record Rules(Rulebook rulebook, List<RulesInForce.TrialEnd> trialEnds) {}
+    public record Rules(Rulebook rulebook, List<RulesInForce.TrialEnd> trialEnds) {
+        /** What tells the rules of one view apart, since rulebooks cannot be compared. */
+        List<?> values() {
+            return List.of(
+                    rulebook.ruleSets(),
+                    trialEnds.stream().map(RulesInForce.TrialEnd::trial).toList());
+        }
+    }
 
     /**
      * What the machine has apart from Weft.
@@ -103,6 +110,11 @@ public record Inputs(
 
     /** What has failed, and what the state must therefore do without; see {@link KernelState}. */
     public record Failures(Set<Feature> withoutTable, Set<Feature> switchedOff) {}
+
+    /** Every component, in a form that can be compared. */
+    List<?> values() {
+        return List.of(snapshot, topology, settings, rules.values(), host, tunnels, failures);
+    }
 
     Footprint footprint() {
         return new Footprint(settings.mesh().name());
