@@ -146,12 +146,16 @@ public final class Sightings {
     private static Sighted observe(Announced announced, @Nullable Endpoint wireguard, Optional<Endpoint> control) {
         return new Sighted(
                 Optional.ofNullable(wireguard)
-                        .filter(endpoint -> !announced.endpoints().contains(endpoint))
+                        .filter(endpoint -> isNews(endpoint, announced.endpoints()))
                         .map(List::of)
                         .orElse(List.of()),
-                control.filter(endpoint -> !announced.controlEndpoints().contains(endpoint))
+                control.filter(endpoint -> isNews(endpoint, announced.controlEndpoints()))
                         .map(List::of)
                         .orElse(List.of()));
+    }
+
+    private static boolean isNews(Endpoint seen, List<Endpoint> announced) {
+        return !announced.contains(seen) && !Nat64.standsFor(seen, announced);
     }
 
     private static boolean isNothing(Sighted sighted) {
