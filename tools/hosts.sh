@@ -2,7 +2,7 @@
 # The firewalls, network managers, VPNs and container engines beside which the tests run agents. They are only unpacked, since their packages would
 # begin to serve. A lab node lays the tree over its own /usr.
 
-host_packages=(ufw iptables firewalld docker.io network-manager systemd systemd-resolved dbus-daemon radvd openvpn podman runc dnsmasq-base)
+host_packages=(ufw iptables firewalld docker.io network-manager systemd systemd-resolved dbus-daemon radvd openvpn podman runc dnsmasq-base tayga unbound)
 
 hosts() {
     host_programs

@@ -192,7 +192,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         parts.reconciler().onPaths(path -> {
             unreached = path.unreached();
             parts.hints().see(path);
-            controlPlane().see(path);
+            controlPlane().see(parts.hints().untranslated(path));
             if (addresses.mayChangeWith(path)) {
                 checkAddressesSoon();
             }

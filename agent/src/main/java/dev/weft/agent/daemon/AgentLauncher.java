@@ -9,6 +9,7 @@ import dev.weft.agent.dns.Uplink;
 import dev.weft.agent.endpoint.EndpointHints;
 import dev.weft.agent.endpoint.LanSource;
 import dev.weft.agent.endpoint.ManualSource;
+import dev.weft.agent.endpoint.Nat64Discovery;
 import dev.weft.agent.finding.Health;
 import dev.weft.agent.hook.EventHook;
 import dev.weft.agent.hosts.HostKeyPublisher;
@@ -246,6 +247,7 @@ public final class AgentLauncher {
                         .with(new LanSource(plane, new Netlink()::links, config))
                         .withManual(new ManualSource(plane, uplink::resolve, clock))
                         .with(nat)
+                        .with(new Nat64Discovery(new Netlink(), config.interfaceName(), uplink::resolve, plane::setTranslation, health, clock))
                         .with(new TcpTransport(plane, keeper.planes()::snapshot, config, uplink, health, clock)),
                 Optional.of(rendezvous),
                 new RouteWatch(new Netlink(), ProcessRunner.local(), config.interfaceName()),

@@ -11,6 +11,7 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.invite.Contact;
+import dev.weft.controlplane.nodeplane.reach.Nat64;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,12 +50,13 @@ public final class EndpointHints implements AutoCloseable {
     private @Nullable TcpTransport tcp;
     private @Nullable ManualSource manual;
     private @Nullable NatTraversal nat;
+    private @Nullable Nat64Discovery nat64;
     private final ScheduledExecutorService worker = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "endpoints");
         thread.setDaemon(true);
         return thread;
     });
-    private volatile Known known = new Known(List.of(), Map.of(), Optional.empty());
+    private volatile Known known = new Known(List.of(), Map.of(), Optional.empty(), Optional.empty());
     private volatile Runnable refresh = () -> {};
     /** Bounds the worker's queue. */
     private final AtomicBoolean isRefreshQueued = new AtomicBoolean();
@@ -66,11 +68,12 @@ public final class EndpointHints implements AutoCloseable {
         CompletableFuture<?> setContacts(List<Contact> stored, Map<NodeId, List<Endpoint>> resolved);
     }
 
-    /** The contacts from tokens, the sources' candidates, and the endpoints over TCP. */
+    /** The contacts from tokens, the sources' candidates, the endpoints over TCP, and the network's NAT64. */
     private record Known(
             List<Contact> contacts,
             Map<NodeId, Candidates> found,
-            Optional<TcpEndpoints> overTcp) {
+            Optional<TcpEndpoints> overTcp,
+            Optional<Nat64> translator) {
         Map<NodeId, List<Endpoint>> allControl() {
             Map<NodeId, List<Endpoint>> all = new TreeMap<>();
             found.forEach((member, candidates) -> all.put(member, candidates.control()));
@@ -126,6 +129,17 @@ public final class EndpointHints implements AutoCloseable {
         return this;
     }
 
+    /** Also translates the members' IPv4 endpoints where the machine has only IPv6. */
+    public EndpointHints with(Nat64Discovery discovery) {
+        nat64 = discovery;
+        return this;
+    }
+
+    /** The data plane's paths with the addresses that the members know. */
+    public DataPath untranslated(DataPath path) {
+        return known.translator().map(translator -> translator.forControlPlane(path)).orElse(path);
+    }
+
     /** Takes the data plane's current paths. */
     public void see(DataPath path) {
         if (tcp != null) {
@@ -175,7 +189,8 @@ public final class EndpointHints implements AutoCloseable {
             for (EndpointSource source : sources) {
                 search = ask(source, search);
             }
-            Known now = new Known(search.contacts(), search.found(), tcp == null ? Optional.empty() : tcp.endpoints());
+            Known now = new Known(search.contacts(), search.found(), tcp == null ? Optional.empty() : tcp.endpoints(),
+                    nat64 == null ? Optional.empty() : nat64.follow(search, this::refreshSoon));
             if (tcp != null && isPeriodic) {
                 tcp.follow(now.contacts(), worker, this::refreshSoon);
             }
@@ -222,7 +237,7 @@ public final class EndpointHints implements AutoCloseable {
             nat.prepare(snapshot);
         }
         View view = snapshot.view();
-        List<Member> members = view.members().stream().map(this::addTo).toList();
+        List<Member> members = view.members().stream().map(this::addTo).map(this::translated).toList();
         return members.equals(view.members())
                 ? snapshot
                 : new Snapshot(
@@ -231,6 +246,12 @@ public final class EndpointHints implements AutoCloseable {
                         snapshot.standing(),
                         view.withMembers(members),
                         snapshot.reach());
+    }
+
+    private Member translated(Member member) {
+        return known.translator()
+                .map(translator -> member.withEndpoints(translator.forWireGuard(member.endpoints())))
+                .orElse(member);
     }
 
     private Member addTo(Member member) {

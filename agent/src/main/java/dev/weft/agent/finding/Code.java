@@ -169,6 +169,12 @@ public enum Code {
                     + " one, other members behind NATs are reached through a relay.",
             "Nothing, while the tunnels work. For more direct paths, allow UPnP on the router, or forward both UDP"
                     + " ports and set 'publicEndpoint'. Behind a double NAT, both routers must forward them."),
+    IPV4_UNREACHABLE(
+            Symptom.TUNNELS,
+            Severity.WARNING,
+            "This machine has only IPv6, a silent member has no public IPv6 address, and no translator (NAT64) was found.",
+            "Use the network's own name server, since only that reveals its translator. Otherwise give one of the two"
+                    + " the other's address family, or join and relay through a member that has both."),
     RELAYS_BY_DEFAULT(
             Symptom.TUNNELS,
             Severity.NOTE,

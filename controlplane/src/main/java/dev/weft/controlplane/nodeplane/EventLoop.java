@@ -11,6 +11,7 @@ import dev.weft.controlplane.nodeplane.core.Phase;
 import dev.weft.controlplane.nodeplane.step.Step;
 import dev.weft.controlplane.time.Moment;
 import dev.weft.controlplane.time.SystemTime;
+import dev.weft.controlplane.underlay.Translation;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Map;
@@ -62,6 +63,7 @@ final class EventLoop {
     private final Map<Long, CompletableFuture<?>> unanswered = new ConcurrentHashMap<>();
     private final AtomicLong submitted = new AtomicLong();
     private final UdpSockets.Receiver receiver = new CoreReceiver();
+    private volatile Translation translation = Translation.NONE;
     private final Thread thread;
 
     /**
@@ -108,6 +110,10 @@ final class EventLoop {
 
     static EventLoop bind(InetSocketAddress listen, NodeCore core, FeedStore store, Publisher publisher) {
         return new EventLoop(UdpSockets.bind(listen), core, store, publisher);
+    }
+
+    void setTranslation(Translation now) {
+        translation = now;
     }
 
     void start(LocalFacts facts) {
@@ -302,7 +308,8 @@ final class EventLoop {
         store(step);
         for (Step.Send send : step.sends()) {
             try {
-                sockets.send(send, SystemTime.now().millis());
+                InetSocketAddress to = new InetSocketAddress(translation.outward(send.address().getAddress()), send.address().getPort());
+                sockets.send(new Step.Send(to, send.datagram(), send.probe()), SystemTime.now().millis());
             } catch (IOException | RuntimeException e) {
                 // No route, or an address family that this machine lacks (which throws various exceptions). The
                 // protocol treats either as a lost datagram.
@@ -370,7 +377,8 @@ final class EventLoop {
     private final class CoreReceiver implements UdpSockets.Receiver {
         @Override
         public void received(byte[] datagram, InetSocketAddress from) {
-            guard.survives("datagram", () -> core.receive(datagram, from, SystemTime.now()));
+            InetSocketAddress source = new InetSocketAddress(translation.inward(from.getAddress()), from.getPort());
+            guard.survives("datagram", () -> core.receive(datagram, source, SystemTime.now()));
         }
 
         @Override

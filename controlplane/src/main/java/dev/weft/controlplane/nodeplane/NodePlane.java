@@ -35,6 +35,7 @@ import dev.weft.controlplane.ledger.plan.Plan;
 import dev.weft.controlplane.nodeplane.core.NodeCore;
 import dev.weft.controlplane.nodeplane.delivery.LanAddress;
 import dev.weft.controlplane.time.SystemTime;
+import dev.weft.controlplane.underlay.Translation;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -151,6 +152,13 @@ public final class NodePlane implements ControlPlane {
                                     + misfit.verdict().word() + ")")
                     + ". " + SqliteFeedStore.MEMBERS_REMEDY);
         });
+    }
+
+    /** Sends and receives through a translator from now on. It has no effect before the start. */
+    public synchronized void setTranslation(Translation translation) {
+        if (loop != null) {
+            loop.setTranslation(translation);
+        }
     }
 
     /** The public half of the key that WireGuard's interface uses. */

@@ -31,6 +31,7 @@ public record Nat64(IpPrefix prefix, List<IpPrefix> routed) implements Translati
     /** The longest first: a prefix may happen to contain the address, but the bytes after the address are zero. */
     private static final List<Integer> LENGTHS = List.of(96, 64, 56, 48, 40, 32);
 
+    private static final IpPrefix NOT_UNICAST = IpPrefix.parse("224.0.0.0/3");
     private static final int RESERVED_BYTE = 8;
     private static final int IPV4_BYTES = 4;
 
@@ -50,7 +51,7 @@ public record Nat64(IpPrefix prefix, List<IpPrefix> routed) implements Translati
     public static boolean isNeededFor(InetAddress address, List<IpPrefix> routed) {
         return address instanceof Inet4Address
                 && !Contact.isPrivate(new Endpoint(address, 1))
-                && !address.isMulticastAddress()
+                && !NOT_UNICAST.contains(address)
                 && !address.isAnyLocalAddress()
                 && !OF_NAME.contains(address)
                 && routed.stream().noneMatch(range -> range.contains(address));
