@@ -143,11 +143,17 @@ public final class RelayChoice {
         }
         searches.forEach((peer, search) -> judge(peer, search, probes, now));
         boolean changed = choose(now);
-        wakeAt = searches.isEmpty() ? Long.MAX_VALUE : now + ANSWER_MILLIS / 2;
+        wakeAt = Long.MAX_VALUE;
         searches.forEach((peer, search) -> {
+            if (members.isPresent(peer)) {
+                // It may just have come back.
+                search.nextAskAt = Math.min(search.nextAskAt, now + RENEW_MILLIS);
+            }
             if (now >= search.nextAskAt) {
                 ask(peer, search, now);
             }
+            boolean isAway = members.isDead(peer) && search.offers.isEmpty();
+            wakeAt = Math.min(wakeAt, isAway ? search.nextAskAt : now + ANSWER_MILLIS / 2);
         });
         return changed;
     }
@@ -187,7 +193,7 @@ public final class RelayChoice {
             List<NodeId> candidates =
                     candidates(peer, search).stream().filter(members::isPresent).toList();
             boolean isUrgent = members.isPresent(peer) || search.asked < candidates.size();
-            search.nextAskAt = now + (isUrgent ? ANSWER_MILLIS : DEAD_PEER_RETRY_MILLIS);
+            search.nextAskAt = now + (isUrgent ? ANSWER_MILLIS : tunnels.periodMillis(peer, DEAD_PEER_RETRY_MILLIS));
             if (candidates.isEmpty()) {
                 return;
             }
