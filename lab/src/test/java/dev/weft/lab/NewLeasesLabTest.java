@@ -8,7 +8,6 @@ import dev.weft.lab.process.LabTool;
 import dev.weft.lab.process.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -85,7 +84,7 @@ class NewLeasesLabTest {
     @EnabledIfSystemProperty(named = "lab.long", matches = "true")
     void membersThatAnswerNoBeaconAreLocatedByHand() throws IOException {
         try (TestLab lan = lan(THREE)) {
-            Files.writeString(lan.folder.node("node2").config().resolve("weft.toml"), "lanDiscovery = false\n", StandardOpenOption.APPEND);
+            Files.writeString(lan.folder.node("node2").config().resolve("weft.toml"), "lanDiscovery = false\n");
             renumber(lan, THREE, NEW_IPV4, "");
             lan.lab.runBy(new Launcher(EarlierVersion.weft("0.4"))).start(List.of(3));
             lan.lab.start(List.of(1, 2));
@@ -94,6 +93,7 @@ class NewLeasesLabTest {
             assertThat(weft(lan, 2, "status --json").output()).doesNotContain("sent.beacon");
             assertThat(weft(lan, 3, "status --json").output()).contains("dropped.unknown-type");
 
+            assertThat(weft(lan, 2, "ping node1").output()).contains("weft locate node1 HOST");
             assertFails(lan, "node1 198.18.7.3", "node1 did not answer at UDP 198.18.7.3:51821");
             assertFails(lan, "node2 198.18.7.2", "is this machine");
             assertFails(lan, "node1 10.86.0.99", "inside the mesh");

@@ -10,6 +10,7 @@ import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.MemberStatus;
 import dev.weft.program.command.CliException;
 import dev.weft.program.command.ExitCode;
 import java.io.IOException;
@@ -139,6 +140,9 @@ final class PingCommand extends WeftCommand {
             printJson(result);
         } else {
             print(result);
+            if (roundTrips.isEmpty() && after.status().equals(MemberStatus.DEAD.word())) {
+                out().println("If it is running at a new address: " + command() + " locate " + node + " HOST");
+            }
         }
         if (roundTrips.isEmpty()) {
             endWith(ExitCode.FAILED);
