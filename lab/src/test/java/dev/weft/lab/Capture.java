@@ -33,7 +33,7 @@ final class Capture implements AutoCloseable {
     record Packet(InetAddress to, String text) {}
 
     Capture(Lab lab, int node) throws IOException {
-        file = lab.folder().path().resolve("capture" + node);
+        file = Files.createTempFile(lab.folder().path(), "capture", "");
         process = new ProcessBuilder(lab.inNode(node, List.of("perl", "-e", SCRIPT))).redirectOutput(file.toFile()).start();
         assertThat(process.getErrorStream().read()).as("the capture runs").isEqualTo('\n');
     }

@@ -141,6 +141,10 @@ class RendezvousLabTest {
 
     private static void moveWhileOff(TwoHomes homes) {
         homes.switchOff(BOTH);
+        returnElsewhere(homes);
+    }
+
+    private static void returnElsewhere(TwoHomes homes) {
         homes.renumber();
         homes.lab.start(BOTH);
         homes.await(Deadline.of(Duration.ofMinutes(2)), "a ping between two new outer addresses", () -> homes.pingsByName(SECOND, FIRST));
@@ -156,18 +160,24 @@ class RendezvousLabTest {
         homes.sh(FIRST, "weft revoke --yes node" + ELSEWHERE);
         homes.await(minute(), "the revocation", () -> homes.mesh.allSee(BOTH, ELSEWHERE, "revoked"));
         String former = homes.outerAddress(FIRST);
-        moveWhileOff(homes);
-        try (Capture capture = new Capture(homes.lab, ELSEWHERE)) {
+        homes.switchOff(BOTH);
+        try (Capture capture = new Capture(homes.lab, ELSEWHERE);
+                Capture first = new Capture(homes.lab, FIRST);
+                Capture second = new Capture(homes.lab, SECOND)) {
+            returnElsewhere(homes);
             homes.lab.start(List.of(ELSEWHERE));
             homes.await(minute(), "the revoked member reads its last record", () -> homes.rendezvous(ELSEWHERE).searches().stream()
                     .anyMatch(search -> search.published() && String.valueOf(search.found()).startsWith(former + ":")));
             Thread.sleep(WATCH_MILLIS);
-            assertThat(capture.packets().stream().map(packet -> packet.to().getHostAddress()).distinct())
-                    .isNotEmpty()
+            // Some nodes pass the addresses of all their askers on as those of other nodes, so anybody's query may go there.
+            assertThat(capture.packets().stream().filter(packet -> !isQuery(packet)).map(packet -> packet.to().getHostAddress()).distinct())
+                    .contains(former)
                     .doesNotContain(homes.outerAddress(FIRST), homes.outerAddress(SECOND));
+            assertThat(Stream.concat(first.packets().stream(), second.packets().stream()))
+                    .noneMatch(packet -> !isQuery(packet) && packet.to().getHostAddress().equals("198.18.0." + ELSEWHERE));
             assertThat(homes.rendezvous(ELSEWHERE).searches())
-                    .singleElement()
-                    .satisfies(search -> assertThat(search.found()).startsWith(former + ":"));
+                    .isNotEmpty()
+                    .allSatisfy(search -> assertThat(search.found()).startsWith(former + ":"));
         }
         homes.switchOff(List.of(ELSEWHERE));
     }
@@ -203,7 +213,11 @@ class RendezvousLabTest {
     }
 
     private static List<Capture.Packet> toDht(List<Capture.Packet> packets) {
-        return packets.stream().filter(packet -> packet.to().getHostAddress().matches("198\\.18\\.0\\.2[0-9]{2}")).toList();
+        return packets.stream().filter(packet -> isQuery(packet) || packet.to().getHostAddress().matches("198\\.18\\.0\\.2[0-9]{2}")).toList();
+    }
+
+    private static boolean isQuery(Capture.Packet packet) {
+        return packet.text().endsWith("1:y1:qe");
     }
 
     private static boolean isOnLan(InetAddress address) {
