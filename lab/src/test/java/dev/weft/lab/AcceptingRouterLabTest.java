@@ -3,16 +3,20 @@ package dev.weft.lab;
 import static dev.weft.lab.NatLab.BEHIND_A;
 import static dev.weft.lab.NatLab.BEHIND_B;
 import static dev.weft.lab.NatLab.OPEN;
+import static dev.weft.lab.TwoHomes.FIRST;
+import static dev.weft.lab.TwoHomes.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.lab.network.Uplink;
 import dev.weft.lab.process.Deadline;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** Two homes whose routers accept packets that nobody asked for, and a public member that does not relay. */
+/** Two homes whose routers accept packets that nobody asked for. A public member or the DHT brings them together, and nobody relays. */
 @Tag("lab")
 @EnabledIfSystemProperty(named = "lab.long", matches = "true", disabledReason = "a part of './run check'")
 class AcceptingRouterLabTest {
@@ -49,6 +53,28 @@ class AcceptingRouterLabTest {
             assertThat(clock.eventually(() -> lab.pings(BEHIND_B, BEHIND_A))).as(lab::story).isTrue();
             Figures.report("accepting routers, port taken: first ping after %d ms".formatted(clock.elapsedMillis()));
             assertDirect(lab);
+        }
+    }
+
+    /** The second home sends for a minute to where the first one's record says, while that is switched off. */
+    @Test
+    @SuppressWarnings("try") // the DHT only has to run
+    void homesMeetAlthoughOneBeganMuchEarlier() throws IOException {
+        try (TwoHomes homes = new TwoHomes("earlier", Uplink.ACCEPTING);
+                LabDht dht = new LabDht(homes.lab)) {
+            homes.sh(FIRST, "weft init --rendezvous --bootstrap " + LabDht.BOOTSTRAP);
+            homes.lab.start(List.of(FIRST));
+            homes.sh(SECOND, "weft join " + homes.sh(FIRST, "weft invite"));
+            homes.await(Deadline.of(Duration.ofMinutes(1)), "the inviter's record",
+                    () -> homes.rendezvous(FIRST).searches().stream().anyMatch(search -> search.published()));
+            homes.switchOff(List.of(FIRST));
+            homes.lab.start(List.of(SECOND));
+            assertThat(Deadline.of(Duration.ofMinutes(1)).eventually(() -> homes.pingsByName(SECOND, FIRST))).isFalse();
+            homes.sh(SECOND, "nft list table inet weft_wg0.punch >/run/saved; (echo flush ruleset; cat /run/saved) | nft -f -");
+
+            homes.lab.start(List.of(FIRST));
+
+            homes.await(Deadline.of(Duration.ofMinutes(5)), "a ping between an early and a late home", () -> homes.pingsByName(SECOND, FIRST));
         }
     }
 

@@ -113,8 +113,8 @@ class Nat64LabTest {
     }
 
     private void awaitPing(String what) {
-        Deadline clock = Deadline.of(Duration.ofMinutes(1));
-        lab.await(what, () -> lab.pings(LAPTOP, SERVER));
+        Deadline clock = Deadline.of(Duration.ofSeconds(20));
+        assertThat(clock.until(() -> lab.pings(LAPTOP, SERVER))).as(() -> what + lab.story()).isTrue();
         Figures.report("%s: first ping after %d ms".formatted(what, clock.elapsedMillis()));
     }
 

@@ -2,6 +2,7 @@ package dev.weft.agent.reconcile.tunnel;
 
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.Endpoint;
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -78,6 +79,7 @@ public final class BetterPath {
         observeLan(present, endpoints, now, nowMillis);
         observeSource(present, now, nowMillis);
         observeNear(endpoints, now, nowMillis);
+        observeFamily(present, endpoints, now, nowMillis);
         // Many homes use the same range, so it takes a further sign: a choice of ways, or a shared outer address.
         mayShareLan |= !near.isEmpty()
                 && (now.hasSeveralDefaultRoutes()
@@ -138,6 +140,24 @@ public final class BetterPath {
         if (!before.containsAll(near)) {
             mayShareLan = uplinks != null;
             beginTrials(nowMillis + (announced.containsAll(near) ? 0 : SECOND_END_MILLIS));
+        }
+    }
+
+    /** A network may have only the other address family. The present endpoint comes last, in case its route returns. */
+    private void observeFamily(Endpoint present, List<Endpoint> endpoints, Uplinks now, long nowMillis) {
+        if (source.isPresent() || now.isRouted(present.address())) {
+            return;
+        }
+        List<Endpoint> others = endpoints.stream()
+                .filter(each -> (each.address() instanceof Inet4Address) != (present.address() instanceof Inet4Address))
+                .filter(each -> now.sourceTo(each.address()).isPresent())
+                .limit(MAX_ESCAPES - 1)
+                .toList();
+        if (!escapes.containsAll(others)) {
+            escapes.clear();
+            escapes.addAll(others);
+            escapes.add(present);
+            nextMillis = nowMillis;
         }
     }
 

@@ -52,6 +52,11 @@ public final class Uplinks {
         return sources.apply(address).filter(source -> ownerOf(source).isPresent());
     }
 
+    /** Whether any route leads there, also one into a tunnel. */
+    boolean isRouted(InetAddress address) {
+        return sources.apply(address).isPresent();
+    }
+
     boolean hasSeveralDefaultRoutes() {
         return links.stream().filter(link -> hasRoute(link, Route::isDefault)).count() > 1;
     }

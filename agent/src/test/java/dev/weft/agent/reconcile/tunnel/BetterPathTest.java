@@ -9,6 +9,7 @@ import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.PublicKey32;
+import java.net.Inet6Address;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -134,6 +135,23 @@ class BetterPathTest {
                 List.of(dead),
                 any -> Optional.of(CABLE.addresses().get(0).address()));
         assertThat(run(HOUR)).isEmpty();
+    }
+
+    @Test
+    void aTunnelWhoseFamilyHasNoRouteTakesTheOther() {
+        Endpoint ipv6 = Endpoint.parse("[2001:db8::7]:51820");
+        Link wifi = link("wlan0", "2001:db8:1::2/64");
+        run(10);
+        open = Set.of(ipv6);
+        uplinks = new Uplinks(
+                List.of(wifi),
+                List.of(new Route(IpPrefix.parse("::/0"), wifi.name())),
+                to -> Optional.of(wifi.addresses().get(0).address()).filter(any -> to instanceof Inet6Address));
+        assertThat(run(10)).isEmpty();
+
+        announced = List.of(ipv6, LAN);
+
+        assertThat(run(HOUR)).containsExactly("0 go " + ipv6);
     }
 
     private List<String> plugIn(int seconds) {
