@@ -368,6 +368,7 @@ class OpenApiTest {
         Set<String> all = new TreeSet<>();
         List<String> requests = List.of(
                 "ServiceRequest",
+                "LocateRequest",
                 "InviteRequest",
                 "RevocationRequest",
                 "RemovalRequest",
