@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -58,6 +59,9 @@ final class DnsServer implements AutoCloseable {
             return;
         }
         directory = next;
+        if (failures.isEmpty() && open.keySet().equals(Set.copyOf(addresses))) {
+            return;
+        }
         for (InetSocketAddress address : List.copyOf(open.keySet())) {
             if (!addresses.contains(address)) {
                 open.remove(address).forEach(DnsServer::quietly);

@@ -49,6 +49,9 @@ final class EventLoop {
     /** The loop wakes no sooner than this just to refresh counters; usually something else wakes it first. */
     private static final long STATUS_ALONE_MILLIS = 3_000;
 
+    /** The same if nothing has happened since the last status, as on a machine without a network. */
+    private static final long STATUS_IDLE_MILLIS = 15_000;
+
     private static final long STOP_MILLIS = 5_000;
     private static final long IDLE_ANSWERS_MILLIS = 60_000;
 
@@ -76,6 +79,7 @@ final class EventLoop {
     private volatile boolean stopping;
     private long statusFrom;
     private boolean statusNews;
+    private boolean isStatusCurrent;
     private boolean hasStoreProblem;
     private final PublishPace pace = new PublishPace(SystemTime.now().millis());
 
@@ -244,7 +248,7 @@ final class EventLoop {
     }
 
     private void turn() throws IOException {
-        long statusAlone = statusNews ? statusAt() : statusFrom + STATUS_ALONE_MILLIS;
+        long statusAlone = statusNews ? statusAt() : statusFrom + (isStatusCurrent ? STATUS_IDLE_MILLIS : STATUS_ALONE_MILLIS);
         // Timers made due by this turn's input run in the next turn, which then does not wait.
         long timersAt = guard.nextWakeMillis();
         long publishAt = viewNews ? publishAt() : Long.MAX_VALUE;
@@ -268,6 +272,7 @@ final class EventLoop {
         if (core.phase() == Phase.GONE) {
             gone.complete(null);
         }
+        isStatusCurrent = false;
         if (now.millis() >= statusAt()) {
             statusFrom = now.millis();
             statusNews = false;
@@ -276,6 +281,7 @@ final class EventLoop {
             if (unpublished) {
                 publish();
             }
+            isStatusCurrent = !unpublished && problem.isEmpty();
         }
     }
 

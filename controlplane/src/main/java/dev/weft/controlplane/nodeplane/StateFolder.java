@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 
 /** The files of one node: keys, ledger, and which network it is in. One process at a time works on them. */
 final class StateFolder implements AutoCloseable {
-    private static final String NETWORK_FILE = "network.json";
+    static final String NETWORK_FILE = "network.json";
     private static final String LEDGER_FILE = "ledger.db";
     private static final String LOCK_FILE = "lock";
     /** Exists from the admission until the first sync is complete. May hold the public key of the invite. */

@@ -1,0 +1,41 @@
+package dev.weft.controlplane.nodeplane;
+
+import dev.weft.controlplane.invite.Contact;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** {@link Enrolment#contacts} for a caller that asks every few seconds: the file is parsed only after a change. */
+public final class StoredContacts implements Supplier<List<Contact>> {
+    private final Path stateFolder;
+    private List<?> readVersion = List.of();
+    private List<Contact> contacts = List.of();
+
+    public StoredContacts(Path stateFolder) {
+        this.stateFolder = stateFolder;
+    }
+
+    @Override
+    public synchronized List<Contact> get() {
+        List<?> version = version();
+        if (!version.equals(readVersion)) {
+            contacts = Enrolment.contacts(stateFolder);
+            readVersion = version;
+        }
+        return contacts;
+    }
+
+    private List<?> version() {
+        try {
+            BasicFileAttributes file =
+                    Files.readAttributes(stateFolder.resolve(StateFolder.NETWORK_FILE), BasicFileAttributes.class);
+            return List.of(file.fileKey(), file.lastModifiedTime(), file.size());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
