@@ -52,9 +52,9 @@ import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.KeyFileException;
 import dev.weft.controlplane.metrics.Histogram;
 import dev.weft.controlplane.metrics.Labels;
-import dev.weft.controlplane.nodeplane.Enrolment;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.NodePlaneConfig;
+import dev.weft.controlplane.nodeplane.StoredContacts;
 import dev.weft.controlplane.planes.PlaneSwitch;
 import dev.weft.controlplane.underlay.Underlay;
 import java.net.BindException;
@@ -238,7 +238,7 @@ public final class AgentLauncher {
                 keeper,
                 names(paths, config, keeper.planes(), health),
                 new EndpointHints(
-                                () -> Enrolment.contacts(paths.stateFolder()),
+                                new StoredContacts(paths.stateFolder()),
                                 plane::setContacts,
                                 uplink::resolve,
                                 health)

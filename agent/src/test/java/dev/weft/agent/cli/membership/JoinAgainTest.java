@@ -11,6 +11,7 @@ import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.nodeplane.Enrolment;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.NodePlaneConfig;
+import dev.weft.controlplane.nodeplane.StoredContacts;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -33,6 +34,8 @@ class JoinAgainTest {
     void rejoiningWithTheSameInviteKeepsTheIdentity() throws Exception {
         String token = token("founder");
         assertThat(CommandRun.in(folder, "join", token).exitCode()).isZero();
+        StoredContacts contacts = new StoredContacts(folder.resolve("state"));
+        assertThat(contacts.get()).isSameAs(contacts.get());
         String key = Files.readString(folder.resolve("state/keys/identity.key"));
 
         CommandRun again =
@@ -40,7 +43,7 @@ class JoinAgainTest {
 
         assertThat(again.out()).as(again.err()).contains("keeps its identity");
         assertThat(folder.resolve("state/keys/identity.key")).hasContent(key);
-        assertThat(Enrolment.contacts(folder.resolve("state")).get(0).endpoints())
+        assertThat(contacts.get().get(0).endpoints())
                 .startsWith(Endpoint.parse("203.0.113.7:51821"));
     }
 
