@@ -337,6 +337,8 @@ final class TunnelKeeper {
         keys.addAll(woken);
         keys.addAll(returned);
         keys.removeAll(idle.idle());
+        // WireGuard's own retries suffice at a silent member's next endpoint. It gets the quick ones when it returns.
+        wereSilent.forEach(id -> view.member(id).map(Member::wireguardKey).ifPresent(keys::remove));
         if (isFirst) {
             keys.removeIf(idle::isOnDemand);
         }

@@ -94,6 +94,15 @@ final class TestAgent {
         return this;
     }
 
+    /** Polls as the reconciler's thread does while the kernel reports nothing. */
+    void poll(int times) {
+        for (int count = 0; count < times; count++) {
+            clock.nowMillis += Reconciler.DEFAULT_POLL_MILLIS;
+            pass.watchHandshakes();
+            pass.pass(snapshot);
+        }
+    }
+
     /** Returns whether the pass has succeeded. */
     boolean passAtOnce() {
         try {

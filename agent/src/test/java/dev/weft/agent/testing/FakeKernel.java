@@ -18,6 +18,7 @@ import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.PrivateKey32;
+import dev.weft.controlplane.identity.PublicKey32;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -94,6 +95,12 @@ public final class FakeKernel implements NetworkState, CommandRunner {
 
     public Machine machine() {
         return new Machine(this, this, addresses -> {}, new UserSpaceWireGuard(Path.of("/nonexistent")));
+    }
+
+    /** Makes it look as if a peer had carried traffic. */
+    public synchronized void setCounters(
+            String name, PublicKey32 peer, long handshakeSeconds, long receivedBytes, long sentBytes) {
+        Objects.requireNonNull(device(name).wireguard).setCounters(peer, handshakeSeconds, receivedBytes, sentBytes);
     }
 
     /** Adds an interface with a cable. */

@@ -3,12 +3,13 @@ package dev.weft.agent.testing;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The WireGuard side of an interface of the {@link FakeKernel}. No handshake ever happens. */
+/** The WireGuard side of an interface of the {@link FakeKernel}. No handshake happens by itself. */
 final class FakeWireGuard {
     private static final String NONE = "(none)";
 
@@ -22,6 +23,7 @@ final class FakeWireGuard {
         final Set<String> allowedIps = new TreeSet<>();
         String endpoint = NONE;
         String keepalive = "off";
+        String counters = "0\t0\t0";
     }
 
     /** @param words the arguments of {@code wg set} for the interface itself, or for one peer */
@@ -45,6 +47,11 @@ final class FakeWireGuard {
         }
     }
 
+    void setCounters(PublicKey32 peer, long handshakeSeconds, long receivedBytes, long sentBytes) {
+        Objects.requireNonNull(peers.get(peer.toString())).counters =
+                handshakeSeconds + "\t" + receivedBytes + "\t" + sentBytes;
+    }
+
     /** A range belongs to one peer only. */
     private void assign(Peer peer, List<String> ranges) {
         peers.values().forEach(other -> other.allowedIps.removeAll(ranges));
@@ -61,7 +68,7 @@ final class FakeWireGuard {
                         NONE,
                         peer.endpoint,
                         peer.allowedIps.isEmpty() ? NONE : String.join(",", peer.allowedIps),
-                        "0\t0\t0",
+                        peer.counters,
                         peer.keepalive))
                 .append('\n'));
         return dump.toString();
