@@ -11,6 +11,7 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.Entropy;
+import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.invite.BootstrapNode;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.underlay.Underlay;
@@ -18,8 +19,10 @@ import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /** The DHT behind one list of bootstrap nodes, and why it does not answer. */
@@ -31,8 +34,14 @@ final class DhtAccess {
 
     private static final int MAX_ADDRESSES_PER_NAME = 2;
 
+    /** Not every node reports the asker's endpoint, and lookups of one key keep meeting the same few nodes. */
+    private static final int WANTED_REFLECTORS = 5;
+
+    private static final int RANDOM_LOOKUPS = 2;
+
     private final List<BootstrapNode> chosen;
     private final Underlay underlay;
+    private final RandomGenerator random = Entropy.secure();
     private final DhtClient client;
     private boolean hasResolved;
     private volatile String problem = "";
@@ -42,7 +51,7 @@ final class DhtAccess {
         this.chosen = chosen;
         this.underlay = underlay;
         this.client = new DhtClient(
-                this::resolve, address -> isInMesh(address, snapshot.get().view()), underlay, crypto, clock, Entropy.secure());
+                this::resolve, address -> isInMesh(address, snapshot.get().view()), underlay, crypto, clock, random);
     }
 
     private static boolean isInMesh(InetAddress address, View view) {
@@ -68,7 +77,7 @@ final class DhtAccess {
     /** Blocks, and returns a result for each request, or none if the socket has failed. */
     List<DhtResult> run(List<DhtRequest> requests) {
         try {
-            List<DhtResult> results = client.run(requests);
+            List<DhtResult> results = client.run(widened(requests)).subList(0, requests.size());
             String nodes = String.join(", ", BootstrapNode.texts(nodes()));
             if (results.stream().anyMatch(result -> result.answered() > 0)) {
                 problem = "";
@@ -82,6 +91,18 @@ final class DhtAccess {
             problem = "the agent cannot ask the DHT: " + e;
             return List.of();
         }
+    }
+
+    private List<DhtRequest> widened(List<DhtRequest> requests) {
+        List<DhtRequest> all = new ArrayList<>(requests);
+        if (problem.isEmpty() && reflectors().size() < WANTED_REFLECTORS) {
+            for (int i = 0; i < RANDOM_LOOKUPS; i++) {
+                byte[] key = new byte[PublicKey32.BYTES];
+                random.nextBytes(key);
+                all.add(DhtRequest.get(PublicKey32.fromBytes(key)));
+            }
+        }
+        return all;
     }
 
     private List<BootstrapNode> nodes() {
