@@ -7,6 +7,7 @@ import static dev.weft.lab.TwoHomes.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.rendezvous.RendezvousControl;
+import dev.weft.controlplane.EarlierVersion;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.IdentityKeys;
@@ -16,6 +17,7 @@ import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.nodeplane.Enrolment;
 import dev.weft.lab.network.Uplink;
 import dev.weft.lab.process.Deadline;
+import dev.weft.lab.process.Launcher;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -62,6 +64,12 @@ class RendezvousLabTest {
             int before = toDht(second.packets()).size();
             Thread.sleep(WATCH_MILLIS);
             assertThat(toDht(second.packets()).size()).isEqualTo(before);
+
+            homes.renumber();
+            homes.lab.start(List.of(FIRST));
+            homes.sh(FIRST, "weft rendezvous on --yes --bootstrap " + LabDht.BOOTSTRAP);
+            assertThat(homes.sh(SECOND, "weft join " + homes.sh(FIRST, "weft invite"))).contains("keeps its identity");
+            homes.await(minute(), "a token brings back a member that has missed the switch", () -> homes.pingsByName(SECOND, FIRST));
         }
     }
 
@@ -120,6 +128,23 @@ class RendezvousLabTest {
                         () -> homes.rendezvous(FIRST).searches().stream().anyMatch(RendezvousControl.SearchJson::published));
                 Figures.report(homes.sh(SECOND, "weft status; weft rendezvous"));
             }
+        }
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "lab.long", matches = "true")
+    void earlierVersionIgnoresTheDecision() {
+        try (TwoHomes homes = new TwoHomes("earlier-home", Uplink.EASY)) {
+            homes.sh(ELSEWHERE, "weft init");
+            homes.lab.start(List.of(ELSEWHERE));
+            homes.sh(FIRST, "weft join " + homes.sh(ELSEWHERE, "weft invite"));
+            homes.lab.runBy(new Launcher(EarlierVersion.weft("0.4"))).start(List.of(FIRST));
+            homes.await(minute(), "a ping from version 0.4", () -> homes.pingsByName(FIRST, ELSEWHERE));
+
+            assertThat(homes.sh(ELSEWHERE, "weft rendezvous on --yes --bootstrap " + LabDht.BOOTSTRAP))
+                    .contains("too old to take part: node" + FIRST);
+            homes.await(minute(), "version 0.4 holds the decision", () -> homes.sh(FIRST, "weft ledger --json").contains("rendezvous"));
+            assertThat(homes.pingsByName(FIRST, ELSEWHERE)).isTrue();
         }
     }
 
