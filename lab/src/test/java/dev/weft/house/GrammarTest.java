@@ -28,6 +28,7 @@ class GrammarTest {
             "page",
             "explain",
             "whoami",
+            "rendezvous",
             "rules check",
             "rules log",
             "rules diff",

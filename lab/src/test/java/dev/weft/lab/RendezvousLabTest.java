@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -36,7 +37,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 @SuppressWarnings("try") // the DHT only has to run
 class RendezvousLabTest {
     private static final String NETWORK = "family-network";
-    private static final long WATCH_MILLIS = 30_000;
+    private static final Duration WATCH = Duration.ofSeconds(30);
 
     @Test
     void twoHomesJoinWithinAMinute() throws IOException {
@@ -48,7 +49,7 @@ class RendezvousLabTest {
 
     @Test
     @EnabledIfSystemProperty(named = "lab.long", matches = "true")
-    void homesFollowEachOtherButStrangersAndTheRevokedDoNot() throws IOException, InterruptedException {
+    void homesFollowEachOtherButStrangersAndTheRevokedDoNot() throws IOException {
         try (TwoHomes homes = new TwoHomes("follow", Uplink.EASY);
                 LabDht dht = new LabDht(homes.lab);
                 Capture first = new Capture(homes.lab, FIRST);
@@ -62,7 +63,7 @@ class RendezvousLabTest {
             homes.await(minute(), "the other home has switched off too", () -> !homes.rendezvous(SECOND).on());
             homes.switchOff(List.of(FIRST));
             int before = toDht(second.packets()).size();
-            Thread.sleep(WATCH_MILLIS);
+            assertNoSearch(homes, SECOND, search -> true);
             assertThat(toDht(second.packets()).size()).isEqualTo(before);
 
             homes.renumber();
@@ -86,7 +87,7 @@ class RendezvousLabTest {
     /** An open invite and a silent member are what would start a search. */
     @Test
     @EnabledIfSystemProperty(named = "lab.long", matches = "true")
-    void defaultSettingsContactNoStranger() throws IOException, InterruptedException {
+    void defaultSettingsContactNoStranger() throws IOException {
         try (TwoHomes homes = new TwoHomes("no-stranger", Uplink.EASY);
                 Capture capture = new Capture(homes.lab, FIRST)) {
             homes.sh(ELSEWHERE, "weft init");
@@ -96,7 +97,7 @@ class RendezvousLabTest {
             homes.await(minute(), "a ping with default settings", () -> homes.pingsByName(FIRST, ELSEWHERE));
             assertThat(homes.sh(FIRST, "weft invite")).startsWith("weft1-");
             homes.switchOff(List.of(ELSEWHERE));
-            Thread.sleep(WATCH_MILLIS);
+            assertNoSearch(homes, FIRST, search -> true);
 
             List<Capture.Packet> packets = capture.packets();
             Figures.report("packets with default settings, by destination: "
@@ -149,7 +150,13 @@ class RendezvousLabTest {
     }
 
     private static void awaitFinding(TwoHomes homes, int node, String code) {
-        homes.await(minute(), code, () -> homes.sh(node, "sleep 1; weft status").contains("[" + code + "]"));
+        homes.await(minute(), code, () -> homes.sh(node, "weft status").contains("[" + code + "]"));
+    }
+
+    private static void assertNoSearch(TwoHomes homes, int node, Predicate<RendezvousControl.SearchJson> forbidden) {
+        assertThat(Deadline.of(WATCH).eventually(() -> homes.rendezvous(node).searches().stream().anyMatch(forbidden)))
+                .as(() -> homes.rendezvous(node).toString())
+                .isFalse();
     }
 
     private static Deadline minute() {
@@ -176,7 +183,7 @@ class RendezvousLabTest {
     }
 
     /** It is off while it is revoked, so it goes on searching with all the keys that it ever had. */
-    private static void revokedMemberLosesTrack(TwoHomes homes) throws IOException, InterruptedException {
+    private static void revokedMemberLosesTrack(TwoHomes homes) throws IOException {
         homes.join(ELSEWHERE);
         homes.await(minute(), "a third member's ping", () -> homes.pingsByName(ELSEWHERE, FIRST));
         homes.switchOff(List.of(ELSEWHERE));
@@ -193,16 +200,13 @@ class RendezvousLabTest {
             homes.lab.start(List.of(ELSEWHERE));
             homes.await(minute(), "the revoked member reads its last record", () -> homes.rendezvous(ELSEWHERE).searches().stream()
                     .anyMatch(search -> search.published() && String.valueOf(search.found()).startsWith(former + ":")));
-            Thread.sleep(WATCH_MILLIS);
+            assertNoSearch(homes, ELSEWHERE, search -> String.valueOf(search.found()).startsWith(homes.outerAddress(FIRST) + ":"));
             // Some nodes pass the addresses of all their askers on as those of other nodes, so anybody's query may go there.
             assertThat(capture.packets().stream().filter(packet -> !isQuery(packet)).map(packet -> packet.to().getHostAddress()).distinct())
                     .contains(former)
                     .doesNotContain(homes.outerAddress(FIRST), homes.outerAddress(SECOND));
             assertThat(Stream.concat(first.packets().stream(), second.packets().stream()))
                     .noneMatch(packet -> !isQuery(packet) && packet.to().getHostAddress().equals("198.18.0." + ELSEWHERE));
-            assertThat(homes.rendezvous(ELSEWHERE).searches())
-                    .isNotEmpty()
-                    .allSatisfy(search -> assertThat(search.found()).startsWith(former + ":"));
         }
         homes.switchOff(List.of(ELSEWHERE));
     }

@@ -53,7 +53,7 @@ class RendezvousCommandsTest {
     void previewSaysWhatStrangersSeeAndSignsNothing() {
         assertThat(print("rendezvous", "on", "--dry-run"))
                 .contains("rendezvous: off -> in the public DHT, anchored at node1", "public addresses", "take part: old");
-        assertThat(print("rendezvous")).isEqualTo("The rendezvous is off.\n");
+        assertThat(Rendezvous.in(mesh.view())).isEmpty();
     }
 
     @Test
@@ -62,6 +62,7 @@ class RendezvousCommandsTest {
                 .contains("Anchors: node1. Bootstrap nodes: dht.test:6881, 192.0.2.1:7.");
         assertThat(print("rendezvous", "on", "node2")).contains("Anchors: node2. Bootstrap nodes: dht.test:6881");
         assertThat(print("rendezvous", "on", "--bootstrap", "Public")).contains("Anchors: node2. Bootstrap nodes: public.");
+        assertThat(print("rendezvous")).contains("is on").containsPattern("node2 +published +192.0.2.2:41821 +in 3 s");
         assertThat(print("rendezvous", "off")).contains("is off");
         assertThat(print("ledger")).contains("switched on the rendezvous", "switched off the rendezvous");
     }

@@ -16,16 +16,22 @@ import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.http.view.AnswerText;
 import dev.weft.agent.metrics.DiskMetrics;
 import dev.weft.agent.plane.PlaneControl;
+import dev.weft.agent.rendezvous.RendezvousControl;
 import dev.weft.agent.rules.RulesControl;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.invite.Rendezvous;
+import dev.weft.controlplane.invite.RendezvousTicket;
 import dev.weft.controlplane.metrics.MetricsText;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -61,6 +67,21 @@ public final class FakeAgentNode implements AgentNode {
     @Override
     public AnswerText text() {
         return new CommandText();
+    }
+
+    @Override
+    public Optional<RendezvousControl> rendezvous() {
+        return Optional.of(new RendezvousControl() {
+            @Override
+            public RendezvousTicket ticket(Invite invite, Rendezvous rendezvous) {
+                return new RendezvousTicket(PrivateKey32.fromBytes(new byte[PrivateKey32.BYTES]), rendezvous.bootstrap());
+            }
+
+            @Override
+            public List<SearchJson> searches() {
+                return List.of(new SearchJson("node2", true, "192.0.2.2:41821", 3));
+            }
+        });
     }
 
     @Override
