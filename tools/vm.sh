@@ -2,6 +2,7 @@
 # ./run vm: three virtual machines whose kernel has WireGuard, with the package and its unit.
 
 source "$root/tools/base.sh"
+source "$root/tools/hosts.sh"
 
 vm_usage() {
     local part
@@ -84,6 +85,7 @@ vm() {
         shift
     done
     require_vm_image
+    [[ " ${wanted[*]:-rendezvous} " != *" rendezvous "* ]] || dht_programs
     tool package
     latest=$(echo "$root"/target/packages/weft_*_all.deb)
     packages_hash=$(cat "$image/done" "${from:-$latest}" "$latest" | sha256sum)

@@ -20,7 +20,7 @@ lay_disk() { # node: a fresh layer over the disk that all share
 
 container_power_on() { # node
     mountpoint -q "$machines/$1/root" || lay_disk "$1"
-    boot_container "$1" "$machines/$1" lan0 "$group" --bind="$machines/next:/mnt"
+    boot_container "$1" "$machines/$1" "$(node_bridge "$1")" "$group" --bind="$machines/next:/mnt"
     echo "$booted" >"$machines/$1/pid"
 }
 
@@ -39,10 +39,12 @@ container_power_cut() { # node
     timeout 20 tail --pid="$(<"$machines/$1/pid")" -f /dev/null
 }
 
+container_discard() { umount "$machines/$1/root" && rm -r "${machines:?}/$1"; } # node
+
 container_is_up() { # node: once it has booted, it is plugged in
     [[ $(on "$1" "systemctl is-system-running" 2>/dev/null) =~ ^(running|degraded)$ ]] || return
     on "$1" "ip link show eth0" >/dev/null 2>&1 || on "$1" "ip link set host0 name eth0 && ip addr add $(address "$1")/24 dev eth0 \
-        && ip link set eth0 up && ip route add default via 198.18.0.1"
+        && ip link set eth0 up && ip route add default via $(node_lan "$1").1"
 }
 
 give_groups_back() { # the namespaces end what still runs; the control groups would stay

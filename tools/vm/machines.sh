@@ -22,7 +22,7 @@ vm_power_on() { # node
         mkdir -p "$folder"
         qemu-img create -q -f qcow2 -F raw -b "$(realpath "$image/installed")" "$folder/disk"
         ip tuntap add "tap${node#node}" mode tap
-        ip link set "tap${node#node}" master lan0 up
+        ip link set "tap${node#node}" master "$(node_bridge "$node")" up
     fi
     settings="console=ttyS0 quiet mitigations=off tsc=reliable random.trust_cpu=on no_timer_check panic=1 net.ifnames=0"
     settings+=" systemd.hostname=$node address=$(address "$node") systemd.getty_auto=no"
@@ -43,6 +43,8 @@ vm_power_cut() { # node: what the disk was not told to keep is lost
     while kill -0 "$pid" 2>/dev/null && [[ $(ps -o state= -p "$pid") != Z ]]; do sleep 0.05; done
     vm_hang_up "$node"
 }
+
+vm_discard() { ip link delete "tap${1#node}" && rm -r "${machines:?}/$1"; } # node
 
 # One connection a node, which all commands share: emulated, the beginning of one takes a second.
 ssh_options=(-i "$image/key" -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null -o LogLevel=ERROR -o ConnectTimeout=30

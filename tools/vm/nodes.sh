@@ -4,7 +4,11 @@
 vm_boot_seconds=600 # emulated, on a busy machine; some 10 s on one with nothing else to do
 container_boot_seconds=100
 
-address() { printf '198.18.0.1%d' "${1#node}"; } # of node1: 198.18.0.11
+declare -A bridge_of=() lan_of=() # for nodes that boot elsewhere than on lan0
+
+node_bridge() { echo "${bridge_of[$1]:-lan0}"; }
+node_lan() { echo "${lan_of[$1]:-198.18.0}"; }
+address() { printf '%s.1%d' "$(node_lan "$1")" "${1#node}"; } # of node1: 198.18.0.11
 
 make_network() {
     ip link set lo up
@@ -25,6 +29,7 @@ power_on() { # nodes…
 }
 
 power_cut() { by_kind power_cut "$1"; } # node
+discard() { by_kind discard "$1"; }     # node, which is off: it next boots from a fresh disk
 hang_up() { by_kind hang_up "$1"; }     # node
 feed() { by_kind feed "$@"; }           # node, command for its shell, which reads our input
 on() { feed "$@" </dev/null; }          # node, command for its shell

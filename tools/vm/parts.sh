@@ -1,7 +1,7 @@
 # shellcheck shell=bash
-# The parts of ./run vm, in the order in which they run. Each finds the mesh whole, and all but the last leave it whole.
+# The parts of ./run vm, in the order in which they run. Those before revoke leave the mesh whole.
 
-parts=(mesh rule upgrade restart kill reboot power-cut drift rotate-key taken-port loss pause clock throughput beyond rp-filter networkd relay tcp cable revoke)
+parts=(mesh rule upgrade restart kill reboot power-cut drift rotate-key taken-port loss pause clock throughput beyond rp-filter networkd relay tcp cable revoke rendezvous)
 declare -A about=(
     [mesh]="three machines with the package join: every pair pings"
     [rule]="an access rule closes a port to one member, and is withdrawn"
@@ -24,6 +24,7 @@ declare -A about=(
     [networkd]="the same roles, also over IPv6, while systemd-networkd reloads, reconfigures and restarts"
     [cable]="a laptop's busy tunnels move from its mobile link to a cable, and back"
     [revoke]="one is revoked, and the others drop its tunnel"
+    [rendezvous]="two fresh machines behind NATs meet through a DHT, and again after both outer addresses have changed"
 )
 
 part_mesh() {
@@ -42,9 +43,10 @@ part_mesh() {
         check "$node has a distribution's network settings, with rp_filter $(usual_rp_filter "${node#node}")" has_usual_network_settings "$node"
     done
     for node in $virtual; do
-        check "$node uses the kernel's WireGuard" on "$node" "ip -d link show wg0 | grep -w wireguard && ! pgrep wireguard-go"
+        check "$node uses the kernel's WireGuard" uses_kernel_wireguard "$node"
     done
 }
+uses_kernel_wireguard() { on "$1" "ip -d link show wg0 | grep -w wireguard && ! pgrep wireguard-go"; } # node
 invite() { on node1 "weft invite --valid 1h" >"$work/token"; }
 join() { feed "$1" weft join - <"$work/token"; } # node
 
