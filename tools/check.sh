@@ -45,6 +45,7 @@ add_part release-arm64-upgrade "packaging release" release --check arm64-upgrade
 add_part vm-faults "packaging vm" vm rule upgrade restart kill reboot power-cut drift rotate-key taken-port loss pause clock
 add_part vm-paths "packaging vm" vm throughput beyond rp-filter networkd relay tcp revoke
 add_part vm-cable "packaging vm" vm --one cable
+add_part vm-rendezvous "tests packaging vm" vm --one rendezvous
 add_part vagrant "packaging ansible vm vagrant" vagrant
 for each in commands agent reconcile rules endurance; do add_part "bench-$each" "tests simulator bench" bench "$each"; done
 
