@@ -21,6 +21,7 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
 
 /** The files of one node: keys, ledger, and which network it is in. One process at a time works on them. */
 final class StateFolder implements AutoCloseable {
-    static final String NETWORK_FILE = "network.json";
+    private static final String NETWORK_FILE = "network.json";
     private static final String LEDGER_FILE = "ledger.db";
     private static final String LOCK_FILE = "lock";
     /** Exists from the admission until the first sync is complete. May hold the public key of the invite. */
@@ -179,6 +180,17 @@ final class StateFolder implements AutoCloseable {
     /** Reads which network the node is in. */
     Membership readMembership() {
         return readMembership(folder);
+    }
+
+    /** A value that changes whenever the membership is written. */
+    static List<?> membershipVersion(Path folder) {
+        Path path = folder.resolve(NETWORK_FILE);
+        try {
+            BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class);
+            return List.of(file.fileKey(), file.lastModifiedTime(), file.size());
+        } catch (IOException e) {
+            throw new StoreException("cannot read " + path + ": " + e, e);
+        }
     }
 
     /** The file is replaced as a whole, so it can be read without the lock. */

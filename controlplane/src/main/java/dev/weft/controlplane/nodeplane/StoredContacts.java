@@ -1,11 +1,7 @@
 package dev.weft.controlplane.nodeplane;
 
 import dev.weft.controlplane.invite.Contact;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -21,21 +17,11 @@ public final class StoredContacts implements Supplier<List<Contact>> {
 
     @Override
     public synchronized List<Contact> get() {
-        List<?> version = version();
+        List<?> version = StateFolder.membershipVersion(stateFolder);
         if (!version.equals(readVersion)) {
             contacts = Enrolment.contacts(stateFolder);
             readVersion = version;
         }
         return contacts;
-    }
-
-    private List<?> version() {
-        try {
-            BasicFileAttributes file =
-                    Files.readAttributes(stateFolder.resolve(StateFolder.NETWORK_FILE), BasicFileAttributes.class);
-            return List.of(file.fileKey(), file.lastModifiedTime(), file.size());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }
