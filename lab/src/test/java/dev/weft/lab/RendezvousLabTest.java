@@ -231,14 +231,16 @@ class RendezvousLabTest {
         }
         List<Capture.Packet> toDht = toDht(all);
         assertThat(toDht).anyMatch(packet -> packet.text().contains("1:q3:put"));
-        assertThat(containing(toDht, ids) + containing(toDht, names)).isZero();
+        assertThat(containing(toDht, ids)).as("packets with an id or a key").isZero();
+        assertThat(containing(toDht, names)).as("packets with a name").isZero();
         // Datagrams between members name their sender, which shows that the search would find an id.
         assertThat(containing(all, ids)).isPositive();
         Figures.report("none of %d packets to the DHT holds a name, an id or a key".formatted(toDht.size()));
     }
 
     private static long containing(List<Capture.Packet> packets, List<String> texts) {
-        return packets.stream().filter(packet -> texts.stream().anyMatch(packet.text()::contains)).count();
+        // The query's name and the length of the next key would read "node2".
+        return packets.stream().filter(packet -> texts.stream().anyMatch(packet.text().replace("9:find_node", "")::contains)).count();
     }
 
     private static List<Capture.Packet> toDht(List<Capture.Packet> packets) {

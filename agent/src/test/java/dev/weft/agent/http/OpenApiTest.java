@@ -375,6 +375,7 @@ class OpenApiTest {
                 "PlaneRequest",
                 "RulesRequest",
                 "NameRequest",
+                "RendezvousRequest",
                 "RouteChoiceRequest",
                 "RouteRequest",
                 "GuestRequest",
