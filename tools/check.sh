@@ -4,7 +4,7 @@
 long_forms=(-Dplanted.all=true -Dsimulator.seeds=300 -Dlab.absenceSeconds=300 -Dlab.chatRepeats=5 -Dlab.walkSteps=120 -Dwalk.seeds=1000
     -Dproduct.seeds=300 -Dlaws.seeds=300 -Dlab.long=true -Dlab.productRounds=6 -Dlab.journeyMoves=40
     -Dlab.nginx=../target/nginx/usr/sbin/nginx -Dlab.removal=true -Dlab.large=true -Dsimulator.runners=25000 -Dlab.routers=true)
-long_labs=(ProductWalkLabTest AccessWalkLabTest LostMachineLabTest RestoredKeysLabTest AlertsLabTest ChatFailuresLabTest AgentDownLabTest)
+long_labs=(ProductWalkLabTest AccessWalkLabTest LostMachineLabTest RestoredKeysLabTest AlertsLabTest ChatFailuresLabTest AgentDownLabTest RendezvousLabTest)
 
 check_parts=()
 declare -gA areas_of=() arguments_of=()
@@ -45,6 +45,7 @@ add_part release-arm64-upgrade "packaging release" release --check arm64-upgrade
 add_part vm-faults "packaging vm" vm rule upgrade restart kill reboot power-cut drift rotate-key taken-port loss pause clock
 add_part vm-paths "packaging vm" vm throughput beyond rp-filter networkd relay tcp revoke
 add_part vm-cable "packaging vm" vm --one cable
+add_part vm-rendezvous "tests packaging vm" vm --one rendezvous
 add_part vagrant "packaging ansible vm vagrant" vagrant
 for each in commands agent reconcile rules endurance; do add_part "bench-$each" "tests simulator bench" bench "$each"; done
 

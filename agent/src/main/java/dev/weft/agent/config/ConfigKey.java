@@ -41,6 +41,9 @@ public enum ConfigKey {
     SSH_HOST_KEY(
             "sshHostKey",
             "the public Ed25519 key of this machine's SSH server, which the members are told: an absolute path, or \"off\""),
+    LAN_DISCOVERY(
+            "lanDiscovery",
+            "whether silent members are looked for on the local network, and their beacons answered: true or false"),
     PORT_MAPPING(
             "portMapping",
             "whether a home router is asked to forward both ports, by PCP, NAT-PMP or UPnP: true or false"),
@@ -51,6 +54,9 @@ public enum ConfigKey {
     READABLE_RELAYS(
             "readableRelays",
             "whether its traffic may pass a relay that can read it, as version 0.2 needs: true or false"),
+    METERED(
+            "metered",
+            "whether this machine saves traffic, at the price that its failure is noticed later: true or false"),
     TCP_URL(
             "tcpUrl",
             "wss://HOST[:PORT][/PATH] at which members whose UDP is blocked connect to this relay, or \"off\""),

@@ -4,11 +4,13 @@ import dev.weft.agent.announcement.FactsSource;
 import dev.weft.agent.announcement.OwnAddresses;
 import dev.weft.agent.announcement.OwnAnnouncement;
 import dev.weft.agent.config.AgentConfig;
+import dev.weft.agent.config.PublicEndpoint;
 import dev.weft.agent.diagnosis.Diagnosis;
 import dev.weft.agent.diagnosis.LoopWatch;
 import dev.weft.agent.diagnosis.RouteWatch;
 import dev.weft.agent.dns.NameService;
 import dev.weft.agent.endpoint.EndpointHints;
+import dev.weft.agent.endpoint.ManualSource;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.finding.Health;
@@ -26,11 +28,13 @@ import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.plane.PlaneControl;
 import dev.weft.agent.portmap.PortMapKeeper;
 import dev.weft.agent.reconcile.Reconciler;
+import dev.weft.agent.rendezvous.RendezvousControl;
 import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.agent.rules.SignedRulesControl;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneStatus;
 import dev.weft.controlplane.LocalFacts;
+import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MeshSize;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
@@ -100,6 +104,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
             PlaneControl planes,
             NameService names,
             EndpointHints hints,
+            Optional<RendezvousControl> rendezvous,
             RouteWatch routes,
             Path recoveryPhraseFile,
             Consumer<MetricsText> metrics) {}
@@ -174,6 +179,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         parts.starter().accept(announcement.currentFacts());
         parts.reconciler().onUnderlayChange(() -> {
             checkAddressesSoon();
+            parts.hints().networkChanged();
             routesSoon.ask();
             namesSoon.ask();
         });
@@ -186,7 +192,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         parts.reconciler().onPaths(path -> {
             unreached = path.unreached();
             parts.hints().see(path);
-            controlPlane().see(path);
+            controlPlane().see(parts.hints().untranslated(path));
             if (addresses.mayChangeWith(path)) {
                 checkAddressesSoon();
             }
@@ -304,6 +310,11 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     }
 
     @Override
+    public Optional<RendezvousControl> rendezvous() {
+        return parts.rendezvous();
+    }
+
+    @Override
     public RoutingMachine routing() {
         return new LocalRouting(parts.reconciler(), parts.health(), controlPlane(), this::tunnels);
     }
@@ -311,6 +322,11 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     @Override
     public CompletableFuture<RotationJson> rotateKey() {
         return rotation.rotate(controlPlane().snapshot().standing());
+    }
+
+    @Override
+    public ManualSource.Outcome locate(Member member, PublicEndpoint where) throws InterruptedException {
+        return parts.hints().manual().locate(member, where);
     }
 
     @Override

@@ -7,6 +7,9 @@ import dev.weft.agent.diagnosis.RouteWatch;
 import dev.weft.agent.dns.NameService;
 import dev.weft.agent.dns.Uplink;
 import dev.weft.agent.endpoint.EndpointHints;
+import dev.weft.agent.endpoint.LanSource;
+import dev.weft.agent.endpoint.ManualSource;
+import dev.weft.agent.endpoint.Nat64Discovery;
 import dev.weft.agent.finding.Health;
 import dev.weft.agent.hook.EventHook;
 import dev.weft.agent.hosts.HostKeyPublisher;
@@ -19,6 +22,7 @@ import dev.weft.agent.http.view.AnswerText;
 import dev.weft.agent.instance.FolderOwner;
 import dev.weft.agent.kernel.InterfaceConfig;
 import dev.weft.agent.metrics.DiskMetrics;
+import dev.weft.agent.nat.NatTraversal;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.PortHolder;
@@ -35,6 +39,7 @@ import dev.weft.agent.reconcile.LocalSettings;
 import dev.weft.agent.reconcile.ReconcilePass;
 import dev.weft.agent.reconcile.Reconciler;
 import dev.weft.agent.reconcile.SettingsRules;
+import dev.weft.agent.rendezvous.RendezvousSource;
 import dev.weft.agent.tcp.TcpTransport;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;
@@ -47,10 +52,11 @@ import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.KeyFileException;
 import dev.weft.controlplane.metrics.Histogram;
 import dev.weft.controlplane.metrics.Labels;
-import dev.weft.controlplane.nodeplane.Enrolment;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.NodePlaneConfig;
+import dev.weft.controlplane.nodeplane.StoredContacts;
 import dev.weft.controlplane.planes.PlaneSwitch;
+import dev.weft.controlplane.underlay.Underlay;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -157,6 +163,7 @@ public final class AgentLauncher {
             LocalSettings settings = settings(plane, paths, config, new SettingsRules(config.rules(), null));
             Health health = new Health();
             names(paths, config, plane, health).remove(plane.snapshot());
+            new NatTraversal(config, Underlay.SYSTEM, plane::snapshot).close();
             return new ReconcilePass(machine, settings, health, new SteadyTime(Clock.system()))
                     .tearDown(plane.snapshot());
         }
@@ -211,6 +218,9 @@ public final class AgentLauncher {
         Uplink uplink = new Uplink(() -> settings.exit().get() != null, plane::snapshot, clock);
         PlaneKeeper keeper = new PlaneKeeper(
                 plane, config.planes(), paths.stateFolder(), uplink, () -> Instant.ofEpochSecond(clock.epochSeconds()));
+        NatTraversal nat = new NatTraversal(config, uplink, keeper.planes()::snapshot);
+        nat.prepare(plane.snapshot());
+        RendezvousSource rendezvous = new RendezvousSource(plane, paths.stateFolder(), nat, uplink, health, clock);
         return new AgentDaemon.Parts(
                 keeper.planes(),
                 facts -> start(keeper.planes(), config, facts),
@@ -228,11 +238,18 @@ public final class AgentLauncher {
                 keeper,
                 names(paths, config, keeper.planes(), health),
                 new EndpointHints(
-                                () -> Enrolment.contacts(paths.stateFolder()),
+                                new StoredContacts(paths.stateFolder()),
                                 plane::setContacts,
                                 uplink::resolve,
                                 health)
+                        .callingWith(plane::call)
+                        .with(rendezvous)
+                        .with(new LanSource(plane, new Netlink()::links, config))
+                        .withManual(new ManualSource(plane, uplink::resolve, clock))
+                        .with(nat)
+                        .with(new Nat64Discovery(new Netlink(), config.interfaceName(), uplink::resolve, plane::setTranslation, health, clock))
                         .with(new TcpTransport(plane, keeper.planes()::snapshot, config, uplink, health, clock)),
+                Optional.of(rendezvous),
                 new RouteWatch(new Netlink(), ProcessRunner.local(), config.interfaceName()),
                 paths.recoveryPhraseFile(),
                 text -> {

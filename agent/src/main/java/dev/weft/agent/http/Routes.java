@@ -68,11 +68,13 @@ final class Routes {
         new RoutingRoutes(agent).register(routes);
         events.register(routes);
         new ServiceRoutes(agent).register(routes);
+        new LocateRoutes(agent).register(routes);
         new NameRoutes(agent).register(routes);
         new InviteRoutes(agent, Clock.system()).register(routes);
         new RevocationRoutes(agent, Clock.system()).register(routes);
         new OwnerRoutes(agent).register(routes);
         new TagRoutes(agent).register(routes);
+        new RendezvousRoutes(agent).register(routes);
         new PreviewRoutes(agent, Clock.system()).register(routes);
         routes.post("/v1/rotate-key", this::rotateKey);
         routes.post("/v1/leave", this::leave);

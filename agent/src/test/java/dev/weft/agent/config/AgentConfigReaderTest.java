@@ -1,6 +1,7 @@
 package dev.weft.agent.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.weft.agent.testing.OfferOfVersion01;
@@ -43,6 +44,7 @@ class AgentConfigReaderTest {
             Path.of("/etc/ssh/ssh_host_ed25519_key.pub"),
             false,
             true,
+            false,
             NatSettings.DEFAULT,
             null,
             PlaneSettings.DEFAULT,
@@ -139,6 +141,13 @@ class AgentConfigReaderTest {
         assertThat(read("readableRelays = false").readableRelays()).isFalse();
     }
 
+    @Test
+    void meteredMachineIsNoRelay() throws IOException {
+        assertThat(read("metered = true").metered()).isTrue();
+        assertThat(read("metered = true").nat().relayByDefault()).isFalse();
+        assertThatThrownBy(() -> read("metered = true\nrelay = true")).hasMessageContaining("is no relay");
+    }
+
     private static AgentConfig everySetting(PlaneSettings plane, HookSettings hook) {
         return new AgentConfig(
                 "gate",
@@ -159,7 +168,8 @@ class AgentConfigReaderTest {
                 AgentConfig.DEFAULT_SSH_HOST_KEY,
                 true,
                 true,
-                new NatSettings(false, true),
+                false,
+                new NatSettings(false, true, true),
                 null,
                 plane,
                 hook,
@@ -184,7 +194,7 @@ class AgentConfigReaderTest {
     void version01FilesKeepTheirMeaning() {
         AgentConfig sample = AgentConfigReader.read(OfferOfVersion01.file("weft.toml"), "myhost");
         assertThat(sample).usingRecursiveComparison().ignoringFields("nat").isEqualTo(DEFAULTS);
-        assertThat(sample.nat()).as("its 'relay = false' stays a refusal").isEqualTo(new NatSettings(false, true));
+        assertThat(sample.nat()).as("its 'relay = false' stays a refusal").isEqualTo(new NatSettings(false, true, true));
         assertThat(AgentConfigReader.read(OfferOfVersion01.file("every-setting.toml"), "myhost"))
                 .isEqualTo(everySetting(PlaneSettings.DEFAULT, HookSettings.NONE));
     }

@@ -11,6 +11,7 @@ import dev.weft.controlplane.nodeplane.core.Phase;
 import dev.weft.controlplane.nodeplane.step.Step;
 import dev.weft.controlplane.time.Moment;
 import dev.weft.controlplane.time.SystemTime;
+import dev.weft.controlplane.underlay.Translation;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Map;
@@ -48,6 +49,9 @@ final class EventLoop {
     /** The loop wakes no sooner than this just to refresh counters; usually something else wakes it first. */
     private static final long STATUS_ALONE_MILLIS = 3_000;
 
+    /** The same if nothing has happened since the last status, as on a machine without a network. */
+    private static final long STATUS_IDLE_MILLIS = 15_000;
+
     private static final long STOP_MILLIS = 5_000;
     private static final long IDLE_ANSWERS_MILLIS = 60_000;
 
@@ -62,6 +66,7 @@ final class EventLoop {
     private final Map<Long, CompletableFuture<?>> unanswered = new ConcurrentHashMap<>();
     private final AtomicLong submitted = new AtomicLong();
     private final UdpSockets.Receiver receiver = new CoreReceiver();
+    private volatile Translation translation = Translation.NONE;
     private final Thread thread;
 
     /**
@@ -74,6 +79,7 @@ final class EventLoop {
     private volatile boolean stopping;
     private long statusFrom;
     private boolean statusNews;
+    private boolean isStatusCurrent;
     private boolean hasStoreProblem;
     private final PublishPace pace = new PublishPace(SystemTime.now().millis());
 
@@ -108,6 +114,10 @@ final class EventLoop {
 
     static EventLoop bind(InetSocketAddress listen, NodeCore core, FeedStore store, Publisher publisher) {
         return new EventLoop(UdpSockets.bind(listen), core, store, publisher);
+    }
+
+    void setTranslation(Translation now) {
+        translation = now;
     }
 
     void start(LocalFacts facts) {
@@ -238,7 +248,7 @@ final class EventLoop {
     }
 
     private void turn() throws IOException {
-        long statusAlone = statusNews ? statusAt() : statusFrom + STATUS_ALONE_MILLIS;
+        long statusAlone = statusNews ? statusAt() : statusFrom + (isStatusCurrent ? STATUS_IDLE_MILLIS : STATUS_ALONE_MILLIS);
         // Timers made due by this turn's input run in the next turn, which then does not wait.
         long timersAt = guard.nextWakeMillis();
         long publishAt = viewNews ? publishAt() : Long.MAX_VALUE;
@@ -262,6 +272,7 @@ final class EventLoop {
         if (core.phase() == Phase.GONE) {
             gone.complete(null);
         }
+        isStatusCurrent = false;
         if (now.millis() >= statusAt()) {
             statusFrom = now.millis();
             statusNews = false;
@@ -270,6 +281,7 @@ final class EventLoop {
             if (unpublished) {
                 publish();
             }
+            isStatusCurrent = !unpublished && problem.isEmpty();
         }
     }
 
@@ -302,7 +314,8 @@ final class EventLoop {
         store(step);
         for (Step.Send send : step.sends()) {
             try {
-                sockets.send(send, SystemTime.now().millis());
+                InetSocketAddress to = new InetSocketAddress(translation.outward(send.address().getAddress()), send.address().getPort());
+                sockets.send(new Step.Send(to, send.datagram(), send.probe()), SystemTime.now().millis());
             } catch (IOException | RuntimeException e) {
                 // No route, or an address family that this machine lacks (which throws various exceptions). The
                 // protocol treats either as a lost datagram.
@@ -370,7 +383,8 @@ final class EventLoop {
     private final class CoreReceiver implements UdpSockets.Receiver {
         @Override
         public void received(byte[] datagram, InetSocketAddress from) {
-            guard.survives("datagram", () -> core.receive(datagram, from, SystemTime.now()));
+            InetSocketAddress source = new InetSocketAddress(translation.inward(from.getAddress()), from.getPort());
+            guard.survives("datagram", () -> core.receive(datagram, source, SystemTime.now()));
         }
 
         @Override

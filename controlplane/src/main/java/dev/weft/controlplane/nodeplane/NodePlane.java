@@ -33,7 +33,9 @@ import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
 import dev.weft.controlplane.ledger.plan.Plan;
 import dev.weft.controlplane.nodeplane.core.NodeCore;
+import dev.weft.controlplane.nodeplane.delivery.LanAddress;
 import dev.weft.controlplane.time.SystemTime;
+import dev.weft.controlplane.underlay.Translation;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,6 +43,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -149,6 +152,13 @@ public final class NodePlane implements ControlPlane {
                                     + misfit.verdict().word() + ")")
                     + ". " + SqliteFeedStore.MEMBERS_REMEDY);
         });
+    }
+
+    /** Sends and receives through a translator from now on. It has no effect before the start. */
+    public synchronized void setTranslation(Translation translation) {
+        if (loop != null) {
+            loop.setTranslation(translation);
+        }
     }
 
     /** The public half of the key that WireGuard's interface uses. */
@@ -325,6 +335,27 @@ public final class NodePlane implements ControlPlane {
             List<Contact> contacts = List.copyOf(all.values());
             core.setContacts(contacts, now);
             return contacts;
+        });
+    }
+
+    /** See {@code LanSearch#searchOn}. Returns immediately. */
+    public void searchOn(List<LanAddress> addresses, BiConsumer<NodeId, List<Endpoint>> found) {
+        submit(now -> {
+            core.lan().searchOn(addresses, found);
+            return addresses;
+        });
+    }
+
+    /** See {@code SourceWatch#take}. */
+    public CompletableFuture<List<Endpoint>> takeSources(NodeId member) {
+        return submit(now -> core.sources().take(member));
+    }
+
+    /** See {@link NodeCore#call}. Returns immediately. */
+    public void call(NodeId member, List<Endpoint> candidates) {
+        submit(now -> {
+            core.call(member, candidates, now);
+            return member;
         });
     }
 

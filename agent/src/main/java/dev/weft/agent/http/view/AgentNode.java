@@ -1,5 +1,7 @@
 package dev.weft.agent.http.view;
 
+import dev.weft.agent.config.PublicEndpoint;
+import dev.weft.agent.endpoint.ManualSource;
 import dev.weft.agent.finding.Health;
 import dev.weft.agent.hosts.NameDuties;
 import dev.weft.agent.http.json.ExplanationJson;
@@ -8,10 +10,12 @@ import dev.weft.agent.http.json.RotationJson;
 import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.http.routing.RoutingMachine;
 import dev.weft.agent.plane.PlaneControl;
+import dev.weft.agent.rendezvous.RendezvousControl;
 import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.agent.rules.RulesControl;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.LocalFacts;
+import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
@@ -19,6 +23,7 @@ import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.metrics.MetricsText;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The running agent, as the HTTP interface queries and controls it. All methods may be called from any thread. */
@@ -38,6 +43,11 @@ public interface AgentNode {
     PlaneControl planes();
 
     RulesControl rules();
+
+    /** Empty for an agent that cannot take part in the rendezvous. */
+    default Optional<RendezvousControl> rendezvous() {
+        return Optional.empty();
+    }
 
     /** What guests and exits mean for the names on this machine. */
     default NameDuties nameDuties() {
@@ -61,6 +71,9 @@ public interface AgentNode {
 
     /** Generates and announces a new key for the WireGuard interface; completes once the change is stored. */
     CompletableFuture<RotationJson> rotateKey();
+
+    /** See {@link ManualSource#locate}. */
+    ManualSource.Outcome locate(Member member, PublicEndpoint where) throws InterruptedException;
 
     /** The services this machine offers, excluding those derived from its settings. */
     List<Service> services();

@@ -34,8 +34,10 @@ import dev.weft.controlplane.nodeplane.admission.Sweeper;
 import dev.weft.controlplane.nodeplane.delivery.ActiveRole;
 import dev.weft.controlplane.nodeplane.delivery.AddressBook;
 import dev.weft.controlplane.nodeplane.delivery.GossipQueue;
+import dev.weft.controlplane.nodeplane.delivery.LanSearch;
 import dev.weft.controlplane.nodeplane.delivery.LedgerMembership;
 import dev.weft.controlplane.nodeplane.delivery.PeerDirectory;
+import dev.weft.controlplane.nodeplane.delivery.SourceWatch;
 import dev.weft.controlplane.nodeplane.delivery.Transmitter;
 import dev.weft.controlplane.nodeplane.delivery.TunnelPaths;
 import dev.weft.controlplane.nodeplane.reach.Firewalls;
@@ -61,8 +63,11 @@ import dev.weft.controlplane.nodeplane.step.CoreConfig;
 import dev.weft.controlplane.nodeplane.step.EveryPart;
 import dev.weft.controlplane.nodeplane.step.Outbox;
 import dev.weft.controlplane.nodeplane.step.Step;
+import dev.weft.controlplane.nodeplane.wire.Beacons;
+import dev.weft.controlplane.nodeplane.wire.Message;
 import dev.weft.controlplane.nodeplane.wire.Message.Introduced;
 import dev.weft.controlplane.nodeplane.wire.Message.Refused;
+import dev.weft.controlplane.nodeplane.wire.Packet;
 import dev.weft.controlplane.nodeplane.wire.SealedDatagrams;
 import dev.weft.controlplane.time.Moment;
 import java.net.InetSocketAddress;
@@ -125,9 +130,12 @@ public final class NodeCore {
     private final Reachability reachability;
     private final CloneWarning cloneWarning;
     private final CloneEcho cloneEcho;
+    private final LanSearch lan;
+    private final SourceWatch sources = new SourceWatch();
     private Phase phase = Phase.IDLE;
     private @Nullable Startup startup;
     private boolean isExpelled;
+    private List<Endpoint> ownEndpoints = List.of();
 
     /**
      * A node with the entries that its store holds.
@@ -224,6 +232,8 @@ public final class NodeCore {
                 random);
         this.cloneWarning = new CloneWarning(clock, outbox);
         this.cloneEcho = new CloneEcho(clock, ownFeed, intake, announcer::announce);
+        Beacons beacons = new Beacons(crypto, ledger.network(), sealed, directory::controlKeyOf, salts);
+        this.lan = new LanSearch(self, clock, directory, members, activeRole, beacons, outbox, random);
     }
 
     public NodeId self() {
@@ -362,6 +372,11 @@ public final class NodeCore {
         announcedKey.give(facts);
         followOwnKey();
         reachability.announces(facts);
+        lan.announces(facts);
+        if (!facts.controlEndpoints().equals(ownEndpoints)) {
+            ownEndpoints = facts.controlEndpoints();
+            detector.moved(clock.millis());
+        }
     }
 
     private void followOwnKey() {
@@ -391,10 +406,29 @@ public final class NodeCore {
                                 .toList()));
     }
 
+    /** Introduces this node to a member or a contact at these endpoints, and pings it there. */
+    public void call(NodeId member, List<Endpoint> candidates, Moment at) {
+        setTime(at);
+        if (phase == Phase.RUNNING && ledger.overruledBy(member).isEmpty()) {
+            List<InetSocketAddress> to = candidates.stream().map(Endpoint::toSocketAddress).toList();
+            transmitter.introduceAt(member, to);
+            Packet ping = Packet.of(new Message.Ping(random.nextLong() >>> 1, ledger.digest()), List.of());
+            to.forEach(address -> transmitter.reply(member, address, ping));
+        }
+    }
+
     /** See {@link Reachability#see}. */
     public void see(DataPath path, Moment at) {
         setTime(at);
         reachability.see(path);
+    }
+
+    public LanSearch lan() {
+        return lan;
+    }
+
+    public SourceWatch sources() {
+        return sources;
     }
 
     public Reachability reachability() {
@@ -504,6 +538,7 @@ public final class NodeCore {
                 renewal.nextWakeMillis(),
                 announcer.nextWakeMillis(),
                 cloneEcho.nextWakeMillis(),
+                lan.nextWakeMillis(),
                 sweeper.nextWakeMillis(),
                 retention.nextWakeMillis(),
                 ownTimes.nextWakeMillis());
@@ -546,6 +581,7 @@ public final class NodeCore {
                     () -> renewal.wake(now),
                     () -> announcer.wake(now),
                     () -> cloneEcho.wake(now),
+                    () -> lan.wake(now),
                     () -> retention.wake(now),
                     () -> ownTimes.wake(now),
                     () -> sweeper.wake(now));
@@ -564,7 +600,11 @@ public final class NodeCore {
         setTime(at);
         outbox.count("datagrams.received");
         outbox.count("bytes.received", datagram.length);
-        if (phase != Phase.IDLE && phase != Phase.GONE) {
+        if (Beacons.isBeacon(datagram) || Beacons.isAnswer(datagram)) {
+            if (phase == Phase.RUNNING) {
+                lan.receive(datagram, from);
+            }
+        } else if (phase != Phase.IDLE && phase != Phase.GONE) {
             inbox.receive(datagram, from);
         } else if (isExpelled) {
             inbox.receiveExpelled(datagram, from);
@@ -712,6 +752,12 @@ public final class NodeCore {
         @Override
         public boolean areAwaitedFrom(NodeId sender) {
             return contacts.containsKey(sender) && !members.isSynced();
+        }
+
+        @Override
+        public void heardFrom(NodeId sender, InetSocketAddress from) {
+            lan.heardFrom(sender);
+            sources.heardFrom(sender, from);
         }
 
         @Override
