@@ -21,6 +21,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 @EnabledIfSystemProperty(named = "lab.long", matches = "true", disabledReason = "a part of './run check'")
 class AcceptingRouterLabTest {
 
+    private static final int FIRST_ROUTER = 3;
+
     @Test
     void newcomerGetsADirectPathAtOnce() {
         try (NatLab lab = withResident("accepting")) {
@@ -56,7 +58,7 @@ class AcceptingRouterLabTest {
         }
     }
 
-    /** The second home sends for a minute to where the first one's record says, while that is switched off. */
+    /** The second home sends for a while to where the first one's record says, while that is switched off. */
     @Test
     @SuppressWarnings("try") // the DHT only has to run
     void homesMeetAlthoughOneBeganMuchEarlier() throws IOException {
@@ -69,8 +71,8 @@ class AcceptingRouterLabTest {
                     () -> homes.rendezvous(FIRST).searches().stream().anyMatch(search -> search.published()));
             homes.switchOff(List.of(FIRST));
             homes.lab.start(List.of(SECOND));
-            assertThat(Deadline.of(Duration.ofMinutes(1)).eventually(() -> homes.pingsByName(SECOND, FIRST))).isFalse();
-            homes.sh(SECOND, "nft list table inet weft_wg0.punch >/run/saved; (echo flush ruleset; cat /run/saved) | nft -f -");
+            homes.await(Deadline.of(Duration.ofMinutes(1)), "an early packet takes the port",
+                    () -> homes.sh(FIRST_ROUTER, "cat /proc/net/nf_conntrack").contains("src=%s dst=%s sport=51821".formatted(homes.outerAddress(SECOND), homes.outerAddress(FIRST))));
 
             homes.lab.start(List.of(FIRST));
 

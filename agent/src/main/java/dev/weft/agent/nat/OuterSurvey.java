@@ -30,7 +30,10 @@ final class OuterSurvey {
     private final Map<Flow, DhtPing> asked = new HashMap<>();
     private final Map<Flow, Endpoint> reports = new HashMap<>();
 
-    /** They are asked again, so that few strangers learn of the ports. */
+    /**
+     * No others are asked while these suffice. Linux gives a new flow the outer port of the latest one, so a series of
+     * new nodes would hand a displaced port on through the silence of {@link PunchSchedule}.
+     */
     private List<Endpoint> reliable = List.of();
 
     private OuterEndpoints result = OuterEndpoints.UNKNOWN;
@@ -82,7 +85,8 @@ final class OuterSurvey {
         reliable.forEach(node -> chosen.put(node.address(), node));
         List<Endpoint> others = new ArrayList<>(nodes);
         others.removeIf(node -> !(node.address() instanceof Inet4Address));
-        while (chosen.size() < MAX_NODES && !others.isEmpty()) {
+        boolean needsMore = missedRounds > 0 || reliable.isEmpty();
+        while (needsMore && chosen.size() < MAX_NODES && !others.isEmpty()) {
             Endpoint node = others.remove(random.nextInt(others.size()));
             chosen.putIfAbsent(node.address(), node);
         }
@@ -91,12 +95,6 @@ final class OuterSurvey {
 
     private void conclude(long nowMillis) {
         OuterEndpoints found = OuterEndpoints.of(reportsOf(Flow.Port.CONTROL), reportsOf(Flow.Port.WIREGUARD));
-        reliable = reports.entrySet().stream()
-                .filter(report -> found.isSymmetric() || found.wireguard().equals(Optional.of(report.getValue())))
-                .map(report -> report.getKey().to())
-                .toList();
-        asked.clear();
-        reports.clear();
         if (found.isConclusive()) {
             missedRounds = 0;
             retries.reset();
@@ -104,7 +102,16 @@ final class OuterSurvey {
         if (found.isConclusive() || ++missedRounds > MAX_MISSED_ROUNDS) {
             result = found;
         }
+        reliable = reports.keySet().stream().map(Flow::to).distinct().filter(this::agrees).toList();
+        asked.clear();
+        reports.clear();
         dueMillis = nowMillis + (found.isConclusive() ? REFRESH_MILLIS : retries.next()) - ANSWER_MILLIS;
+    }
+
+    private boolean agrees(Endpoint node) {
+        return result.isSymmetric()
+                || (result.control().equals(Optional.ofNullable(reports.get(new Flow(Flow.Port.CONTROL, node))))
+                        && result.wireguard().equals(Optional.ofNullable(reports.get(new Flow(Flow.Port.WIREGUARD, node)))));
     }
 
     private List<Endpoint> reportsOf(Flow.Port port) {
