@@ -157,7 +157,8 @@ second_try() { # options of Maven
     failed=$(summary failed "$reports"/lab*)
     [[ -n $failed ]] || return 0
     say "Once more, alone: $failed"
-    lab_pass second-try 1 'lab & !soak' "${failed//.//}" -Dlab.long=true "$@"
+    [[ $tier != selected ]] || set -- -Dlab.long=true "$@"
+    lab_pass second-try 1 'lab & !soak' "${failed//.//}" "$@"
 }
 
 say_what_is_left_out() {

@@ -30,7 +30,7 @@ public final class FeatureLevel {
     public static final int RENDEZVOUS = 7;
 
     /** From this level on, an agent leaves {@link Metered} members out of the schedule of probes. */
-    public static final int METERED = 6;
+    public static final int METERED = 7;
 
     /** The level of this version. */
     public static final int CURRENT = 7;

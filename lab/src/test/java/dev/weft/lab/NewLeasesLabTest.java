@@ -24,7 +24,7 @@ class NewLeasesLabTest {
     private static final Duration SETTLED_LIMIT = Duration.ofSeconds(60);
     private static final List<Integer> ALL = IntStream.rangeClosed(1, Boolean.getBoolean("lab.long") ? 5 : 2).boxed().toList();
     private static final List<Integer> THREE = List.of(1, 2, 3);
-    private static final IntFunction<String> NEW_IPV4 = node -> "198.18.7." + node + "/16";
+    
 
     /** What a stock firewall does once Weft's ports are open. */
     private static final String FIREWALL = """
@@ -35,9 +35,9 @@ class NewLeasesLabTest {
             """;
 
     @Test
-    void membersMeetAfterAPowerCut() {
+    @Tag("timing") void membersMeetAfterAPowerCut() {
         try (TestLab lan = lan(ALL)) {
-            powerCut(lan, ALL, NEW_IPV4, "sysctl -qw net.ipv6.conf.eth0.disable_ipv6=1");
+            powerCut(lan, ALL, NewLeasesLabTest::newIpv4, "sysctl -qw net.ipv6.conf.eth0.disable_ipv6=1");
             assertAllPing(lan, ALL, "new IPv4 addresses");
         }
     }
@@ -73,7 +73,7 @@ class NewLeasesLabTest {
                 await(() -> weft(lan, node, "exit use node1").exitCode() == 0);
             }
             THREE.forEach(node -> sh(lan, node, "ip address flush dev eth0"));
-            THREE.forEach(node -> sh(lan, node, "ip address add " + NEW_IPV4.apply(node) + " dev eth0"));
+            THREE.forEach(node -> sh(lan, node, "ip address add " + newIpv4(node) + " dev eth0"));
             Deadline clock = Deadline.unlimited();
             assertThat(lan.mesh.pingAllPairs(THREE, SETTLED_LIMIT)).allMatch(Mesh.Ping::answered);
             Figures.report("renumbered while running: all pairs ping after " + clock.elapsedMillis() + " ms");
@@ -85,7 +85,7 @@ class NewLeasesLabTest {
     void membersThatAnswerNoBeaconAreLocatedByHand() throws IOException {
         try (TestLab lan = lan(THREE)) {
             Files.writeString(lan.folder.node("node2").config().resolve("weft.toml"), "lanDiscovery = false\n");
-            renumber(lan, THREE, NEW_IPV4, "");
+            renumber(lan, THREE, NewLeasesLabTest::newIpv4, "");
             lan.lab.runBy(new Launcher(EarlierVersion.weft("0.4"))).start(List.of(3));
             lan.lab.start(List.of(1, 2));
             await(() -> weft(lan, 2, "status").output().contains("weft locate"));
@@ -113,7 +113,9 @@ class NewLeasesLabTest {
         assertThat(outcome.exitCode()).isOne();
     }
 
-    private static TestLab lan(List<Integer> nodes) {
+    private static String newIpv4(int node) { return "198.18.7." + node + "/16"; }
+
+private static TestLab lan(List<Integer> nodes) {
         return new TestLab("leases", nodes.size(), TestLab.Start.AGENTS);
     }
 

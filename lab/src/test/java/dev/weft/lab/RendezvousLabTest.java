@@ -40,7 +40,7 @@ class RendezvousLabTest {
     private static final Duration WATCH = Duration.ofSeconds(30);
 
     @Test
-    void twoHomesJoinWithinAMinute() throws IOException {
+    @Tag("timing") void twoHomesJoinWithinAMinute() throws IOException {
         try (TwoHomes homes = new TwoHomes("homes", Uplink.EASY);
                 LabDht dht = new LabDht(homes.lab)) {
             begin(homes);

@@ -40,7 +40,7 @@ final class Destinations implements Predicate<Endpoint> {
         if (endpoint.port() < FIRST_UNPRIVILEGED_PORT || isInMesh.test(address)) {
             return false;
         }
-        return isLab && LAB.contains(address)
+        return (isLab && LAB.contains(address))
                 ? links.stream().noneMatch(link -> link.address().equals(address))
                 : Stream.concat(NOT_PUBLIC.stream(), links.stream()).noneMatch(range -> range.contains(address));
     }

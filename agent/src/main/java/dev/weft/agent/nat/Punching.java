@@ -85,7 +85,7 @@ final class Punching {
         Set<Flow> ofLiveMembers = NatPeers.flows(snapshot, member -> !expected.isEmpty()).collect(Collectors.toSet());
         return schedule.at(
                 unanswered,
-                flow -> isExpected(flow) && !ofLiveMembers.contains(flow) ? (isUnpublished && !opened.contains(flow.to())) : isArriving,
+                flow -> (isExpected(flow) && !ofLiveMembers.contains(flow)) ? (isUnpublished && !opened.contains(flow.to())) : isArriving,
                 this::isExpected,
                 epochSeconds);
     }
