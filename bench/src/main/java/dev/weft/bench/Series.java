@@ -71,7 +71,8 @@ public final class Series {
     /** {@code 0.41 (0.38 to 0.93)}. */
     public String textWithRange(int decimals) {
         OptionalDouble least = values.stream().mapToDouble(Double::doubleValue).min();
-        return "%s (%s to %s)".formatted(number(median(), decimals), number(least, decimals), number(worst(), decimals));
+        return "%s (%s to %s)"
+                .formatted(number(median(), decimals), number(least, decimals), number(worst(), decimals));
     }
 
     private static String number(OptionalDouble value, int decimals) {

@@ -67,7 +67,8 @@ class RunScriptTest {
     void firstWordNamesSeveralPartsAndAFailedPartRunsAgain() throws IOException {
         String said = bash(CHECK + "(check fuzz vm); check --continue fuzz vm");
 
-        assertThat(Files.readAllLines(folder.resolve("target/ran"))).containsExactly("fuzz", "vm", "vm", "vm", "vm", "fuzz");
+        assertThat(Files.readAllLines(folder.resolve("target/ran")))
+                .containsExactly("fuzz", "vm", "vm", "vm", "vm", "fuzz");
         assertThat(said).contains("these parts failed: fuzz");
     }
 

@@ -7,6 +7,7 @@ import static dev.weft.lab.TwoHomes.FIRST;
 import static dev.weft.lab.TwoHomes.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.controlplane.LongForm;
 import dev.weft.lab.network.Uplink;
 import dev.weft.lab.process.Deadline;
 import java.io.IOException;
@@ -14,11 +15,13 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** Two homes whose routers accept packets that nobody asked for. A public member or the DHT brings them together, and nobody relays. */
+/**
+ * Two homes whose routers accept packets that nobody asked for. A public member or the DHT brings them together, and
+ * nobody relays.
+ */
 @Tag("lab")
-@EnabledIfSystemProperty(named = "lab.long", matches = "true", disabledReason = "a part of './run check'")
+@LongForm
 class AcceptingRouterLabTest {
 
     private static final int FIRST_ROUTER = 3;
@@ -29,7 +32,10 @@ class AcceptingRouterLabTest {
             lab.joinAndPing(BEHIND_B, BEHIND_A, "NAT and NAT, accepting");
 
             assertDirect(lab);
-            assertThat(lab.lab.attempt(OPEN, List.of("weft", "ledger", "--kind", "dead", "--json")).output()).contains("\"total\" : 0");
+            assertThat(lab.lab
+                            .attempt(OPEN, List.of("weft", "ledger", "--kind", "dead", "--json"))
+                            .output())
+                    .contains("\"total\" : 0");
         }
     }
 
@@ -52,7 +58,9 @@ class AcceptingRouterLabTest {
             lab.run(4, "nft", "delete table ip early");
             Deadline clock = Deadline.of(Duration.ofMinutes(5));
 
-            assertThat(clock.eventually(() -> lab.pings(BEHIND_B, BEHIND_A))).as(lab::story).isTrue();
+            assertThat(clock.eventually(() -> lab.pings(BEHIND_B, BEHIND_A)))
+                    .as(lab::story)
+                    .isTrue();
             Figures.report("accepting routers, port taken: first ping after %d ms".formatted(clock.elapsedMillis()));
             assertDirect(lab);
         }
@@ -67,16 +75,25 @@ class AcceptingRouterLabTest {
             homes.sh(FIRST, "weft init --rendezvous --bootstrap " + LabDht.BOOTSTRAP);
             homes.lab.start(List.of(FIRST));
             homes.sh(SECOND, "weft join " + homes.sh(FIRST, "weft invite"));
-            homes.await(Deadline.of(Duration.ofMinutes(1)), "the inviter's record",
+            homes.await(
+                    Deadline.of(Duration.ofMinutes(1)),
+                    "the inviter's record",
                     () -> homes.rendezvous(FIRST).searches().stream().anyMatch(search -> search.published()));
             homes.switchOff(List.of(FIRST));
             homes.lab.start(List.of(SECOND));
-            homes.await(Deadline.of(Duration.ofMinutes(1)), "an early packet takes the port",
-                    () -> homes.sh(FIRST_ROUTER, "cat /proc/net/nf_conntrack").contains("src=%s dst=%s sport=51821".formatted(homes.outerAddress(SECOND), homes.outerAddress(FIRST))));
+            homes.await(
+                    Deadline.of(Duration.ofMinutes(1)),
+                    "an early packet takes the port",
+                    () -> homes.sh(FIRST_ROUTER, "cat /proc/net/nf_conntrack")
+                            .contains("src=%s dst=%s sport=51821"
+                                    .formatted(homes.outerAddress(SECOND), homes.outerAddress(FIRST))));
 
             homes.lab.start(List.of(FIRST));
 
-            homes.await(Deadline.of(Duration.ofMinutes(5)), "a ping between an early and a late home", () -> homes.pingsByName(SECOND, FIRST));
+            homes.await(
+                    Deadline.of(Duration.ofMinutes(5)),
+                    "a ping between an early and a late home",
+                    () -> homes.pingsByName(SECOND, FIRST));
         }
     }
 
@@ -85,7 +102,13 @@ class AcceptingRouterLabTest {
         try {
             lab.found("relay = false\n");
             lab.joinAndPing(BEHIND_A, OPEN, "public and accepting NAT");
-            lab.await("the resident announces its outer endpoint", () -> lab.mesh.member(OPEN, BEHIND_A).orElseThrow().endpoints().contains(NatLab.WAN_A + ":51820"));
+            lab.await(
+                    "the resident announces its outer endpoint",
+                    () -> lab.mesh
+                            .member(OPEN, BEHIND_A)
+                            .orElseThrow()
+                            .endpoints()
+                            .contains(NatLab.WAN_A + ":51820"));
             return lab;
         } catch (RuntimeException | AssertionError e) {
             lab.close();
@@ -94,7 +117,10 @@ class AcceptingRouterLabTest {
     }
 
     private static void assertDirect(NatLab lab) {
-        assertThat(lab.mesh.session(BEHIND_B, BEHIND_A).endpoint().orElseThrow()).hasToString(NatLab.WAN_A + ":51820");
-        lab.await("the table is removed", () -> !lab.run(BEHIND_B, "nft", "list tables").contains("punch"));
+        assertThat(lab.mesh.session(BEHIND_B, BEHIND_A).endpoint().orElseThrow())
+                .hasToString(NatLab.WAN_A + ":51820");
+        lab.await(
+                "the table is removed",
+                () -> !lab.run(BEHIND_B, "nft", "list tables").contains("punch"));
     }
 }

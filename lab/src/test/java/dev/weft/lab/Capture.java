@@ -34,7 +34,9 @@ final class Capture implements AutoCloseable {
 
     Capture(Lab lab, int node) throws IOException {
         file = Files.createTempFile(lab.folder().path(), "capture", "");
-        process = new ProcessBuilder(lab.inNode(node, List.of("perl", "-e", SCRIPT))).redirectOutput(file.toFile()).start();
+        process = new ProcessBuilder(lab.inNode(node, List.of("perl", "-e", SCRIPT)))
+                .redirectOutput(file.toFile())
+                .start();
         assertThat(process.getErrorStream().read()).as("the capture runs").isEqualTo('\n');
     }
 
@@ -47,7 +49,8 @@ final class Capture implements AutoCloseable {
         assertThat(process.isAlive()).as("the capture still runs").isTrue();
         String lines = Files.readString(file);
         List<Packet> packets = new ArrayList<>();
-        for (String line : lines.substring(0, lines.lastIndexOf('\n') + 1).lines().toList()) {
+        for (String line :
+                lines.substring(0, lines.lastIndexOf('\n') + 1).lines().toList()) {
             byte[] bytes = HexFormat.of().parseHex(line);
             byte[] to = line.startsWith("4") ? Arrays.copyOfRange(bytes, 16, 20) : Arrays.copyOfRange(bytes, 24, 40);
             packets.add(new Packet(InetAddress.getByAddress(to), text(bytes)));

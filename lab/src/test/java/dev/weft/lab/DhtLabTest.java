@@ -2,16 +2,16 @@ package dev.weft.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.controlplane.LongForm;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The DHT client alone, behind NATs, against the real programs of {@link LabDht}. */
 @Tag("lab")
-@EnabledIfSystemProperty(named = "lab.long", matches = "true", disabledReason = "a part of './run check'")
+@LongForm
 class DhtLabTest {
     private static final String WEBTORRENT_NODE = "198.18.0.210:" + LabDht.PORT;
     /** Starting there makes sure that the client hears the lies. */
@@ -43,8 +43,10 @@ class DhtLabTest {
             silence(nat, LabDht.LIBTORRENT);
             assertThat(use(nat, NatLab.BEHIND_B, WEBTORRENT_NODE, "5", "get")).contains("get: found [5]");
 
-            assertThat(nat.run(NatLab.BEHIND_A, "nft", "list counter ip watch invented")).doesNotContain("packets 0 ");
-            assertThat(nat.run(NatLab.BEHIND_A, "nft", "list counter ip watch astray")).contains("packets 0 ");
+            assertThat(nat.run(NatLab.BEHIND_A, "nft", "list counter ip watch invented"))
+                    .doesNotContain("packets 0 ");
+            assertThat(nat.run(NatLab.BEHIND_A, "nft", "list counter ip watch astray"))
+                    .contains("packets 0 ");
         }
     }
 
@@ -65,10 +67,12 @@ class DhtLabTest {
                 System.getProperty("java.home") + "/bin/java",
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
-                Path.of("target/test-classes").toAbsolutePath() + ":" + Path.of("../agent/target/weft.jar").toAbsolutePath(),
+                Path.of("target/test-classes").toAbsolutePath() + ":"
+                        + Path.of("../agent/target/weft.jar").toAbsolutePath(),
                 DhtUser.class.getName());
         String output = nat.run(node, Stream.concat(java, Stream.of(arguments)).toArray(String[]::new));
-        Figures.report("DHT, eight keys from " + arguments[0] + ": " + output.strip().replace("\n", "; "));
+        Figures.report(
+                "DHT, eight keys from " + arguments[0] + ": " + output.strip().replace("\n", "; "));
         return output;
     }
 }

@@ -30,7 +30,12 @@ final class DhtUser {
     public static void main(String[] arguments) throws IOException {
         Clock clock = Clock.system();
         DhtClient client = new DhtClient(
-                () -> List.of(Endpoint.parse(arguments[0])), address -> false, Underlay.SYSTEM, CRYPTO, clock, Entropy.secure());
+                () -> List.of(Endpoint.parse(arguments[0])),
+                address -> false,
+                Underlay.SYSTEM,
+                CRYPTO,
+                clock,
+                Entropy.secure());
         Random random = new Random(1);
         List<PrivateKey32> keys = Stream.generate(() -> PrivateKey32.random(random))
                 .limit(DhtClient.MAX_PARALLEL_REQUESTS)
@@ -41,11 +46,15 @@ final class DhtUser {
                 continue;
             }
             long startMillis = clock.monotonicMillis();
-            List<DhtResult> results = client.run(keys.stream().map(key -> request(step, key)).toList());
+            List<DhtResult> results =
+                    client.run(keys.stream().map(key -> request(step, key)).toList());
             System.out.printf(
                     "%s: found %s in %d ms%n",
                     step,
-                    results.stream().map(result -> result.item().map(DhtItem::sequence).orElse(0L)).distinct().toList(),
+                    results.stream()
+                            .map(result -> result.item().map(DhtItem::sequence).orElse(0L))
+                            .distinct()
+                            .toList(),
                     clock.monotonicMillis() - startMillis);
         }
     }
@@ -63,7 +72,8 @@ final class DhtUser {
             socket.send(new DatagramPacket(ping.query(), ping.query().length, node.toSocketAddress()));
             DatagramPacket reply = new DatagramPacket(new byte[1_500], 1_500);
             socket.receive(reply);
-            return ping.outerEndpoint(Arrays.copyOf(reply.getData(), reply.getLength())).orElseThrow();
+            return ping.outerEndpoint(Arrays.copyOf(reply.getData(), reply.getLength()))
+                    .orElseThrow();
         }
     }
 }

@@ -30,7 +30,8 @@ final class LabDht implements AutoCloseable {
 
     /** Returns once the nodes know each other. */
     LabDht(Lab lab) throws IOException {
-        Prerequisite.require(Files.exists(Path.of("../target/dht-programs/installed")), "libtorrent and bittorrent-dht");
+        Prerequisite.require(
+                Files.exists(Path.of("../target/dht-programs/installed")), "libtorrent and bittorrent-dht");
         Path log = lab.folder().path().resolve("dht.log");
         nodes = new ProcessBuilder(Namespaces.inNetwork(
                         Objects.requireNonNull(lab.state().switchHost()),

@@ -3,6 +3,7 @@ package dev.weft.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.LongForm;
 import dev.weft.lab.process.Deadline;
 import dev.weft.lab.process.LabTool;
 import java.io.IOException;
@@ -13,13 +14,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** A laptop with only IPv6 and a server with only IPv4. The router between them runs TAYGA, and Unbound for DNS64. */
 @Tag("lab")
 class Nat64LabTest {
 
-    private static final Path PROGRAMS = Path.of("../target/host-programs").toAbsolutePath().normalize();
+    private static final Path PROGRAMS =
+            Path.of("../target/host-programs").toAbsolutePath().normalize();
     private static final int SERVER = NatLab.OPEN;
     private static final int ROUTER = 2;
     private static final int LAPTOP = NatLab.BEHIND_A;
@@ -31,7 +32,9 @@ class Nat64LabTest {
 
     @BeforeEach
     void translate() {
-        assertThat(PROGRAMS.resolve("usr/sbin/tayga")).as("./run test --all fetches it").isExecutable();
+        assertThat(PROGRAMS.resolve("usr/sbin/tayga"))
+                .as("./run test --all fetches it")
+                .isExecutable();
         lab.forwardIpv6(ROUTER);
         sh(ROUTER, """
                 mount -t overlay programs -o lowerdir=%1$s/usr:/usr /usr
@@ -93,7 +96,7 @@ class Nat64LabTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "lab.long", matches = "true")
+    @LongForm
     void memberMovesThereAndBack() throws IOException {
         serve("unbound", "-d", "-c", "/etc/dns64.conf");
         lab.joinAndPing(LAPTOP, SERVER, "over IPv4");
@@ -114,14 +117,19 @@ class Nat64LabTest {
 
     private void awaitPing(String what) {
         Deadline clock = Deadline.of(Duration.ofSeconds(20));
-        assertThat(clock.until(() -> lab.pings(LAPTOP, SERVER))).as(() -> what + lab.story()).isTrue();
+        assertThat(clock.until(() -> lab.pings(LAPTOP, SERVER)))
+                .as(() -> what + lab.story())
+                .isTrue();
         Figures.report("%s: first ping after %d ms".formatted(what, clock.elapsedMillis()));
     }
 
     private void assertTranslated() throws IOException {
-        lab.await("keepalives for the translator", () -> lab.mesh.session(LAPTOP, SERVER).keepaliveSeconds() == 25);
+        lab.await(
+                "keepalives for the translator",
+                () -> lab.mesh.session(LAPTOP, SERVER).keepaliveSeconds() == 25);
         lab.transfer(LAPTOP, SERVER, lab.address(SERVER), 1_000_000);
-        assertThat(lab.mesh.session(LAPTOP, SERVER).endpoint()).contains(Endpoint.parse("[2001:db8:64:c612:0:100::]:51820"));
+        assertThat(lab.mesh.session(LAPTOP, SERVER).endpoint())
+                .contains(Endpoint.parse("[2001:db8:64:c612:0:100::]:51820"));
         assertThat(lab.mesh.member(SERVER, SERVER).orElseThrow().endpoints()).containsExactly("198.18.0.1:51820");
     }
 
@@ -135,7 +143,10 @@ class Nat64LabTest {
 
     /** The program ends with the lab. */
     private void serve(String... command) {
-        LabTool.background(lab.lab.inNode(ROUTER, List.of(command)), lab.lab.environment(), lab.folder.path().resolve(command[0] + ".log"));
+        LabTool.background(
+                lab.lab.inNode(ROUTER, List.of(command)),
+                lab.lab.environment(),
+                lab.folder.path().resolve(command[0] + ".log"));
     }
 
     private void sh(int node, String script) {

@@ -3,6 +3,7 @@ package dev.weft.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.EarlierVersion;
+import dev.weft.controlplane.LongForm;
 import dev.weft.lab.process.Deadline;
 import dev.weft.lab.process.LabTool;
 import dev.weft.lab.process.Launcher;
@@ -15,16 +16,16 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** All machines of a LAN get other addresses at once, so that none is where the others look for it. */
 @Tag("lab")
 class NewLeasesLabTest {
     private static final Duration MEETING_LIMIT = Duration.ofSeconds(10);
     private static final Duration SETTLED_LIMIT = Duration.ofSeconds(60);
-    private static final List<Integer> ALL = IntStream.rangeClosed(1, Boolean.getBoolean("lab.long") ? 5 : 2).boxed().toList();
+    private static final List<Integer> ALL = IntStream.rangeClosed(1, Boolean.getBoolean("lab.long") ? 5 : 2)
+            .boxed()
+            .toList();
     private static final List<Integer> THREE = List.of(1, 2, 3);
-    
 
     /** What a stock firewall does once Weft's ports are open. */
     private static final String FIREWALL = """
@@ -35,7 +36,8 @@ class NewLeasesLabTest {
             """;
 
     @Test
-    @Tag("timing") void membersMeetAfterAPowerCut() {
+    @Tag("timing")
+    void membersMeetAfterAPowerCut() {
         try (TestLab lan = lan(ALL)) {
             powerCut(lan, ALL, NewLeasesLabTest::newIpv4, "sysctl -qw net.ipv6.conf.eth0.disable_ipv6=1");
             assertAllPing(lan, ALL, "new IPv4 addresses");
@@ -43,7 +45,7 @@ class NewLeasesLabTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "lab.long", matches = "true")
+    @LongForm
     void swappedAddressesAreFoundWithoutBroadcasts() {
         try (TestLab lan = lan(ALL)) {
             powerCut(
@@ -56,7 +58,7 @@ class NewLeasesLabTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "lab.long", matches = "true")
+    @LongForm
     void ipv6AloneSuffices() {
         try (TestLab lan = lan(ALL)) {
             powerCut(lan, ALL, node -> "2001:db8:7::" + node + "/64 nodad", "");
@@ -65,7 +67,7 @@ class NewLeasesLabTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "lab.long", matches = "true")
+    @LongForm
     void runningMembersMeetBesideAnExit() {
         try (TestLab lan = lan(THREE)) {
             sh(lan, 1, "ip route add default via 198.18.0.254; weft exit offer --yes");
@@ -81,7 +83,7 @@ class NewLeasesLabTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "lab.long", matches = "true")
+    @LongForm
     void membersThatAnswerNoBeaconAreLocatedByHand() throws IOException {
         try (TestLab lan = lan(THREE)) {
             Files.writeString(lan.folder.node("node2").config().resolve("weft.toml"), "lanDiscovery = false\n");
@@ -98,7 +100,8 @@ class NewLeasesLabTest {
             assertFails(lan, "node2 198.18.7.2", "is this machine");
             assertFails(lan, "node1 10.86.0.99", "inside the mesh");
             assertThat(sh(lan, 2, "weft locate node1 198.18.7.1")).contains("answered at 198.18.7.1:51821");
-            assertThat(sh(lan, 2, "weft locate node3 198.18.7.3:51820 --json")).containsPattern("\"answered\" ?: ?true");
+            assertThat(sh(lan, 2, "weft locate node3 198.18.7.3:51820 --json"))
+                    .containsPattern("\"answered\" ?: ?true");
             assertAllPing(lan, THREE, "located by hand");
 
             assertFails(lan, "node1 198.18.7.3", "but its agent is heard from");
@@ -113,9 +116,11 @@ class NewLeasesLabTest {
         assertThat(outcome.exitCode()).isOne();
     }
 
-    private static String newIpv4(int node) { return "198.18.7." + node + "/16"; }
+    private static String newIpv4(int node) {
+        return "198.18.7." + node + "/16";
+    }
 
-private static TestLab lan(List<Integer> nodes) {
+    private static TestLab lan(List<Integer> nodes) {
         return new TestLab("leases", nodes.size(), TestLab.Start.AGENTS);
     }
 
@@ -134,7 +139,10 @@ private static TestLab lan(List<Integer> nodes) {
 
     private static void assertAllPing(TestLab lan, List<Integer> nodes, String what) {
         Deadline clock = Deadline.unlimited();
-        assertThat(lan.mesh.pingAllPairs(nodes, MEETING_LIMIT)).as(what).isNotEmpty().allMatch(Mesh.Ping::answered);
+        assertThat(lan.mesh.pingAllPairs(nodes, MEETING_LIMIT))
+                .as(what)
+                .isNotEmpty()
+                .allMatch(Mesh.Ping::answered);
         Figures.report(what + ": all pairs of " + nodes.size() + " ping after " + clock.elapsedMillis() + " ms");
     }
 

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.rendezvous.RendezvousControl;
 import dev.weft.controlplane.EarlierVersion;
+import dev.weft.controlplane.LongForm;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.IdentityKeys;
@@ -30,7 +31,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Two homes meet through the lab's own DHT, and captures show what strangers get to see. */
 @Tag("lab")
@@ -40,7 +40,8 @@ class RendezvousLabTest {
     private static final Duration WATCH = Duration.ofSeconds(30);
 
     @Test
-    @Tag("timing") void twoHomesJoinWithinAMinute() throws IOException {
+    @Tag("timing")
+    void twoHomesJoinWithinAMinute() throws IOException {
         try (TwoHomes homes = new TwoHomes("homes", Uplink.EASY);
                 LabDht dht = new LabDht(homes.lab)) {
             begin(homes);
@@ -48,7 +49,7 @@ class RendezvousLabTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "lab.long", matches = "true")
+    @LongForm
     void homesFollowEachOtherButStrangersAndTheRevokedDoNot() throws IOException {
         try (TwoHomes homes = new TwoHomes("follow", Uplink.EASY);
                 LabDht dht = new LabDht(homes.lab);
@@ -57,10 +58,16 @@ class RendezvousLabTest {
             begin(homes);
             moveWhileOff(homes);
             revokedMemberLosesTrack(homes);
-            assertAnonymous(homes, Stream.concat(first.packets().stream(), second.packets().stream()).toList());
+            assertAnonymous(
+                    homes,
+                    Stream.concat(first.packets().stream(), second.packets().stream())
+                            .toList());
 
             homes.sh(FIRST, "weft rendezvous off --yes");
-            homes.await(minute(), "the other home has switched off too", () -> !homes.rendezvous(SECOND).on());
+            homes.await(
+                    minute(),
+                    "the other home has switched off too",
+                    () -> !homes.rendezvous(SECOND).on());
             homes.switchOff(List.of(FIRST));
             int before = toDht(second.packets()).size();
             assertNoSearch(homes, SECOND, search -> true);
@@ -69,13 +76,17 @@ class RendezvousLabTest {
             homes.renumber();
             homes.lab.start(List.of(FIRST));
             homes.sh(FIRST, "weft rendezvous on --yes --bootstrap " + LabDht.BOOTSTRAP);
-            assertThat(homes.sh(SECOND, "weft join " + homes.sh(FIRST, "weft invite"))).contains("keeps its identity");
-            homes.await(minute(), "a token brings back a member that has missed the switch", () -> homes.pingsByName(SECOND, FIRST));
+            assertThat(homes.sh(SECOND, "weft join " + homes.sh(FIRST, "weft invite")))
+                    .contains("keeps its identity");
+            homes.await(
+                    minute(),
+                    "a token brings back a member that has missed the switch",
+                    () -> homes.pingsByName(SECOND, FIRST));
         }
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "lab.long", matches = "true")
+    @LongForm
     void homesMeetThroughRoutersThatAcceptUnsolicitedPackets() throws IOException {
         try (TwoHomes homes = new TwoHomes("accepting-homes", Uplink.ACCEPTING);
                 LabDht dht = new LabDht(homes.lab)) {
@@ -86,7 +97,7 @@ class RendezvousLabTest {
 
     /** An open invite and a silent member are what would start a search. */
     @Test
-    @EnabledIfSystemProperty(named = "lab.long", matches = "true")
+    @LongForm
     void defaultSettingsContactNoStranger() throws IOException {
         try (TwoHomes homes = new TwoHomes("no-stranger", Uplink.EASY);
                 Capture capture = new Capture(homes.lab, FIRST)) {
@@ -101,15 +112,22 @@ class RendezvousLabTest {
 
             List<Capture.Packet> packets = capture.packets();
             Figures.report("packets with default settings, by destination: "
-                    + packets.stream().collect(Collectors.groupingBy(packet -> packet.to().getHostAddress(), Collectors.counting())));
-            assertThat(packets.stream().map(Capture.Packet::to).filter(to -> !isOnLan(to)).map(InetAddress::getHostAddress))
+                    + packets.stream()
+                            .collect(Collectors.groupingBy(
+                                    packet -> packet.to().getHostAddress(), Collectors.counting())));
+            assertThat(packets.stream()
+                            .map(Capture.Packet::to)
+                            .filter(to -> !isOnLan(to))
+                            .map(InetAddress::getHostAddress))
                     .containsOnly("198.18.0." + ELSEWHERE);
-            assertThat(packets).as("questions for the public bootstrap nodes").noneMatch(packet -> packet.text().contains("torrent"));
+            assertThat(packets)
+                    .as("questions for the public bootstrap nodes")
+                    .noneMatch(packet -> packet.text().contains("torrent"));
         }
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "lab.long", matches = "true")
+    @LongForm
     void commandsSayWhatIsMissing() throws IOException {
         try (TwoHomes homes = new TwoHomes("missing", Uplink.SYMMETRIC)) {
             assertThat(homes.sh(FIRST, "weft init")).contains("no public address", "rendezvous on");
@@ -125,15 +143,18 @@ class RendezvousLabTest {
                 awaitFinding(homes, SECOND, "inviter-not-found");
                 awaitFinding(homes, SECOND, "outer-ports-unknown");
                 homes.lab.start(List.of(FIRST));
-                homes.await(minute(), "an invite is served after a restart",
-                        () -> homes.rendezvous(FIRST).searches().stream().anyMatch(RendezvousControl.SearchJson::published));
+                homes.await(
+                        minute(),
+                        "an invite is served after a restart",
+                        () -> homes.rendezvous(FIRST).searches().stream()
+                                .anyMatch(RendezvousControl.SearchJson::published));
                 Figures.report(homes.sh(SECOND, "weft status; weft rendezvous"));
             }
         }
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "lab.long", matches = "true")
+    @LongForm
     void earlierVersionIgnoresTheDecision() {
         try (TwoHomes homes = new TwoHomes("earlier-home", Uplink.EASY)) {
             homes.sh(ELSEWHERE, "weft init");
@@ -144,7 +165,10 @@ class RendezvousLabTest {
 
             assertThat(homes.sh(ELSEWHERE, "weft rendezvous on --yes --bootstrap " + LabDht.BOOTSTRAP))
                     .contains("too old to take part: node" + FIRST);
-            homes.await(minute(), "version 0.4 holds the decision", () -> homes.sh(FIRST, "weft ledger --json").contains("rendezvous"));
+            homes.await(
+                    minute(),
+                    "version 0.4 holds the decision",
+                    () -> homes.sh(FIRST, "weft ledger --json").contains("rendezvous"));
             assertThat(homes.pingsByName(FIRST, ELSEWHERE)).isTrue();
         }
     }
@@ -154,7 +178,9 @@ class RendezvousLabTest {
     }
 
     private static void assertNoSearch(TwoHomes homes, int node, Predicate<RendezvousControl.SearchJson> forbidden) {
-        assertThat(Deadline.of(WATCH).eventually(() -> homes.rendezvous(node).searches().stream().anyMatch(forbidden)))
+        assertThat(Deadline.of(WATCH)
+                        .eventually(
+                                () -> homes.rendezvous(node).searches().stream().anyMatch(forbidden)))
                 .as(() -> homes.rendezvous(node).toString())
                 .isFalse();
     }
@@ -179,7 +205,10 @@ class RendezvousLabTest {
     private static void returnElsewhere(TwoHomes homes) {
         homes.renumber();
         homes.lab.start(BOTH);
-        homes.await(Deadline.of(Duration.ofMinutes(2)), "a ping between two new outer addresses", () -> homes.pingsByName(SECOND, FIRST));
+        homes.await(
+                Deadline.of(Duration.ofMinutes(2)),
+                "a ping between two new outer addresses",
+                () -> homes.pingsByName(SECOND, FIRST));
     }
 
     /** It is off while it is revoked, so it goes on searching with all the keys that it ever had. */
@@ -187,8 +216,11 @@ class RendezvousLabTest {
         homes.join(ELSEWHERE);
         homes.await(minute(), "a third member's ping", () -> homes.pingsByName(ELSEWHERE, FIRST));
         homes.switchOff(List.of(ELSEWHERE));
-        homes.await(minute(), "a record for the third member", () -> homes.rendezvous(FIRST).searches().stream()
-                .anyMatch(search -> search.subject().equals("node" + ELSEWHERE) && search.published()));
+        homes.await(
+                minute(),
+                "a record for the third member",
+                () -> homes.rendezvous(FIRST).searches().stream()
+                        .anyMatch(search -> search.subject().equals("node" + ELSEWHERE) && search.published()));
         homes.sh(FIRST, "weft revoke --yes node" + ELSEWHERE);
         homes.await(minute(), "the revocation", () -> homes.mesh.allSee(BOTH, ELSEWHERE, "revoked"));
         String former = homes.outerAddress(FIRST);
@@ -198,15 +230,27 @@ class RendezvousLabTest {
                 Capture second = new Capture(homes.lab, SECOND)) {
             returnElsewhere(homes);
             homes.lab.start(List.of(ELSEWHERE));
-            homes.await(minute(), "the revoked member reads its last record", () -> homes.rendezvous(ELSEWHERE).searches().stream()
-                    .anyMatch(search -> search.published() && String.valueOf(search.found()).startsWith(former + ":")));
-            assertNoSearch(homes, ELSEWHERE, search -> String.valueOf(search.found()).startsWith(homes.outerAddress(FIRST) + ":"));
-            // Some nodes pass the addresses of all their askers on as those of other nodes, so anybody's query may go there.
-            assertThat(capture.packets().stream().filter(packet -> !isQuery(packet)).map(packet -> packet.to().getHostAddress()).distinct())
+            homes.await(
+                    minute(),
+                    "the revoked member reads its last record",
+                    () -> homes.rendezvous(ELSEWHERE).searches().stream()
+                            .anyMatch(search -> search.published()
+                                    && String.valueOf(search.found()).startsWith(former + ":")));
+            assertNoSearch(
+                    homes,
+                    ELSEWHERE,
+                    search -> String.valueOf(search.found()).startsWith(homes.outerAddress(FIRST) + ":"));
+            // Some nodes pass the addresses of all their askers on as those of other nodes, so anybody's query may go
+            // there.
+            assertThat(capture.packets().stream()
+                            .filter(packet -> !isQuery(packet))
+                            .map(packet -> packet.to().getHostAddress())
+                            .distinct())
                     .contains(former)
                     .doesNotContain(homes.outerAddress(FIRST), homes.outerAddress(SECOND));
             assertThat(Stream.concat(first.packets().stream(), second.packets().stream()))
-                    .noneMatch(packet -> !isQuery(packet) && packet.to().getHostAddress().equals("198.18.0." + ELSEWHERE));
+                    .noneMatch(packet ->
+                            !isQuery(packet) && packet.to().getHostAddress().equals("198.18.0." + ELSEWHERE));
         }
         homes.switchOff(List.of(ELSEWHERE));
     }
@@ -220,7 +264,8 @@ class RendezvousLabTest {
             NetworkId network = Enrolment.network(state).orElseThrow();
             IdentityKeys keys = IdentityKeys.load(state);
             PublicKey32 identity = crypto.signingPublicKey(keys.signing());
-            names.addAll(List.of("node" + home, network.shortText(), NodeId.of(identity).shortText()));
+            names.addAll(List.of(
+                    "node" + home, network.shortText(), NodeId.of(identity).shortText()));
             Stream.of(
                             network.toBytes(),
                             NodeId.of(identity).toBytes(),
@@ -240,11 +285,16 @@ class RendezvousLabTest {
 
     private static long containing(List<Capture.Packet> packets, List<String> texts) {
         // The query's name and the length of the next key would read "node2".
-        return packets.stream().filter(packet -> texts.stream().anyMatch(packet.text().replace("9:find_node", "")::contains)).count();
+        return packets.stream()
+                .filter(packet -> texts.stream().anyMatch(packet.text().replace("9:find_node", "")::contains))
+                .count();
     }
 
     private static List<Capture.Packet> toDht(List<Capture.Packet> packets) {
-        return packets.stream().filter(packet -> isQuery(packet) || packet.to().getHostAddress().matches("198\\.18\\.0\\.2[0-9]{2}")).toList();
+        return packets.stream()
+                .filter(packet ->
+                        isQuery(packet) || packet.to().getHostAddress().matches("198\\.18\\.0\\.2[0-9]{2}"))
+                .toList();
     }
 
     private static boolean isQuery(Capture.Packet packet) {

@@ -28,7 +28,10 @@ final class TwoHomes extends TestLab {
         super(name, ELSEWHERE, Start.HOSTS);
         this.kind = kind;
         for (int home : BOTH) {
-            sh(home, "ip link delete eth0; rm -f /etc/resolv.conf; echo nameserver " + lan(home) + "1 >/etc/resolv.conf");
+            sh(
+                    home,
+                    "ip link delete eth0; rm -f /etc/resolv.conf; echo nameserver " + lan(home)
+                            + "1 >/etc/resolv.conf");
             new Router(host(router(home))).serve(host(home), lan(home) + 1, lan(home) + 2, kind);
             translatePorts(home);
         }
@@ -85,7 +88,9 @@ final class TwoHomes extends TestLab {
     }
 
     boolean pingsByName(int from, int to) {
-        return lab.attempt(from, List.of("ping", "-c", "1", "-W", "1", "node" + to + ".weft")).exitCode() == 0;
+        return lab.attempt(from, List.of("ping", "-c", "1", "-W", "1", "node" + to + ".weft"))
+                        .exitCode()
+                == 0;
     }
 
     void await(Deadline deadline, String what, BooleanSupplier condition) {

@@ -29,15 +29,19 @@ import picocli.CommandLine.Parameters;
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 final class LocateCommand extends WeftCommand {
-    @Parameters(index = "0", paramLabel = "NODE", description = "A member's name, its id, or the id's first 8 characters.")
+    @Parameters(
+            index = "0",
+            paramLabel = "NODE",
+            description = "A member's name, its id, or the id's first 8 characters.")
     private String node;
 
     @Parameters(
             index = "1",
             paramLabel = "HOST[:PORT]",
             converter = EndpointConverter.class,
-            description = "Its address or DNS name outside the mesh. PORT leads to its WireGuard, and the next one to its"
-                    + " agent (default: the ports that it listens on).")
+            description =
+                    "Its address or DNS name outside the mesh. PORT leads to its WireGuard, and the next one to its"
+                            + " agent (default: the ports that it listens on).")
     private PublicEndpoint where;
 
     @Option(names = "--json", description = "Print JSON.")
@@ -45,13 +49,15 @@ final class LocateCommand extends WeftCommand {
 
     @Override
     protected void run() {
-        LocationJson result = ask(agent -> agent.post("/v1/locate", new LocateRequestJson(node, where.toString()), LocationJson.class));
+        LocationJson result = ask(
+                agent -> agent.post("/v1/locate", new LocateRequestJson(node, where.toString()), LocationJson.class));
         String name = result.member().name();
         if (json) {
             printJson(result);
             endWith(result.answered() ? ExitCode.DONE : ExitCode.FAILED);
         } else if (result.answered()) {
-            List<String> confirmed = result.tried().stream().filter(result.heardFrom()::contains).toList();
+            List<String> confirmed =
+                    result.tried().stream().filter(result.heardFrom()::contains).toList();
             out().println("The agent of " + name + " answered at " + String.join(", ", confirmed) + ".");
             out().println("To test the tunnel: " + command() + " ping " + node);
         } else {

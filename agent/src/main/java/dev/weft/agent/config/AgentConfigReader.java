@@ -114,7 +114,10 @@ public final class AgentConfigReader {
                 relay,
                 toml.flag(ConfigKey.READABLE_RELAYS, true),
                 metered,
-                new NatSettings(!metered && !toml.has(ConfigKey.RELAY), toml.flag(ConfigKey.PORT_MAPPING, true), toml.flag(ConfigKey.LAN_DISCOVERY, true)),
+                new NatSettings(
+                        !metered && !toml.has(ConfigKey.RELAY),
+                        toml.flag(ConfigKey.PORT_MAPPING, true),
+                        toml.flag(ConfigKey.LAN_DISCOVERY, true)),
                 TcpSettings.read(toml, relay),
                 planes(toml),
                 hook(toml),

@@ -237,17 +237,19 @@ public final class AgentLauncher {
                 plane::changeWireguardKey,
                 keeper,
                 names(paths, config, keeper.planes(), health),
-                new EndpointHints(
-                                new StoredContacts(paths.stateFolder()),
-                                plane::setContacts,
-                                uplink::resolve,
-                                health)
+                new EndpointHints(new StoredContacts(paths.stateFolder()), plane::setContacts, uplink::resolve, health)
                         .callingWith(plane::call)
                         .with(rendezvous)
                         .with(new LanSource(plane, new Netlink()::links, config))
                         .withManual(new ManualSource(plane, uplink::resolve, clock))
                         .with(nat)
-                        .with(new Nat64Discovery(new Netlink(), config.interfaceName(), uplink::resolve, plane::setTranslation, health, clock))
+                        .with(new Nat64Discovery(
+                                new Netlink(),
+                                config.interfaceName(),
+                                uplink::resolve,
+                                plane::setTranslation,
+                                health,
+                                clock))
                         .with(new TcpTransport(plane, keeper.planes()::snapshot, config, uplink, health, clock)),
                 Optional.of(rendezvous),
                 new RouteWatch(new Netlink(), ProcessRunner.local(), config.interfaceName()),

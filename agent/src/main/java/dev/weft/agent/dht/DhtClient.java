@@ -88,7 +88,9 @@ public final class DhtClient {
         return results;
     }
 
-    /** Nodes for a {@link DhtPing}, on different addresses and the most credible first. Empty until a request has run. */
+    /**
+     * Nodes for a {@link DhtPing}, on different addresses and the most credible first. Empty until a request has run.
+     */
     public List<Endpoint> reflectors() {
         return reflectors;
     }

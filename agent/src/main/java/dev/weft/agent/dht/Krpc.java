@@ -70,7 +70,9 @@ final class Krpc {
         if (kind.equals("e")) {
             return Optional.of(new Reply(transaction, null, null, List.of(), null, null));
         }
-        if (!kind.equals("r") || !(message.get("r") instanceof Map<?, ?> body) || field(body, "id").length != DhtId.BYTES) {
+        if (!kind.equals("r")
+                || !(message.get("r") instanceof Map<?, ?> body)
+                || field(body, "id").length != DhtId.BYTES) {
             return Optional.empty();
         }
         byte[] seenAs = field(message, "ip");

@@ -173,7 +173,9 @@ final class Lookup {
 
     private Candidate candidate(DhtNode node) {
         return new Candidate(
-                node.endpoint(), node.id().distanceTo(target), node.id().isBoundTo(node.endpoint().address()));
+                node.endpoint(),
+                node.id().distanceTo(target),
+                node.id().isBoundTo(node.endpoint().address()));
     }
 
     /** Sends what is due, and returns the time of the next call unless a reply comes first. */
@@ -240,7 +242,10 @@ final class Lookup {
         return !asked.contains(node)
                 && !pending.containsKey(node)
                 && !answered.contains(node.address())
-                && asked.stream().filter(other -> other.address().equals(node.address())).count() < MAX_PORTS_PER_ADDRESS;
+                && asked.stream()
+                                .filter(other -> other.address().equals(node.address()))
+                                .count()
+                        < MAX_PORTS_PER_ADDRESS;
     }
 
     private void endWalk(long nowMillis) {

@@ -137,7 +137,9 @@ public final class EndpointHints implements AutoCloseable {
 
     /** The data plane's paths with the addresses that the members know. */
     public DataPath untranslated(DataPath path) {
-        return known.translator().map(translator -> translator.forControlPlane(path)).orElse(path);
+        return known.translator()
+                .map(translator -> translator.forControlPlane(path))
+                .orElse(path);
     }
 
     /** Takes the data plane's current paths. */
@@ -189,7 +191,10 @@ public final class EndpointHints implements AutoCloseable {
             for (EndpointSource source : sources) {
                 search = ask(source, search);
             }
-            Known now = new Known(search.contacts(), search.found(), tcp == null ? Optional.empty() : tcp.endpoints(),
+            Known now = new Known(
+                    search.contacts(),
+                    search.found(),
+                    tcp == null ? Optional.empty() : tcp.endpoints(),
                     nat64 == null ? Optional.empty() : nat64.follow(search, this::refreshSoon));
             if (tcp != null && isPeriodic) {
                 tcp.follow(now.contacts(), worker, this::refreshSoon);
@@ -237,7 +242,8 @@ public final class EndpointHints implements AutoCloseable {
             nat.prepare(snapshot);
         }
         View view = snapshot.view();
-        List<Member> members = view.members().stream().map(this::addTo).map(this::translated).toList();
+        List<Member> members =
+                view.members().stream().map(this::addTo).map(this::translated).toList();
         return members.equals(view.members())
                 ? snapshot
                 : new Snapshot(
@@ -267,8 +273,8 @@ public final class EndpointHints implements AutoCloseable {
         Stream<Endpoint> overTcp = now.overTcp().stream()
                 .filter(ends -> ends.member().equals(member.id()))
                 .map(TcpEndpoints::wireguard);
-        List<Endpoint> implied =
-                Stream.concat(overTcp, Stream.concat(found.wireguard().stream(), beside)).toList();
+        List<Endpoint> implied = Stream.concat(overTcp, Stream.concat(found.wireguard().stream(), beside))
+                .toList();
         return implied.isEmpty()
                 ? member
                 : member.withEndpoints(Stream.concat(implied.stream(), member.endpoints().stream())

@@ -25,11 +25,12 @@ final class ExpiringCandidates {
         Held latest = new Held(puts.incrementAndGet(), candidates);
         held.put(member, latest);
         changed.run();
-        CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, Runnable::run).execute(() -> {
-            if (held.remove(member, latest)) {
-                changed.run();
-            }
-        });
+        CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, Runnable::run)
+                .execute(() -> {
+                    if (held.remove(member, latest)) {
+                        changed.run();
+                    }
+                });
     }
 
     Map<NodeId, Candidates> all() {

@@ -54,12 +54,16 @@ public final class LanSource implements EndpointSource {
     @Override
     public Map<NodeId, Candidates> candidates(Search search) {
         Snapshot snapshot = search.snapshot();
-        List<Endpoint> own = snapshot.view().member(snapshot.self()).map(Member::controlEndpoints).orElse(List.of());
+        List<Endpoint> own = snapshot.view()
+                .member(snapshot.self())
+                .map(Member::controlEndpoints)
+                .orElse(List.of());
         if (config.searchesLan() && (mayHaveMoved.getAndSet(false) || !own.equals(announced))) {
             announced = null;
             plane.searchOn(
                     addresses(links.get()),
-                    (member, endpoints) -> answers.put(member, new Candidates(endpoints, List.of(), true), KEPT_MILLIS));
+                    (member, endpoints) ->
+                            answers.put(member, new Candidates(endpoints, List.of(), true), KEPT_MILLIS));
             announced = own;
         }
         return answers.all();

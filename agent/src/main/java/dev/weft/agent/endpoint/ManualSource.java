@@ -72,16 +72,21 @@ public final class ManualSource implements EndpointSource {
     public Outcome locate(Member member, PublicEndpoint where) throws InterruptedException {
         int controlPort = where.controlPort(ownPort(member.controlEndpoints(), NodePlaneConfig.DEFAULT_PORT));
         int wireguardPort = where.wireguardPort(ownPort(member.endpoints(), controlPort - 1));
-        List<Endpoint> tried = addressesOf(where).stream().map(address -> new Endpoint(address, controlPort)).toList();
+        List<Endpoint> tried = addressesOf(where).stream()
+                .map(address -> new Endpoint(address, controlPort))
+                .toList();
         if (!called.add(member.id())) {
-            throw new ControlPlaneException("another command is calling " + member.name() + ": try again in " + CALL_SECONDS + " s");
+            throw new ControlPlaneException(
+                    "another command is calling " + member.name() + ": try again in " + CALL_SECONDS + " s");
         }
         try {
             Outcome outcome = call(member.id(), tried);
-            outcome.confirmed().ifPresent(control -> hints.put(
-                    member.id(),
-                    new Candidates(List.of(control), List.of(new Endpoint(control.address(), wireguardPort)), false),
-                    CONFIRMED_MILLIS));
+            outcome.confirmed()
+                    .ifPresent(control -> hints.put(
+                            member.id(),
+                            new Candidates(
+                                    List.of(control), List.of(new Endpoint(control.address(), wireguardPort)), false),
+                            CONFIRMED_MILLIS));
             return outcome;
         } finally {
             called.remove(member.id());
@@ -103,7 +108,9 @@ public final class ManualSource implements EndpointSource {
     }
 
     private List<InetAddress> addressesOf(PublicEndpoint where) {
-        List<InetAddress> usable = where.address().map(Stream::of).orElseGet(() -> resolve(where.host()))
+        List<InetAddress> usable = where.address()
+                .map(Stream::of)
+                .orElseGet(() -> resolve(where.host()))
                 .filter(address -> Candidates.isUsable(address, plane.snapshot().view())
                         && !(address instanceof Inet6Address && address.isLinkLocalAddress()))
                 .limit(MAX_ADDRESSES)
@@ -127,6 +134,8 @@ public final class ManualSource implements EndpointSource {
 
     /** A member's last endpoint has the port that it listens on. */
     private static int ownPort(List<Endpoint> announced, int otherwise) {
-        return announced.isEmpty() ? otherwise : announced.get(announced.size() - 1).port();
+        return announced.isEmpty()
+                ? otherwise
+                : announced.get(announced.size() - 1).port();
     }
 }

@@ -17,7 +17,10 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
-/** What the members' DNS names stand for. A name is looked up when it first appears, and again while its member is silent. */
+/**
+ * What the members' DNS names stand for. A name is looked up when it first appears, and again while its member is
+ * silent.
+ */
 final class NameSource implements EndpointSource {
     private static final int MAX_WARNINGS = 20;
 
@@ -72,11 +75,13 @@ final class NameSource implements EndpointSource {
 
     private static Map<NodeId, List<NamedEndpoint>> namesIn(Search search) {
         Map<NodeId, List<NamedEndpoint>> names = new TreeMap<>();
-        search.contacts().forEach(contact -> Optional.ofNullable(contact.name())
-                .ifPresent(name -> names.put(contact.node(), new ArrayList<>(List.of(name)))));
+        search.contacts()
+                .forEach(contact -> Optional.ofNullable(contact.name())
+                        .ifPresent(name -> names.put(contact.node(), new ArrayList<>(List.of(name)))));
         for (Member member : search.snapshot().view().members()) {
             NamedEndpoint.controlIn(member.services())
-                    .ifPresent(name -> names.computeIfAbsent(member.id(), same -> new ArrayList<>()).add(name));
+                    .ifPresent(name -> names.computeIfAbsent(member.id(), same -> new ArrayList<>())
+                            .add(name));
         }
         names.keySet().retainAll(search.members());
         return names;

@@ -55,7 +55,13 @@ public final class Nat64Discovery {
     private long dueMillis = Long.MIN_VALUE;
 
     /** @param listener is given the translation in force; it must not block */
-    public Nat64Discovery(NetworkState network, String interfaceName, NameLookups.Resolver resolver, Consumer<Translation> listener, Health health, Clock clock) {
+    public Nat64Discovery(
+            NetworkState network,
+            String interfaceName,
+            NameLookups.Resolver resolver,
+            Consumer<Translation> listener,
+            Health health,
+            Clock clock) {
         this.network = network;
         this.interfaceName = interfaceName;
         this.resolver = resolver;
@@ -78,11 +84,14 @@ public final class Nat64Discovery {
             retries.reset();
             dueMillis = Long.MIN_VALUE;
         }
-        List<IpPrefix> routed = Stream.concat(Stream.of(mesh), routes.stream().map(Route::destination).filter(IpPrefix::isIpv4)).toList();
+        List<IpPrefix> routed = Stream.concat(
+                        Stream.of(mesh), routes.stream().map(Route::destination).filter(IpPrefix::isIpv4))
+                .toList();
         List<NodeId> needing = routes.isEmpty()
                 ? List.of()
                 : search.members().stream()
-                        .filter(member -> endpoints(member, search).anyMatch(at -> Nat64.isNeededFor(at.address(), routed)))
+                        .filter(member ->
+                                endpoints(member, search).anyMatch(at -> Nat64.isNeededFor(at.address(), routed)))
                         .toList();
         if (needing.isEmpty()) {
             prefix = Optional.empty();
@@ -99,11 +108,14 @@ public final class Nat64Discovery {
 
     /** Empty unless only IPv6 has a default route. Most machines are spared reading their routes. */
     private List<Route> routesWithoutIpv4(IpPrefix mesh) {
-        if (network.sourceTo(Nat64.OF_NAME.address()).filter(source -> !mesh.contains(source)).isPresent()) {
+        if (network.sourceTo(Nat64.OF_NAME.address())
+                .filter(source -> !mesh.contains(source))
+                .isPresent()) {
             return List.of();
         }
         List<Route> all = UnderlayRoutes.without(interfaceName, network.routes());
-        List<IpPrefix> defaults = all.stream().filter(Route::isDefault).map(Route::destination).toList();
+        List<IpPrefix> defaults =
+                all.stream().filter(Route::isDefault).map(Route::destination).toList();
         return defaults.isEmpty() || defaults.stream().anyMatch(IpPrefix::isIpv4) ? List.of() : all;
     }
 
@@ -116,10 +128,12 @@ public final class Nat64Discovery {
             dueMillis = clock.monotonicMillis() + retries.next();
             CompletableFuture<List<InetAddress>> begun = new CompletableFuture<>();
             lookup = begun;
-            Thread thread = new Thread(() -> {
-                begun.complete(resolve());
-                answered.run();
-            }, "nat64");
+            Thread thread = new Thread(
+                    () -> {
+                        begun.complete(resolve());
+                        answered.run();
+                    },
+                    "nat64");
             thread.setDaemon(true);
             thread.start();
         }
@@ -135,7 +149,9 @@ public final class Nat64Discovery {
 
     /** A resolver that fails takes no prefix away, and one that lists several in changing order changes none. */
     private void take(List<InetAddress> answers, View view) {
-        problem = answers.isEmpty() ? "its name server gives no address for ipv4only.arpa" : "its name server knows no NAT64";
+        problem = answers.isEmpty()
+                ? "its name server gives no address for ipv4only.arpa"
+                : "its name server knows no NAT64";
         List<IpPrefix> offered = Nat64.prefixesIn(answers).stream()
                 .filter(each -> !view.ipv6Range().contains((Inet6Address) each.address()))
                 .toList();
@@ -148,20 +164,27 @@ public final class Nat64Discovery {
     private List<Finding> cutOff(List<NodeId> needing, Search search) {
         Snapshot snapshot = search.snapshot();
         return needing.stream()
-                .filter(member -> search.silent().contains(member) && !snapshot.reach().relays().containsKey(member))
-                .filter(member -> endpoints(member, search).noneMatch(at -> at.address() instanceof Inet6Address && !Contact.isPrivate(at)))
+                .filter(member -> search.silent().contains(member)
+                        && !snapshot.reach().relays().containsKey(member))
+                .filter(member -> endpoints(member, search)
+                        .noneMatch(at -> at.address() instanceof Inet6Address && !Contact.isPrivate(at)))
                 .map(member -> snapshot.view().member(member).map(Member::name).orElse("a member in the token"))
                 .distinct()
                 .sorted()
-                .map(name -> Code.IPV4_UNREACHABLE.found(name + " can be reached only over IPv4, but this machine has only IPv6, and " + problem))
+                .map(name -> Code.IPV4_UNREACHABLE.found(
+                        name + " can be reached only over IPv4, but this machine has only IPv6, and " + problem))
                 .toList();
     }
 
     private static Stream<Endpoint> endpoints(NodeId member, Search search) {
         return Stream.of(
                         search.snapshot().view().member(member).stream().map(Member::controlEndpoints),
-                        search.contacts().stream().filter(contact -> contact.node().equals(member)).map(Contact::endpoints),
-                        Stream.of(search.found().getOrDefault(member, Candidates.NONE).control()))
+                        search.contacts().stream()
+                                .filter(contact -> contact.node().equals(member))
+                                .map(Contact::endpoints),
+                        Stream.of(search.found()
+                                .getOrDefault(member, Candidates.NONE)
+                                .control()))
                 .flatMap(lists -> lists.flatMap(List::stream));
     }
 }

@@ -44,11 +44,13 @@ final class LocateRoutes {
         PublicEndpoint where = RequestException.checked("endpoint", () -> PublicEndpoint.parse(endpoint));
         Member member = otherMember(node);
         ManualSource.Outcome outcome = agent.locate(member, where);
-        Answers.json(context, new LocationJson(
-                NamedNodeJson.of(member),
-                outcome.confirmed().isPresent(),
-                outcome.tried().stream().map(Endpoint::toString).toList(),
-                outcome.heard().stream().map(Endpoint::toString).toList()));
+        Answers.json(
+                context,
+                new LocationJson(
+                        NamedNodeJson.of(member),
+                        outcome.confirmed().isPresent(),
+                        outcome.tried().stream().map(Endpoint::toString).toList(),
+                        outcome.heard().stream().map(Endpoint::toString).toList()));
     }
 
     private Member otherMember(String node) {

@@ -57,16 +57,23 @@ final class RendezvousRoutes {
                 RequestBody.read(context, RendezvousJson.Request.class, AgentServer.MAX_BODY_BYTES);
         List<String> anchors = Objects.requireNonNullElse(texts("anchors", request.anchors()), List.of());
         return plan().on(
-                anchors.stream().map(name -> Views.find(agent.controlPlane().snapshot(), name)).toList(),
-                texts("bootstrap", request.bootstrap()));
+                        anchors.stream()
+                                .map(name -> Views.find(agent.controlPlane().snapshot(), name))
+                                .toList(),
+                        texts("bootstrap", request.bootstrap()));
     }
 
     private static @Nullable List<String> texts(String field, @Nullable List<@Nullable String> given) {
-        return given == null ? null : given.stream().map(text -> RequestException.required(field, text)).toList();
+        return given == null
+                ? null
+                : given.stream()
+                        .map(text -> RequestException.required(field, text))
+                        .toList();
     }
 
     private void sign(Context context, TrustChange change) throws IOException {
-        Answers.json(context, show(Routes.await(agent.controlPlane().governance().sign(change))));
+        Answers.json(
+                context, show(Routes.await(agent.controlPlane().governance().sign(change))));
     }
 
     private RendezvousJson show(View view) {
@@ -77,10 +84,14 @@ final class RendezvousRoutes {
                         .flatMap(stated -> stated.anchors().stream())
                         .map(anchor -> NamedNodeJson.of(anchor, view))
                         .toList(),
-                rendezvous.map(stated -> BootstrapNode.texts(stated.bootstrap())).orElse(List.of()),
+                rendezvous
+                        .map(stated -> BootstrapNode.texts(stated.bootstrap()))
+                        .orElse(List.of()),
                 rendezvous.isEmpty()
                         && agent.controlPlane().snapshot().standing() == Snapshot.Standing.MEMBER
-                        && view.members().stream().filter(MemberNames::isCurrent).noneMatch(RendezvousRoutes::isPublic),
+                        && view.members().stream()
+                                .filter(MemberNames::isCurrent)
+                                .noneMatch(RendezvousRoutes::isPublic),
                 plan().tooOld().orElse(null),
                 agent.rendezvous().map(RendezvousControl::searches).orElse(List.of()));
     }

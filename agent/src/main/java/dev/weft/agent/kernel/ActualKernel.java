@@ -52,7 +52,10 @@ public record ActualKernel(
      */
     public boolean differsOnlyInTraffic(ActualKernel other, String interfaceName) {
         return interfaces.keySet().equals(other.interfaces.keySet())
-                && interfaces.keySet().stream().allMatch(name -> of(name).isSameAs(other.of(name), name.equals(interfaceName) ? PeerState::differsOnlyInTraffic : Objects::equals))
+                && interfaces.keySet().stream()
+                        .allMatch(name -> of(name).isSameAs(
+                                        other.of(name),
+                                        name.equals(interfaceName) ? PeerState::differsOnlyInTraffic : Objects::equals))
                 && tables.equals(other.tables)
                 && routing.equals(other.routing)
                 && bootAddresses.equals(other.bootAddresses);

@@ -20,18 +20,23 @@ final class NatPeers {
     static Stream<Flow> flows(Snapshot snapshot, Predicate<NodeId> isChosen) {
         return others(snapshot)
                 .filter(member -> isChosen.test(member.id()) && isBehindNat(member))
-                .flatMap(member -> Flow.across(Flow.Port.WIREGUARD, member.endpoints()).limit(1));
+                .flatMap(member ->
+                        Flow.across(Flow.Port.WIREGUARD, member.endpoints()).limit(1));
     }
 
     /** Whether some member can tell this machine its outer endpoint, and pass that on. */
     static boolean hasIntroducer(Snapshot snapshot) {
         return others(snapshot)
-                .anyMatch(member -> !isBehindNat(member) && member.endpoints().stream().anyMatch(Flow::isOuter));
+                .anyMatch(member ->
+                        !isBehindNat(member) && member.endpoints().stream().anyMatch(Flow::isOuter));
     }
 
     /** Whether this machine has announced that endpoint of its WireGuard. */
     static boolean isAnnounced(Snapshot snapshot, Endpoint own) {
-        return snapshot.view().member(snapshot.self()).filter(self -> self.endpoints().contains(own)).isPresent();
+        return snapshot.view()
+                .member(snapshot.self())
+                .filter(self -> self.endpoints().contains(own))
+                .isPresent();
     }
 
     /** Whether the flow leads to a member that answers, so that it must be left alone. */

@@ -114,7 +114,8 @@ public final class NatTraversal implements AutoCloseable {
 
     /**
      * Opens this machine's router for the endpoints in the records of all silent members and newcomers, in place of
-     * those of the last call. Call it before anything is sent to them, and offer both kinds as candidates until the tunnel works.
+     * those of the last call. Call it before anything is sent to them, and offer both kinds as candidates until the
+     * tunnel works.
      */
     public synchronized void expect(List<Endpoint> control, List<Endpoint> wireguard) {
         punching.expect(control, wireguard);
@@ -180,7 +181,9 @@ public final class NatTraversal implements AutoCloseable {
                 ? OPENING_STEP_MILLIS
                 : ranges.isEmpty() ? Long.MAX_VALUE : 1_000 * (STEP_SECONDS - seconds % STEP_SECONDS);
         ranges.entrySet().removeIf(flow -> flow.getValue() == Range.PEER && !punching.isExpected(flow.getKey()));
-        openedMillis.entrySet().removeIf(opened -> now - opened.getValue() >= REOPEN_MILLIS || !ranges.containsKey(opened.getKey()));
+        openedMillis
+                .entrySet()
+                .removeIf(opened -> now - opened.getValue() >= REOPEN_MILLIS || !ranges.containsKey(opened.getKey()));
         if (holder == null && ranges.isEmpty()) {
             clear();
             return wait;
@@ -208,7 +211,8 @@ public final class NatTraversal implements AutoCloseable {
             outer = found;
             found.wireguard().ifPresent(endpoint -> punching.learned(endpoint, now));
             LOG.atInfo()
-                    .addKeyValue("result", found.wireguard().map(Endpoint::toString).orElse(found.problem()))
+                    .addKeyValue(
+                            "result", found.wireguard().map(Endpoint::toString).orElse(found.problem()))
                     .log("nat.outer");
             holder.listener().run();
         }
@@ -225,11 +229,14 @@ public final class NatTraversal implements AutoCloseable {
 
     /** A firewall's reload may have removed the table, and an agent that was killed may have left one. */
     private void write(String text) {
-        if (network.filterTables().contains(names.punchTable()) ? text.isEmpty() || !text.equals(written) : !text.isEmpty()) {
+        if (network.filterTables().contains(names.punchTable())
+                ? text.isEmpty() || !text.equals(written)
+                : !text.isEmpty()) {
             new Applier(machine)
                     .apply(Plan.ofPeers(
                             names.meshInterface(),
-                            List.of(new Step.SetTable(names.punchTable(), new KernelState.Table(text, List.of()), false))));
+                            List.of(new Step.SetTable(
+                                    names.punchTable(), new KernelState.Table(text, List.of()), false))));
         }
         written = text;
     }

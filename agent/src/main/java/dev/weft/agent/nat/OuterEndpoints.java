@@ -46,7 +46,8 @@ public record OuterEndpoints(
                 .map(address -> reports.stream()
                         .filter(report -> report.address().equals(address))
                         .toList())
-                .filter(there -> there.size() >= MIN_DIFFERING && Set.copyOf(there).size() == there.size())
+                .filter(there ->
+                        there.size() >= MIN_DIFFERING && Set.copyOf(there).size() == there.size())
                 .isPresent();
     }
 

@@ -102,7 +102,11 @@ final class OuterSurvey {
         if (found.isConclusive() || ++missedRounds > MAX_MISSED_ROUNDS) {
             result = found;
         }
-        reliable = reports.keySet().stream().map(Flow::to).distinct().filter(this::agrees).toList();
+        reliable = reports.keySet().stream()
+                .map(Flow::to)
+                .distinct()
+                .filter(this::agrees)
+                .toList();
         asked.clear();
         reports.clear();
         dueMillis = nowMillis + (found.isConclusive() ? REFRESH_MILLIS : retries.next()) - ANSWER_MILLIS;
@@ -111,7 +115,8 @@ final class OuterSurvey {
     private boolean agrees(Endpoint node) {
         return result.isSymmetric()
                 || (result.control().equals(Optional.ofNullable(reports.get(new Flow(Flow.Port.CONTROL, node))))
-                        && result.wireguard().equals(Optional.ofNullable(reports.get(new Flow(Flow.Port.WIREGUARD, node)))));
+                        && result.wireguard()
+                                .equals(Optional.ofNullable(reports.get(new Flow(Flow.Port.WIREGUARD, node)))));
     }
 
     private List<Endpoint> reportsOf(Flow.Port port) {

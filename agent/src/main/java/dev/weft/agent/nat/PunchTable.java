@@ -51,13 +51,18 @@ final class PunchTable {
      * @param user the owner of those sockets
      */
     static String text(
-            String name, Map<Flow.Port, Integer> real, Map<Flow.Port, Integer> standIns, int user, Map<Flow, Range> ranges) {
+            String name,
+            Map<Flow.Port, Integer> real,
+            Map<Flow.Port, Integer> standIns,
+            int user,
+            Map<Flow, Range> ranges) {
         StringBuilder leaving = new StringBuilder();
         StringBuilder arriving = new StringBuilder();
         standIns.forEach((port, standIn) -> {
             String own = "    udp sport " + standIn + " meta skuid " + user;
             leaving.append("%s %s udp sport set %s\n".formatted(own, QUERY, real.get(port)));
-            leaving.append("%s udp length 8 ip ttl set %s udp sport set %s\n".formatted(own, SHORT_TTL, real.get(port)));
+            leaving.append(
+                    "%s udp length 8 ip ttl set %s udp sport set %s\n".formatted(own, SHORT_TTL, real.get(port)));
             arriving.append("    udp dport %s %s udp dport set %s\n".formatted(real.get(port), REPLY, standIn));
         });
         return TEXT.formatted(
@@ -74,7 +79,11 @@ final class PunchTable {
         String elements = ranges.keySet().stream()
                 .filter(flow -> ranges.get(flow) == range)
                 .map(flow -> "%s . %s . %s timeout %ss"
-                        .formatted(real.get(flow.port()), flow.to().address().getHostAddress(), flow.to().port(), LIMIT_SECONDS))
+                        .formatted(
+                                real.get(flow.port()),
+                                flow.to().address().getHostAddress(),
+                                flow.to().port(),
+                                LIMIT_SECONDS))
                 .sorted()
                 .collect(Collectors.joining(", "));
         return elements.isEmpty() ? "" : "elements = { " + elements + " }";

@@ -70,22 +70,29 @@ final class Punching {
 
     /** @param isLearning whether the DHT's first report is still to come */
     Map<Flow, Range> ranges(Snapshot snapshot, DataPath path, boolean isLearning, long nowMillis, long epochSeconds) {
-        if (snapshot.reach().observed().stream().anyMatch(own -> Flow.isOuter(own) && NatPeers.isAnnounced(snapshot, own))) {
+        if (snapshot.reach().observed().stream()
+                .anyMatch(own -> Flow.isOuter(own) && NatPeers.isAnnounced(snapshot, own))) {
             introducedMillis = Math.min(introducedMillis, nowMillis + GOSSIP_MILLIS);
         }
         boolean isArriving = nowMillis < introducedMillis;
         boolean isUnpublished = (isLearning && learned.isEmpty()) || nowMillis < publishedMillis;
         Stream<Flow> ofMembers = NatPeers.flows(
-                snapshot, member -> isArriving ? !path.sessions().containsKey(member) : path.unreached().contains(member));
+                snapshot,
+                member -> isArriving
+                        ? !path.sessions().containsKey(member)
+                        : path.unreached().contains(member));
         List<Flow> unanswered = Stream.concat(expected.stream(), ofMembers)
                 .distinct()
                 .filter(flow -> !NatPeers.isAnswered(flow, snapshot, path) && leavesFromPrivateAddress.test(flow.to()))
                 .toList();
         // Once the agents talk, each knows the other's endpoints.
-        Set<Flow> ofLiveMembers = NatPeers.flows(snapshot, member -> !expected.isEmpty()).collect(Collectors.toSet());
+        Set<Flow> ofLiveMembers =
+                NatPeers.flows(snapshot, member -> !expected.isEmpty()).collect(Collectors.toSet());
         return schedule.at(
                 unanswered,
-                flow -> (isExpected(flow) && !ofLiveMembers.contains(flow)) ? (isUnpublished && !opened.contains(flow.to())) : isArriving,
+                flow -> (isExpected(flow) && !ofLiveMembers.contains(flow))
+                        ? (isUnpublished && !opened.contains(flow.to()))
+                        : isArriving,
                 this::isExpected,
                 epochSeconds);
     }

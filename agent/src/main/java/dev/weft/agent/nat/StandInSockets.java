@@ -44,7 +44,8 @@ final class StandInSockets implements AutoCloseable {
     /** A datagram that cannot be sent counts as lost. */
     void send(Flow flow, byte[] datagram) {
         try {
-            Objects.requireNonNull(channels.get(flow.port())).send(ByteBuffer.wrap(datagram), flow.to().toSocketAddress());
+            Objects.requireNonNull(channels.get(flow.port()))
+                    .send(ByteBuffer.wrap(datagram), flow.to().toSocketAddress());
         } catch (IOException e) {
             LOG.debug("cannot send to {}", flow.to(), e);
         }
@@ -60,7 +61,9 @@ final class StandInSockets implements AutoCloseable {
                     break;
                 }
                 if (from.getPort() != 0) {
-                    receiver.accept(new Flow(socket.getKey(), Endpoint.of(from)), Arrays.copyOf(buffer.array(), buffer.position()));
+                    receiver.accept(
+                            new Flow(socket.getKey(), Endpoint.of(from)),
+                            Arrays.copyOf(buffer.array(), buffer.position()));
                 }
             }
         }

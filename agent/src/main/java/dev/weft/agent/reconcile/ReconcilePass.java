@@ -277,7 +277,9 @@ public final class ReconcilePass {
                 && actual.differsOnlyInTraffic(before.actual(), interfaceName)
                 && derive(snapshot, actual, withoutTable()) == before.desired()
                 && tunnels.staysSteady(
-                        snapshot.view(), before.desired().mesh(), actual.of(interfaceName).peers());
+                        snapshot.view(),
+                        before.desired().mesh(),
+                        actual.of(interfaceName).peers());
     }
 
     private PassResult reconcile(Snapshot snapshot, ActualKernel found) {

@@ -455,7 +455,9 @@ final class TunnelKeeper {
         for (PublicKey32 key : awaited) {
             DesiredPeer wanted = desired.peers().get(key);
             PeerState present = peers.get(key);
-            if (wanted == null || present == null || nextEndpoint(wanted, present, view, desired).isPresent()) {
+            if (wanted == null
+                    || present == null
+                    || nextEndpoint(wanted, present, view, desired).isPresent()) {
                 return false;
             }
         }
@@ -479,7 +481,8 @@ final class TunnelKeeper {
     /** Whether a silent peer has stayed silent, or one with a session has answered. */
     private boolean hasUsualTraffic(PeerState peer, long millis) {
         return awaited.contains(peer.key())
-                ? peer.receivedBytes() == Objects.requireNonNull(counted.get(peer.key())).receivedBytes()
+                ? peer.receivedBytes()
+                        == Objects.requireNonNull(counted.get(peer.key())).receivedBytes()
                 : peer.hasSession(clock.epochSeconds())
                         && !idle.idle().contains(peer.key())
                         && quiet.unansweredMillis(peer.key(), millis) == 0;

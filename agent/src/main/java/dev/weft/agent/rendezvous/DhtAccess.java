@@ -58,7 +58,8 @@ final class DhtAccess {
         return !Candidates.isUsable(address, view)
                 || view.facts().of(Offer.APPROVED).stream()
                         .map(Fact::value)
-                        .anyMatch(offer -> !offer.key().equals(Offer.EXIT_KEY) && offer.range().contains(address));
+                        .anyMatch(offer -> !offer.key().equals(Offer.EXIT_KEY)
+                                && offer.range().contains(address));
     }
 
     boolean isFor(List<BootstrapNode> bootstrap) {

@@ -77,7 +77,9 @@ final class Exchange {
     }
 
     private EndpointRecord reply(EndpointRecord own) {
-        return found.isEmpty() ? own : own.awaiting(found().get(found.size() - 1).record());
+        return found.isEmpty()
+                ? own
+                : own.awaiting(found().get(found.size() - 1).record());
     }
 
     /** The newest last. */

@@ -38,13 +38,15 @@ final class Mailbox {
         this.network = network;
         this.secret = secret;
         this.ownSide = isFirst ? 0 : 1;
-        this.offsetSeconds = Math.floorMod(ByteBuffer.wrap(derive(crypto, network, secret, "offset")).getLong(), DAY_SECONDS);
+        this.offsetSeconds = Math.floorMod(
+                ByteBuffer.wrap(derive(crypto, network, secret, "offset")).getLong(), DAY_SECONDS);
     }
 
     /** That of two members, from their control keys; empty if the other's key is unusable. */
     static Optional<Mailbox> ofPair(Crypto crypto, NetworkId network, PrivateKey32 own, PublicKey32 other) {
         boolean isFirst = Arrays.compareUnsigned(crypto.agreementPublicKey(own).toBytes(), other.toBytes()) < 0;
-        return Optional.ofNullable(crypto.agree(own, other)).map(shared -> new Mailbox(crypto, network, shared, isFirst));
+        return Optional.ofNullable(crypto.agree(own, other))
+                .map(shared -> new Mailbox(crypto, network, shared, isFirst));
     }
 
     /** That of an inviter and all who hold its token. */
@@ -64,7 +66,9 @@ final class Mailbox {
 
     /** The one or two days under which the other side may be writing now. */
     List<Long> daysToRead(long epochSeconds) {
-        return Stream.of(day(epochSeconds - MAX_SKEW_SECONDS), day(epochSeconds + MAX_SKEW_SECONDS)).distinct().toList();
+        return Stream.of(day(epochSeconds - MAX_SKEW_SECONDS), day(epochSeconds + MAX_SKEW_SECONDS))
+                .distinct()
+                .toList();
     }
 
     /** The key under which the other side's record is found. */
@@ -76,7 +80,10 @@ final class Mailbox {
         byte[] nonce = new byte[Crypto.NONCE_BYTES];
         random.nextBytes(nonce);
         byte[] sealed = crypto.seal(key("seal", ownSide, day), nonce, new byte[0], record.toBytes());
-        byte[] value = ByteBuffer.allocate(nonce.length + sealed.length).put(nonce).put(sealed).array();
+        byte[] value = ByteBuffer.allocate(nonce.length + sealed.length)
+                .put(nonce)
+                .put(sealed)
+                .array();
         return DhtItem.sign(crypto, PrivateKey32.fromBytes(key("sign", ownSide, day)), sequence, value);
     }
 
@@ -102,6 +109,7 @@ final class Mailbox {
     }
 
     private static byte[] derive(Crypto crypto, NetworkId network, byte[] secret, String purpose) {
-        return crypto.deriveKey(secret, network.toBytes(), ("weft-rendezvous-1 " + purpose).getBytes(StandardCharsets.US_ASCII));
+        return crypto.deriveKey(
+                secret, network.toBytes(), ("weft-rendezvous-1 " + purpose).getBytes(StandardCharsets.US_ASCII));
     }
 }

@@ -37,20 +37,29 @@ sealed interface Partner {
         Snapshot snapshot = search.snapshot();
         // A member that answers passes on where the others are, which has to do on a metered link.
         boolean savesData = search.silent().size() < search.members().size()
-                && snapshot.view().member(snapshot.self()).filter(self -> Metered.isAnnounced(self.services())).isPresent();
+                && snapshot.view()
+                        .member(snapshot.self())
+                        .filter(self -> Metered.isAnnounced(self.services()))
+                        .isPresent();
         Stream<Partner> members = snapshot.view().members().stream()
                 .filter(member -> !savesData
                         && search.silent().contains(member.id())
                         && rendezvous.covers(snapshot.self(), member.id())
                         && FeatureLevel.of(member) >= FeatureLevel.RENDEZVOUS
                         // These two know each other's endpoints, and still have no direct path.
-                        && !(member.status() == MemberStatus.ALIVE && snapshot.reach().relays().containsKey(member.id())))
-                .sorted(Comparator.comparing((Member member) -> rendezvous.anchors().contains(member.id()))
+                        && !(member.status() == MemberStatus.ALIVE
+                                && snapshot.reach().relays().containsKey(member.id())))
+                .sorted(Comparator.comparing(
+                                (Member member) -> rendezvous.anchors().contains(member.id()))
                         .thenComparing(Member::since)
                         .reversed())
                 .limit(MAX_MEMBERS)
                 .map(member -> new Silent(member.id()));
-        return Stream.concat(invites.stream().skip(Math.max(0, invites.size() - MAX_INVITES)).map(Invited::new), members)
+        return Stream.concat(
+                        invites.stream()
+                                .skip(Math.max(0, invites.size() - MAX_INVITES))
+                                .map(Invited::new),
+                        members)
                 .toList();
     }
 
@@ -64,7 +73,9 @@ sealed interface Partner {
     /** For people. */
     default String label(View view) {
         if (this instanceof Silent silent) {
-            return view.member(silent.member()).map(Member::name).orElse(silent.member().shortText());
+            return view.member(silent.member())
+                    .map(Member::name)
+                    .orElse(silent.member().shortText());
         }
         return this instanceof Invited invited ? "invite " + invited.invite().name() : "the inviter";
     }

@@ -56,8 +56,9 @@ final class Partners {
     /** Nobody, unless an owner's decision or a token's ticket says otherwise. */
     Wanted wanted(Search search) {
         Snapshot.Standing standing = search.snapshot().standing();
-        Optional<Rendezvous> decision =
-                standing == Snapshot.Standing.MEMBER ? Rendezvous.in(search.snapshot().view()) : Optional.empty();
+        Optional<Rendezvous> decision = standing == Snapshot.Standing.MEMBER
+                ? Rendezvous.in(search.snapshot().view())
+                : Optional.empty();
         List<Partner> partners = new ArrayList<>();
         decision.ifPresent(stated -> partners.addAll(Partner.of(search, stated, openInvites())));
         List<BootstrapNode> bootstrap = decision.map(Rendezvous::bootstrap).orElse(List.of());
@@ -86,7 +87,8 @@ final class Partners {
         return wasJoining
                 || search.snapshot().standing() != Snapshot.Standing.MEMBER
                 || hasPassed(stored.expiresAtMillis())
-                || (!search.silent().contains(stored.inviter()) && clock.monotonicMillis() - startMillis > SETTLE_MILLIS);
+                || (!search.silent().contains(stored.inviter())
+                        && clock.monotonicMillis() - startMillis > SETTLE_MILLIS);
     }
 
     private boolean hasPassed(long wallMillis) {
@@ -98,12 +100,15 @@ final class Partners {
         if (mayHaveNewInvite.getAndSet(false) || (!invites.isEmpty() && !digest.equals(ledgerDigest))) {
             NodeId self = plane.snapshot().self();
             invites = Invites.of(plane.ledger().join(), Instant.ofEpochSecond(clock.epochSeconds())).stream()
-                    .filter(item -> item.state() == Invites.State.OPEN && item.invite().inviterId().equals(self))
+                    .filter(item -> item.state() == Invites.State.OPEN
+                            && item.invite().inviterId().equals(self))
                     .map(Invites.Item::invite)
                     .toList();
             ledgerDigest = digest;
         }
-        return invites.stream().filter(invite -> !hasPassed(invite.expiresAtMillis())).toList();
+        return invites.stream()
+                .filter(invite -> !hasPassed(invite.expiresAtMillis()))
+                .toList();
     }
 
     Optional<Mailbox> mailbox(Partner partner) {
@@ -111,9 +116,11 @@ final class Partners {
         if (partner instanceof Partner.Invited invited) {
             return Optional.of(Mailbox.ofInvite(crypto, network, secretOf(invited.invite()), true));
         } else if (partner instanceof Partner.Issuer issuer) {
-            return Optional.of(Mailbox.ofInvite(crypto, network, issuer.stored().ticket().secret(), false));
+            return Optional.of(
+                    Mailbox.ofInvite(crypto, network, issuer.stored().ticket().secret(), false));
         }
-        return plane.read(ledger -> ledger.record(((Partner.Silent) partner).member()).map(NodeRecord::controlKey))
+        return plane.read(ledger ->
+                        ledger.record(((Partner.Silent) partner).member()).map(NodeRecord::controlKey))
                 .join()
                 .flatMap(other -> Mailbox.ofPair(crypto, network, plane.keys().control(), other));
     }

@@ -21,5 +21,6 @@ public interface RendezvousControl {
      * @param published whether a node of the DHT has accepted this machine's present record
      * @param found where the other side's record says that its agent is; null without such a record
      */
-    record SearchJson(String subject, boolean published, @Nullable String found, long nextLookupSeconds) {}
+    record SearchJson(
+            String subject, boolean published, @Nullable String found, long nextLookupSeconds) {}
 }

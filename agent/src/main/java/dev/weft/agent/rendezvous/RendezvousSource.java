@@ -58,7 +58,8 @@ public final class RendezvousSource implements EndpointSource, RendezvousControl
     private List<EndpointRecord> expected = List.of();
     private OuterEndpoints expectedAt = OuterEndpoints.UNKNOWN;
 
-    public RendezvousSource(NodePlane plane, Path stateFolder, NatTraversal nat, Underlay underlay, Health health, Clock clock) {
+    public RendezvousSource(
+            NodePlane plane, Path stateFolder, NatTraversal nat, Underlay underlay, Health health, Clock clock) {
         this.snapshot = plane::snapshot;
         this.partners = new Partners(plane, stateFolder, crypto, clock);
         this.nat = nat;
@@ -118,8 +119,10 @@ public final class RendezvousSource implements EndpointSource, RendezvousControl
         Optional<Member> self = snapshot.view().member(snapshot.self());
         return new EndpointRecord(
                 snapshot.self(),
-                Stream.concat(outer.control().stream(), self.stream().flatMap(own -> own.controlEndpoints().stream())).toList(),
-                Stream.concat(outer.wireguard().stream(), self.stream().flatMap(own -> own.endpoints().stream())).toList());
+                Stream.concat(outer.control().stream(), self.stream().flatMap(own -> own.controlEndpoints().stream()))
+                        .toList(),
+                Stream.concat(outer.wireguard().stream(), self.stream().flatMap(own -> own.endpoints().stream()))
+                        .toList());
     }
 
     /** Opens the router for silent members, and for newcomers, whom the control plane cannot address yet. */
@@ -133,7 +136,8 @@ public final class RendezvousSource implements EndpointSource, RendezvousControl
             return;
         }
         records.stream()
-                .filter(record -> expected.stream().noneMatch(old -> old.control().equals(record.control())))
+                .filter(record ->
+                        expected.stream().noneMatch(old -> old.control().equals(record.control())))
                 .forEach(record -> LOG.atInfo()
                         .addKeyValue("node", record.node().shortText())
                         .addKeyValue("endpoints", record.control())
@@ -141,7 +145,8 @@ public final class RendezvousSource implements EndpointSource, RendezvousControl
         expected = records;
         expectedAt = outer;
         nat.setOpened(records.stream()
-                .filter(record -> outer.control().filter(record.awaited()::contains).isPresent())
+                .filter(record ->
+                        outer.control().filter(record.awaited()::contains).isPresent())
                 .flatMap(record -> Stream.concat(record.control().stream(), record.wireguard().stream()))
                 .toList());
         nat.expect(
@@ -165,7 +170,8 @@ public final class RendezvousSource implements EndpointSource, RendezvousControl
             asked = dht;
         }
         if (asked != null && !tasks.isEmpty()) {
-            List<DhtResult> results = asked.run(tasks.stream().map(Exchange.Task::request).toList());
+            List<DhtResult> results =
+                    asked.run(tasks.stream().map(Exchange.Task::request).toList());
             synchronized (this) {
                 for (int i = 0; i < results.size(); i++) {
                     tasks.get(i).done().accept(results.get(i), clock.monotonicMillis());
@@ -179,7 +185,9 @@ public final class RendezvousSource implements EndpointSource, RendezvousControl
         boolean missesInviter = current.standing() == Snapshot.Standing.JOINING
                 && searches().stream().anyMatch(search -> search.published() && search.found() == null);
         boolean lacksAnchor = current.standing() == Snapshot.Standing.MEMBER
-                && Rendezvous.in(current.view()).filter(stated -> !stated.isAnchoredIn(current.view())).isPresent();
+                && Rendezvous.in(current.view())
+                        .filter(stated -> !stated.isAnchoredIn(current.view()))
+                        .isPresent();
         findings.set(List.of(
                 Code.DHT_UNREACHABLE.found(dhtProblem),
                 Code.OUTER_PORTS_UNKNOWN.found(dhtProblem.isEmpty() ? outer.problem() : ""),
@@ -188,7 +196,9 @@ public final class RendezvousSource implements EndpointSource, RendezvousControl
                                 ? "the inviter has no record in the DHT yet: its agent must run, and the invite must be open"
                                 : wanted.problem()),
                 Code.ANCHORS_GONE.found(
-                        lacksAnchor ? "no anchor of the rendezvous is a member any more: run 'weft rendezvous on MEMBER'" : "")));
+                        lacksAnchor
+                                ? "no anchor of the rendezvous is a member any more: run 'weft rendezvous on MEMBER'"
+                                : "")));
     }
 
     @Override

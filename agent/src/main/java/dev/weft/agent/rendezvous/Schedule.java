@@ -47,7 +47,9 @@ final class Schedule {
         exchanges.keySet().retainAll(partners);
         for (Partner partner : partners) {
             if (!exchanges.containsKey(partner)) {
-                mailboxes.apply(partner).ifPresent(box -> exchanges.put(partner, new Exchange(partner, box, nowMillis)));
+                mailboxes
+                        .apply(partner)
+                        .ifPresent(box -> exchanges.put(partner, new Exchange(partner, box, nowMillis)));
             }
         }
     }
@@ -76,19 +78,24 @@ final class Schedule {
                 .sorted(Comparator.comparingLong(Exchange::dueMillis))
                 .limit(MAX_EXCHANGES_AT_ONCE)
                 .toList()
-                .forEach(exchange -> tasks.addAll(exchange.begin(isOwnComplete ? own : null, nowMillis, epochSeconds, random)));
+                .forEach(exchange ->
+                        tasks.addAll(exchange.begin(isOwnComplete ? own : null, nowMillis, epochSeconds, random)));
         return tasks;
     }
 
     /** The records of those who are still being looked for. */
     Stream<EndpointRecord> found() {
-        return exchanges.values().stream().flatMap(exchange -> exchange.found().stream()).map(Exchange.Found::record);
+        return exchanges.values().stream()
+                .flatMap(exchange -> exchange.found().stream())
+                .map(Exchange.Found::record);
     }
 
     /** A member's own word prevails over that of a token's holder, who may claim to be anybody. */
     Map<NodeId, Candidates> candidates(Set<NodeId> silent, long nowMillis) {
         Map<NodeId, Candidates> all = new HashMap<>();
-        lingering.keySet().forEach(record -> all.put(record.node(), new Candidates(record.control(), record.wireguard(), false)));
+        lingering
+                .keySet()
+                .forEach(record -> all.put(record.node(), new Candidates(record.control(), record.wireguard(), false)));
         exchanges.entrySet().stream()
                 .sorted(Comparator.comparing(each -> each.getKey() instanceof Partner.Silent))
                 .flatMap(each -> each.getValue().found().stream())
@@ -109,7 +116,8 @@ final class Schedule {
                         labels.apply(each.getKey()),
                         each.getValue().hasPublished(own),
                         each.getValue().found().stream()
-                                .flatMap(found -> found.record().control().stream().limit(1))
+                                .flatMap(found ->
+                                        found.record().control().stream().limit(1))
                                 .reduce((older, newer) -> newer)
                                 .map(Endpoint::toString)
                                 .orElse(null),

@@ -24,7 +24,8 @@ public record StoredTicket(NodeId inviter, long expiresAtMillis, RendezvousTicke
         if (ticket == null) {
             delete(stateFolder);
         } else {
-            StoredTicket stored = new StoredTicket(token.invite().inviterId(), token.invite().expiresAtMillis(), ticket);
+            StoredTicket stored =
+                    new StoredTicket(token.invite().inviterId(), token.invite().expiresAtMillis(), ticket);
             SecretFiles.write(stateFolder.resolve(FILE), stored.encode());
         }
     }

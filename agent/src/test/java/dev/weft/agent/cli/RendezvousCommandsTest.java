@@ -52,7 +52,10 @@ class RendezvousCommandsTest {
     @Test
     void previewSaysWhatStrangersSeeAndSignsNothing() {
         assertThat(print("rendezvous", "on", "--dry-run"))
-                .contains("rendezvous: off -> in the public DHT, anchored at node1", "public addresses", "take part: old");
+                .contains(
+                        "rendezvous: off -> in the public DHT, anchored at node1",
+                        "public addresses",
+                        "take part: old");
         assertThat(Rendezvous.in(mesh.view())).isEmpty();
     }
 
@@ -61,7 +64,8 @@ class RendezvousCommandsTest {
         assertThat(print("rendezvous", "on", "--bootstrap", " DHT.test:6881, 192.0.2.1:7\r"))
                 .contains("Anchors: node1. Bootstrap nodes: dht.test:6881, 192.0.2.1:7.");
         assertThat(print("rendezvous", "on", "node2")).contains("Anchors: node2. Bootstrap nodes: dht.test:6881");
-        assertThat(print("rendezvous", "on", "--bootstrap", "Public")).contains("Anchors: node2. Bootstrap nodes: public.");
+        assertThat(print("rendezvous", "on", "--bootstrap", "Public"))
+                .contains("Anchors: node2. Bootstrap nodes: public.");
         assertThat(print("rendezvous")).contains("is on").containsPattern("node2 +published +192.0.2.2:41821 +in 3 s");
         assertThat(print("rendezvous", "off")).contains("is off");
         assertThat(print("ledger")).contains("switched on the rendezvous", "switched off the rendezvous");
@@ -75,16 +79,29 @@ class RendezvousCommandsTest {
 
     @Test
     void mistypedBootstrapNodeNeverMeansThePublicDht() {
-        for (String typed : List.of("", ",", "dht.test", "dht.test:0", "udp://dht.test:1", "[2001:db8::1]:1", "public,a.test:1", "1.2.3:4")) {
-            assertThat(refusal(1, "rendezvous", "on", "--bootstrap", typed)).as(typed).contains("bootstrap");
-            assertThat(refusal(1, "init", "--rendezvous", "--bootstrap", typed)).as(typed).contains("bootstrap");
+        for (String typed : List.of(
+                "",
+                ",",
+                "dht.test",
+                "dht.test:0",
+                "udp://dht.test:1",
+                "[2001:db8::1]:1",
+                "public,a.test:1",
+                "1.2.3:4")) {
+            assertThat(refusal(1, "rendezvous", "on", "--bootstrap", typed))
+                    .as(typed)
+                    .contains("bootstrap");
+            assertThat(refusal(1, "init", "--rendezvous", "--bootstrap", typed))
+                    .as(typed)
+                    .contains("bootstrap");
         }
         assertThat(refusal(1, "init", "--bootstrap", "dht.test:1")).contains("needs --rendezvous");
     }
 
     @Test
     void revokingTheLastAnchorShowsInThePreview() {
-        assertThat(print("rendezvous", "on", "node2", "--bootstrap", "dht.test:1")).contains("is on");
+        assertThat(print("rendezvous", "on", "node2", "--bootstrap", "dht.test:1"))
+                .contains("is on");
         assertThat(print("revoke", "node2", "--dry-run")).contains("-> without an anchor", "weft rendezvous on MEMBER");
     }
 
@@ -93,13 +110,16 @@ class RendezvousCommandsTest {
         Map<String, String> both = fields("a.test:1", 1, second);
         Map<String, String> one = fields("a.test:1", second);
         assertThat(FactKind.RENDEZVOUS.stricter(Rendezvous.KEY, both, one)).isEqualTo(one);
-        for (Map<String, String> other : List.of(fields("public", second), fields("a.test:1", 1), Map.<String, String>of())) {
+        for (Map<String, String> other :
+                List.of(fields("public", second), fields("a.test:1", 1), Map.<String, String>of())) {
             assertThat(FactKind.RENDEZVOUS.stricter(Rendezvous.KEY, one, other)).isEmpty();
         }
     }
 
     private Map<String, String> fields(String bootstrap, int... anchors) {
-        return Rendezvous.TOPIC.writer().apply(
-                new Rendezvous(IntStream.of(anchors).mapToObj(mesh::id).toList(), BootstrapNode.parseAll(List.of(bootstrap))));
+        return Rendezvous.TOPIC
+                .writer()
+                .apply(new Rendezvous(
+                        IntStream.of(anchors).mapToObj(mesh::id).toList(), BootstrapNode.parseAll(List.of(bootstrap))));
     }
 }

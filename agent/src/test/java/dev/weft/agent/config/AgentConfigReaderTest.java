@@ -1,8 +1,8 @@
 package dev.weft.agent.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weft.agent.testing.OfferOfVersion01;
 import dev.weft.controlplane.Endpoint;
@@ -194,7 +194,9 @@ class AgentConfigReaderTest {
     void version01FilesKeepTheirMeaning() {
         AgentConfig sample = AgentConfigReader.read(OfferOfVersion01.file("weft.toml"), "myhost");
         assertThat(sample).usingRecursiveComparison().ignoringFields("nat").isEqualTo(DEFAULTS);
-        assertThat(sample.nat()).as("its 'relay = false' stays a refusal").isEqualTo(new NatSettings(false, true, true));
+        assertThat(sample.nat())
+                .as("its 'relay = false' stays a refusal")
+                .isEqualTo(new NatSettings(false, true, true));
         assertThat(AgentConfigReader.read(OfferOfVersion01.file("every-setting.toml"), "myhost"))
                 .isEqualTo(everySetting(PlaneSettings.DEFAULT, HookSettings.NONE));
     }

@@ -70,6 +70,7 @@ public final class DhtInput {
     static byte[] reply(Map<String, Object> fields) {
         Map<String, Object> body = new HashMap<>(fields);
         body.put("id", new byte[DhtId.BYTES]);
-        return Bencode.encode(Map.of("t", new byte[4], "y", "r", "r", body, "ip", HexFormat.of().parseHex("c6120009ca6c")));
+        return Bencode.encode(Map.of(
+                "t", new byte[4], "y", "r", "r", body, "ip", HexFormat.of().parseHex("c6120009ca6c")));
     }
 }

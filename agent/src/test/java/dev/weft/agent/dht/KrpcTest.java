@@ -19,21 +19,32 @@ class KrpcTest {
                 .isEqualTo("d1:ad2:id20:....................e1:q4:ping2:roi1e1:t4:....1:y1:qe");
         assertThat(ping.outerEndpoint(DhtInput.reply(Map.of()))).contains(Endpoint.parse("198.18.0.9:51820"));
         assertThat(ping.outerEndpoint(ping.query())).isEmpty();
-        assertThat(new DhtPing(new Random(1)).outerEndpoint(DhtInput.reply(Map.of()))).isEmpty();
+        assertThat(new DhtPing(new Random(1)).outerEndpoint(DhtInput.reply(Map.of())))
+                .isEmpty();
     }
 
     @Test
     void malformedBencodeIsRefused() {
-        for (String text : List.of("", "ie", "i1", "i1ee", "-1:", "2:a", "4294967297:a", "i99999999999999999999e",
-                "d1:ai1e1:ai2ee", "di1ei1ee", "l".repeat(10) + "e".repeat(10))) {
+        for (String text : List.of(
+                "",
+                "ie",
+                "i1",
+                "i1ee",
+                "-1:",
+                "2:a",
+                "4294967297:a",
+                "i99999999999999999999e",
+                "d1:ai1e1:ai2ee",
+                "di1ei1ee",
+                "l".repeat(10) + "e".repeat(10))) {
             assertThatThrownBy(() -> Bencode.decode(Bencode.bytes(text)), text).isInstanceOf(MalformedException.class);
         }
     }
 
     @Test
     void oversizedFieldsAreCutOrLeftOut() {
-        Krpc.Reply reply = Krpc.reply(DhtInput.reply(
-                        Map.of("nodes", "x".repeat(1_500), "token", new byte[Krpc.MAX_TOKEN_BYTES + 1])))
+        Krpc.Reply reply = Krpc.reply(
+                        DhtInput.reply(Map.of("nodes", "x".repeat(1_500), "token", new byte[Krpc.MAX_TOKEN_BYTES + 1])))
                 .orElseThrow();
         assertThat(reply.nodes()).hasSize(Krpc.MAX_NODES);
         assertThat(reply.token()).isNull();

@@ -31,8 +31,14 @@ class LookupTest {
         int found = 0;
         for (int i = 0; i < KEYS; i++) {
             DhtItem item = item();
-            assertThat(dht.run(DhtRequest.put(item), good, i == 0 ? dht.bootstrap : List.of()).stored()).isPositive();
-            found += dht.run(DhtRequest.get(item.key()), new GoodNodes(), dht.bootstrap).item().isPresent() ? 1 : 0;
+            assertThat(dht.run(DhtRequest.put(item), good, i == 0 ? dht.bootstrap : List.of())
+                            .stored())
+                    .isPositive();
+            found += dht.run(DhtRequest.get(item.key()), new GoodNodes(), dht.bootstrap)
+                            .item()
+                            .isPresent()
+                    ? 1
+                    : 0;
         }
         assertThat(found).isEqualTo(KEYS);
         assertThat(dht.nowMillis / (2 * KEYS)).isLessThan(meanLimitMillis);
@@ -42,7 +48,8 @@ class LookupTest {
     @Test
     void aWalkAmongLiarsEnds() {
         VirtualDht dht = new VirtualDht(0, 100, 10);
-        assertThat(dht.run(DhtRequest.get(item().key()), good, dht.bootstrap).item()).isEmpty();
+        assertThat(dht.run(DhtRequest.get(item().key()), good, dht.bootstrap).item())
+                .isEmpty();
         assertThat(dht.queries).isLessThanOrEqualTo(Lookup.MAX_QUERIES + dht.bootstrap.size());
         assertThat(dht.nowMillis).isLessThanOrEqualTo(Lookup.MAX_WALK_MILLIS);
     }
@@ -59,7 +66,8 @@ class LookupTest {
     void aReplyNeedsTheRightSenderAndTransactionAndItsItemTheRightKey() {
         DhtId id = DhtId.random(random);
         good.add(new DhtNode(id, NODE), null);
-        Lookup.Context context = new Lookup.Context(VirtualDht.CRYPTO, () -> 0, good, node -> true, (node, query) -> {});
+        Lookup.Context context =
+                new Lookup.Context(VirtualDht.CRYPTO, () -> 0, good, node -> true, (node, query) -> {});
         Lookup lookup = new Lookup(context, DhtRequest.get(item().key()), List.of(), 0);
         lookup.advance(0);
         lookup.receive(NODE, new Krpc.Reply(1, id, null, List.of(), "token", null), 1);

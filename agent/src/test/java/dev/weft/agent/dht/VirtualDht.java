@@ -110,7 +110,8 @@ final class VirtualDht {
     }
 
     private static DhtId nextTo(DhtId target, Endpoint endpoint) {
-        return new DhtId(target.number().xor(new BigInteger(1, endpoint.address().getAddress())));
+        return new DhtId(
+                target.number().xor(new BigInteger(1, endpoint.address().getAddress())));
     }
 
     private DhtId boundId(Endpoint endpoint) {

@@ -29,7 +29,9 @@ class OuterEndpointsTest {
     }
 
     private static OuterEndpoints judge(String... hostsAndPorts) {
-        List<Endpoint> reports = Stream.of(hostsAndPorts).map(end -> Endpoint.parse("192.0.2." + end)).toList();
+        List<Endpoint> reports = Stream.of(hostsAndPorts)
+                .map(end -> Endpoint.parse("192.0.2." + end))
+                .toList();
         return OuterEndpoints.of(reports, reports);
     }
 }

@@ -21,7 +21,8 @@ class PunchScheduleTest {
         assertThat(range(late, true, 7_210)).as("too young to pause").isEqualTo(Range.PEER);
         for (PunchSchedule end : List.of(early, late)) {
             assertThat(Stream.of(7_319, 7_320, 7_359, 7_360, 7_369, 7_370).map(second -> range(end, true, second)))
-                    .containsExactly(Range.PEER, Range.NOWHERE, Range.NOWHERE, Range.OWN_ROUTER, Range.OWN_ROUTER, Range.PEER);
+                    .containsExactly(
+                            Range.PEER, Range.NOWHERE, Range.NOWHERE, Range.OWN_ROUTER, Range.OWN_ROUTER, Range.PEER);
         }
     }
 
@@ -48,6 +49,7 @@ class PunchScheduleTest {
     }
 
     private static Range range(PunchSchedule schedule, boolean usesEveryRound, long second) {
-        return schedule.at(List.of(FLOW), flow -> false, flow -> usesEveryRound, second).get(FLOW);
+        return schedule.at(List.of(FLOW), flow -> false, flow -> usesEveryRound, second)
+                .get(FLOW);
     }
 }

@@ -43,7 +43,8 @@ class QuietPollTest {
     }
 
     private PeerState peer() {
-        return Objects.requireNonNull(kernel.machine().wireguard("wg0").read().peers().get(Worlds.key(2)));
+        return Objects.requireNonNull(
+                kernel.machine().wireguard("wg0").read().peers().get(Worlds.key(2)));
     }
 
     private void carry(long receivedBytes, long sentBytes) {

@@ -351,10 +351,15 @@ class ReconcilerNamespaceTest extends NamespaceMesh {
             return reconciler.plan().steps().stream()
                     .anyMatch(step -> step.describe().equals("add route unreachable " + host));
         });
-        Eventually.within(5_000, "the route is back", () -> !node(1).run("ip", "route", "show", host).isEmpty());
+        Eventually.within(
+                5_000,
+                "the route is back",
+                () -> !node(1).run("ip", "route", "show", host).isEmpty());
         node(1).run("ip", "route", "flush", host);
         Eventually.within(
-                5_000, "a poll restores the route", () -> !node(1).run("ip", "route", "show", host).isEmpty());
+                5_000,
+                "a poll restores the route",
+                () -> !node(1).run("ip", "route", "show", host).isEmpty());
     }
 
     @Test

@@ -26,11 +26,13 @@ class MailboxTest {
     private final PrivateKey32 writer = PrivateKey32.random(random);
     private final PrivateKey32 reader = PrivateKey32.random(random);
     private final PrivateKey32 third = PrivateKey32.random(random);
-    private final EndpointRecord record = new EndpointRecord(new NodeId(1, 2), List.of(Endpoint.parse("192.0.2.1:7")), List.of());
+    private final EndpointRecord record =
+            new EndpointRecord(new NodeId(1, 2), List.of(Endpoint.parse("192.0.2.1:7")), List.of());
     private final DhtItem item = between(writer, reader).seal(record, DAY, 1, random);
 
     private Mailbox between(PrivateKey32 own, PrivateKey32 other) {
-        return Mailbox.ofPair(crypto, NETWORK, own, crypto.agreementPublicKey(other)).orElseThrow();
+        return Mailbox.ofPair(crypto, NETWORK, own, crypto.agreementPublicKey(other))
+                .orElseThrow();
     }
 
     @Test
@@ -54,7 +56,8 @@ class MailboxTest {
         Mailbox writing = between(writer, reader);
         Mailbox reading = between(reader, writer);
         for (long now = 0; now < Mailbox.DAY_SECONDS; now += 60) {
-            assertThat(reading.daysToRead(now)).contains(writing.day(now - 3_600), writing.day(now), writing.day(now + 3_600));
+            assertThat(reading.daysToRead(now))
+                    .contains(writing.day(now - 3_600), writing.day(now), writing.day(now + 3_600));
         }
     }
 
@@ -71,7 +74,9 @@ class MailboxTest {
 
     @Test
     void theLargestRecordHasTheSizeOfTheSmallest() {
-        List<Endpoint> many = IntStream.range(1, 9).mapToObj(i -> Endpoint.parse("[2001:db8::" + i + "]:65535")).toList();
+        List<Endpoint> many = IntStream.range(1, 9)
+                .mapToObj(i -> Endpoint.parse("[2001:db8::" + i + "]:65535"))
+                .toList();
         EndpointRecord largest = new EndpointRecord(record.node(), many, many, many);
         byte[] value = between(writer, reader).seal(largest, DAY, 1, random).value();
         assertThat(value).hasSameSizeAs(item.value());
@@ -81,8 +86,10 @@ class MailboxTest {
     /** Agents of different versions must derive the same keys. */
     @Test
     void derivationIsPinned() {
-        Mailbox newcomer = Mailbox.ofInvite(crypto, NetworkId.fromBytes(new byte[16]), PrivateKey32.fromBytes(new byte[32]), false);
-        PrivateKey32 seed = PrivateKey32.fromBytes(HexFormat.of().parseHex("d5f94206df6066994ff370c5b5a786517cf0a58912e0f0cc35be69cdaf0ab111"));
+        Mailbox newcomer = Mailbox.ofInvite(
+                crypto, NetworkId.fromBytes(new byte[16]), PrivateKey32.fromBytes(new byte[32]), false);
+        PrivateKey32 seed = PrivateKey32.fromBytes(
+                HexFormat.of().parseHex("d5f94206df6066994ff370c5b5a786517cf0a58912e0f0cc35be69cdaf0ab111"));
         assertThat(newcomer.incomingKey(DAY)).isEqualTo(crypto.signingPublicKey(seed));
     }
 }

@@ -56,12 +56,19 @@ class ScheduleTest {
         }
 
         void step() {
-            schedule.want(partners, partner -> Optional.of(Mailbox.ofInvite(crypto, NETWORK, secret, number == 1)), nowMillis);
-            schedule.setOwn(new EndpointRecord(id(number), List.of(Endpoint.parse("192.0.2.1:" + port)), List.of()), true, nowMillis);
+            schedule.want(
+                    partners,
+                    partner -> Optional.of(Mailbox.ofInvite(crypto, NETWORK, secret, number == 1)),
+                    nowMillis);
+            schedule.setOwn(
+                    new EndpointRecord(id(number), List.of(Endpoint.parse("192.0.2.1:" + port)), List.of()),
+                    true,
+                    nowMillis);
             List<Exchange.Task> tasks = schedule.begin(nowMillis, clockSeconds + nowMillis / 1_000);
             rounds += tasks.isEmpty() ? 0 : 1;
             for (Exchange.Task task : tasks) {
-                Optional<DhtItem> before = Optional.ofNullable(items.get(task.request().key()));
+                Optional<DhtItem> before =
+                        Optional.ofNullable(items.get(task.request().key()));
                 DhtItem item = task.request().item();
                 if (item != null) {
                     puts++;
@@ -113,8 +120,14 @@ class ScheduleTest {
     @Test
     void eachSideLearnsThatItIsAwaited() {
         run(10, anchor, laptop);
-        assertThat(anchor.schedule.found()).flatMap(EndpointRecord::awaited).extracting(Endpoint::port).containsExactly(1);
-        assertThat(laptop.schedule.found()).flatMap(EndpointRecord::awaited).extracting(Endpoint::port).containsExactly(2);
+        assertThat(anchor.schedule.found())
+                .flatMap(EndpointRecord::awaited)
+                .extracting(Endpoint::port)
+                .containsExactly(1);
+        assertThat(laptop.schedule.found())
+                .flatMap(EndpointRecord::awaited)
+                .extracting(Endpoint::port)
+                .containsExactly(2);
     }
 
     @Test
@@ -170,7 +183,10 @@ class ScheduleTest {
 
     @Test
     void holdersOfOneTokenGetTheirTurns() {
-        Host inviter = new Host(1, new Partner.Invited(Invite.sign(crypto, secret, NETWORK, crypto.signingPublicKey(secret), false, 1, 3)));
+        Host inviter = new Host(
+                1,
+                new Partner.Invited(
+                        Invite.sign(crypto, secret, NETWORK, crypto.signingPublicKey(secret), false, 1, 3)));
         Partner issuer = new Partner.Issuer(new StoredTicket(id(1), 1, new RendezvousTicket(secret, List.of())));
         List<Host> waiting = new ArrayList<>(List.of(new Host(2, issuer), new Host(3, issuer), new Host(4, issuer)));
         run(HOUR / 2, inviter);

@@ -27,9 +27,10 @@ import org.junit.jupiter.api.io.TempDir;
 class StoredTicketTest {
     private final Crypto crypto = new BouncyCastleCrypto();
     private final PrivateKey32 key = PrivateKey32.random(new Random(1));
-    private final Invite invite = Invite.sign(crypto, key, NetworkId.of(new byte[1]), crypto.signingPublicKey(key), false, 7, 1);
-    private final InviteToken plain =
-            new InviteToken(invite, key, List.of(new Contact(invite.inviterId(), crypto.agreementPublicKey(key), List.of())));
+    private final Invite invite =
+            Invite.sign(crypto, key, NetworkId.of(new byte[1]), crypto.signingPublicKey(key), false, 7, 1);
+    private final InviteToken plain = new InviteToken(
+            invite, key, List.of(new Contact(invite.inviterId(), crypto.agreementPublicKey(key), List.of())));
     private final RendezvousTicket ticket =
             new RendezvousTicket(PrivateKey32.fromBytes(new byte[32]), BootstrapNode.parseAll(List.of("a.test:1")));
 
@@ -47,7 +48,8 @@ class StoredTicketTest {
 
     @Test
     void theFirstFormatIsReadAndDamageIsNamed(@TempDir Path folder) {
-        byte[] bytes = HexFormat.of().parseHex("8350" + "00".repeat(16) + "07825820" + "00".repeat(32) + "68612e746573743a31");
+        byte[] bytes =
+                HexFormat.of().parseHex("8350" + "00".repeat(16) + "07825820" + "00".repeat(32) + "68612e746573743a31");
         SecretFiles.write(folder.resolve("rendezvous-ticket"), bytes);
         assertThat(StoredTicket.read(folder)).contains(new StoredTicket(new NodeId(0, 0), 7, ticket));
 

@@ -74,7 +74,8 @@ public final class FakeAgentNode implements AgentNode {
         return Optional.of(new RendezvousControl() {
             @Override
             public RendezvousTicket ticket(Invite invite, Rendezvous rendezvous) {
-                return new RendezvousTicket(PrivateKey32.fromBytes(new byte[PrivateKey32.BYTES]), rendezvous.bootstrap());
+                return new RendezvousTicket(
+                        PrivateKey32.fromBytes(new byte[PrivateKey32.BYTES]), rendezvous.bootstrap());
             }
 
             @Override

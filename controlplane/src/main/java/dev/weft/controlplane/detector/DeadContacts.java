@@ -111,7 +111,8 @@ final class DeadContacts {
     }
 
     private long quickMillis() {
-        return config.deadContactMillis(members.present().size() + 1, members.dead().size());
+        return config.deadContactMillis(
+                members.present().size() + 1, members.dead().size());
     }
 
     private int lapPeriods(long now) {

@@ -26,8 +26,8 @@ import dev.weft.controlplane.MeshSize;
  *     the minimum to 600,000
  * @param confirmers how many additional accusers reduce the duration to the minimum (Lifeguard, section IV-B). 0 to 16
  * @param deadContactPeriodMillis how often each member tries to contact one dead member, so that the sides of a healed
- *     partition rejoin automatically. Less often after a while (see {@link DeadContacts}), and in a large mesh with few dead members: see {@link #deadContactMillis}.
- *     100 to 600,000
+ *     partition rejoin automatically. Less often after a while (see {@link DeadContacts}), and in a large mesh with few
+ *     dead members: see {@link #deadContactMillis}. 100 to 600,000
  * @param refusedTimeoutMillis how long to keep waiting after the target's host has refused a ping, in case the target
  *     responds through helpers or the refusal was forged; four round trips if that time is known and shorter. 10 to
  *     10,000

@@ -56,7 +56,8 @@ final class MeteredProbes {
         }
         quietSince.keySet().retainAll(limits.keySet());
         // A probe that is due in the past would look like a stall of this node.
-        limits.forEach((node, limit) -> quietSince.put(node, Math.max(quietSince.getOrDefault(node, now), now - limit)));
+        limits.forEach(
+                (node, limit) -> quietSince.put(node, Math.max(quietSince.getOrDefault(node, now), now - limit)));
     }
 
     private void assign(Set<NodeId> metered) {

@@ -297,10 +297,12 @@ final class Probes {
         probe.askedAt = now;
         // Without any helper, two members with a broken link between them would accuse each other for ever.
         boolean hasUnmetered = members.unmetered().stream().anyMatch(helper -> !helper.equals(target));
-        List<NodeId> helpers = Shuffle.some(hasUnmetered ? members.unmetered() : members.present(), config.helpers() + 1, random).stream()
-                .filter(helper -> !helper.equals(target))
-                .limit(config.helpers())
-                .toList();
+        List<NodeId> helpers =
+                Shuffle.some(hasUnmetered ? members.unmetered() : members.present(), config.helpers() + 1, random)
+                        .stream()
+                        .filter(helper -> !helper.equals(target))
+                        .limit(config.helpers())
+                        .toList();
         probe.askedHelpers = helpers.size();
         probe.unheardHelpers = helpers.size();
         helpers.forEach(helper -> actions.askToPing(helper, target, probe.id));

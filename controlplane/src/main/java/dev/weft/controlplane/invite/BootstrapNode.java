@@ -27,7 +27,8 @@ public record BootstrapNode(String host, int port) {
         if (texts.size() == 1 && texts.get(0).strip().equalsIgnoreCase(PUBLIC)) {
             return List.of();
         }
-        List<BootstrapNode> nodes = texts.stream().map(BootstrapNode::parse).distinct().toList();
+        List<BootstrapNode> nodes =
+                texts.stream().map(BootstrapNode::parse).distinct().toList();
         // A list that is empty by mistake must not lead to the public DHT.
         if (nodes.isEmpty() || nodes.size() > MAX_NODES) {
             throw new IllegalArgumentException("name 1 to " + MAX_NODES + " bootstrap nodes, or '" + PUBLIC + "'");
@@ -37,7 +38,9 @@ public record BootstrapNode(String host, int port) {
 
     /** The inverse of {@link #parseAll}. */
     public static List<String> texts(List<BootstrapNode> nodes) {
-        return nodes.isEmpty() ? List.of(PUBLIC) : nodes.stream().map(BootstrapNode::toString).toList();
+        return nodes.isEmpty()
+                ? List.of(PUBLIC)
+                : nodes.stream().map(BootstrapNode::toString).toList();
     }
 
     private static BootstrapNode parse(String typed) {
@@ -49,7 +52,8 @@ public record BootstrapNode(String host, int port) {
         if (named.isPresent()) {
             return new BootstrapNode(named.get().host(), named.get().port());
         }
-        String refusal = "'" + typed + "' is not a bootstrap node: write HOST:PORT, with a host name or an IPv4 address";
+        String refusal =
+                "'" + typed + "' is not a bootstrap node: write HOST:PORT, with a host name or an IPv4 address";
         Endpoint endpoint;
         try {
             endpoint = Endpoint.parse(text);

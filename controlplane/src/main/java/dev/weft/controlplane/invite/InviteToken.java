@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The secret that a user gives to a joining machine: the invite, its private key, and the members to contact first. A
- * token that names a coordinator, a host or a rendezvous has a different prefix, so that older agents reject it rather than misread
- * it.
+ * token that names a coordinator, a host or a rendezvous has a different prefix, so that older agents reject it rather
+ * than misread it.
  *
  * @param invite the signed invite
  * @param key the invite's private key
@@ -48,7 +48,8 @@ public record InviteToken(
     }
 
     /** Creates a token without a ticket. */
-    public InviteToken(Invite invite, PrivateKey32 key, List<Contact> contacts, @Nullable NamedCoordinator coordinator) {
+    public InviteToken(
+            Invite invite, PrivateKey32 key, List<Contact> contacts, @Nullable NamedCoordinator coordinator) {
         this(invite, key, contacts, coordinator, null);
     }
 
@@ -68,8 +69,8 @@ public record InviteToken(
     }
 
     /**
-     * The one-line form: {@code weft1-}, {@code weft2-} with a coordinator, {@code weft3-} with DNS names or URLs or {@code weft4-} with a ticket,
-     * and base64url of fields and checksum.
+     * The one-line form: {@code weft1-}, {@code weft2-} with a coordinator, {@code weft3-} with DNS names or URLs or
+     * {@code weft4-} with a ticket, and base64url of fields and checksum.
      */
     public String toText() {
         byte[] fields = encode(this);

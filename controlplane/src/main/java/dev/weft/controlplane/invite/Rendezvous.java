@@ -37,7 +37,8 @@ public record Rendezvous(List<NodeId> anchors, List<BootstrapNode> bootstrap) {
         return view.facts().of(TOPIC).stream()
                 .findFirst()
                 .map(Fact::value)
-                .map(stated -> new Rendezvous(stated.anchors.stream().map(view::inPlaceOf).toList(), stated.bootstrap));
+                .map(stated -> new Rendezvous(
+                        stated.anchors.stream().map(view::inPlaceOf).toList(), stated.bootstrap));
     }
 
     /** Whether any anchor is still a member. */
@@ -77,7 +78,10 @@ public record Rendezvous(List<NodeId> anchors, List<BootstrapNode> bootstrap) {
             throw new IllegalArgumentException("an unknown kind of rendezvous");
         }
         return new Rendezvous(
-                Stream.of(Topic.required(fields, "anchors").split(",", -1)).map(NodeId::parse).toList(),
-                BootstrapNode.parseAll(List.of(Topic.required(fields, "bootstrap").split(",", -1))));
+                Stream.of(Topic.required(fields, "anchors").split(",", -1))
+                        .map(NodeId::parse)
+                        .toList(),
+                BootstrapNode.parseAll(
+                        List.of(Topic.required(fields, "bootstrap").split(",", -1))));
     }
 }

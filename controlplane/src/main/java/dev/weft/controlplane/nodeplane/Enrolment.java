@@ -92,8 +92,9 @@ public final class Enrolment {
             Entry genesis = FirstEntry.genesis(
                     crypto, keys, name, range, salt, SystemTime.now().wallMillis());
             NetworkId network = NetworkId.of(genesis.wire());
-            List<Entry> feed =
-                    bootstrap == null ? List.of(genesis) : List.of(genesis, rendezvous(crypto, keys, genesis, bootstrap));
+            List<Entry> feed = bootstrap == null
+                    ? List.of(genesis)
+                    : List.of(genesis, rendezvous(crypto, keys, genesis, bootstrap));
             finish(folder, crypto, keys, feed, network, List.of());
             return network;
         }

@@ -248,7 +248,8 @@ final class EventLoop {
     }
 
     private void turn() throws IOException {
-        long statusAlone = statusNews ? statusAt() : statusFrom + (isStatusCurrent ? STATUS_IDLE_MILLIS : STATUS_ALONE_MILLIS);
+        long statusAlone =
+                statusNews ? statusAt() : statusFrom + (isStatusCurrent ? STATUS_IDLE_MILLIS : STATUS_ALONE_MILLIS);
         // Timers made due by this turn's input run in the next turn, which then does not wait.
         long timersAt = guard.nextWakeMillis();
         long publishAt = viewNews ? publishAt() : Long.MAX_VALUE;
@@ -314,8 +315,12 @@ final class EventLoop {
         store(step);
         for (Step.Send send : step.sends()) {
             try {
-                InetSocketAddress to = new InetSocketAddress(translation.outward(send.address().getAddress()), send.address().getPort());
-                sockets.send(new Step.Send(to, send.datagram(), send.probe()), SystemTime.now().millis());
+                InetSocketAddress to = new InetSocketAddress(
+                        translation.outward(send.address().getAddress()),
+                        send.address().getPort());
+                sockets.send(
+                        new Step.Send(to, send.datagram(), send.probe()),
+                        SystemTime.now().millis());
             } catch (IOException | RuntimeException e) {
                 // No route, or an address family that this machine lacks (which throws various exceptions). The
                 // protocol treats either as a lost datagram.

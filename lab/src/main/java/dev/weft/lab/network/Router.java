@@ -34,8 +34,8 @@ public record Router(ProcessMark host) {
 
     /**
      * Like a home router, it drops what nobody asked for before it is tracked. Otherwise a peer's early packet would
-     * occupy the port that the node's own packet to that peer is about to need.
-     * That is what the accepting kind does. The bridge is no hop, so it drops what one hop of the internet would end.
+     * occupy the port that the node's own packet to that peer is about to need. That is what the accepting kind does.
+     * The bridge is no hop, so it drops what one hop of the internet would end.
      */
     private static String rules(Uplink kind, String address) {
         String forwarded = switch (kind) {

@@ -26,7 +26,8 @@ import org.junit.jupiter.api.Test;
 /** A node looks for a silent member on its LAN, and the test plays that member and the neighbours. */
 class BeaconsTest extends BadInput {
     private static final long HOUR_MILLIS = 3_600_000;
-    private static final List<Endpoint> NEW_PLACE = List.of(Endpoint.parse("203.0.113.9:51821"), Endpoint.parse("[2001:db8::9]:51821"));
+    private static final List<Endpoint> NEW_PLACE =
+            List.of(Endpoint.parse("203.0.113.9:51821"), Endpoint.parse("[2001:db8::9]:51821"));
     private static final InetSocketAddress NEIGHBOUR = NEW_PLACE.get(0).toSocketAddress();
 
     private final Beacons annas = beaconsOf(anna);
@@ -64,8 +65,10 @@ class BeaconsTest extends BadInput {
         sends.addAll(answersTo(beacon(), NEIGHBOUR));
         sends.addAll(answersTo(beacon(), NEIGHBOUR));
         assertThat(sends).hasSize(8);
-        assertThat(sends.stream().map(Step.Send::datagram).flatMap(datagram -> IntStream.rangeClosed(2, datagram.length - Integer.BYTES)
-                        .mapToObj(at -> ByteBuffer.wrap(datagram).getInt(at))))
+        assertThat(sends.stream()
+                        .map(Step.Send::datagram)
+                        .flatMap(datagram -> IntStream.rangeClosed(2, datagram.length - Integer.BYTES)
+                                .mapToObj(at -> ByteBuffer.wrap(datagram).getInt(at))))
                 .doesNotHaveDuplicates();
     }
 
@@ -73,10 +76,12 @@ class BeaconsTest extends BadInput {
     void beaconIsAnsweredOnceAndOnlyOnTheLan() {
         run(1_000);
         byte[] beacon = beacon();
-        assertThat(answersTo(beacon, Endpoint.parse("198.51.100.1:51821").toSocketAddress())).isEmpty();
+        assertThat(answersTo(beacon, Endpoint.parse("198.51.100.1:51821").toSocketAddress()))
+                .isEmpty();
         assertThat(answersTo(beacon, NEIGHBOUR)).singleElement().satisfies(answer -> {
             assertThat(answer.datagram().length).isLessThan(beacon.length);
-            assertThat(annas.readAnswer(answer.datagram(), self, beacon)).contains(List.of(Endpoint.of(SimulatedNode.addressOf(0))));
+            assertThat(annas.readAnswer(answer.datagram(), self, beacon))
+                    .contains(List.of(Endpoint.of(SimulatedNode.addressOf(0))));
         });
         assertThat(answersTo(beacon, NEIGHBOUR)).isEmpty();
         assertThat(found).as("a beacon proves nothing").isEmpty();
@@ -113,7 +118,8 @@ class BeaconsTest extends BadInput {
         Beacons strangers = beaconsOf(new Puppet(crypto, network, random, 2));
         assertThat(annas.match(own, self, now().wallMillis())).isEqualTo(Beacons.Match.RECENT);
         assertThat(strangers.match(own, self, now().wallMillis())).isEqualTo(Beacons.Match.NONE);
-        assertThat(answersTo(strangers.write(List.of(self), now().wallMillis()), NEIGHBOUR)).isEmpty();
+        assertThat(answersTo(strangers.write(List.of(self), now().wallMillis()), NEIGHBOUR))
+                .isEmpty();
 
         core.sign(new TrustChange.Revoke(anna.author.id, OptionalLong.empty(), Readmissions.NONE), now());
         core.takeStep();
@@ -124,11 +130,15 @@ class BeaconsTest extends BadInput {
     @Test
     void answersAreRateLimited() {
         run(1_000);
-        assertThat(IntStream.range(0, 500).map(each -> answersTo(beacon(), NEIGHBOUR).size()).sum()).isEqualTo(200);
+        assertThat(IntStream.range(0, 500)
+                        .map(each -> answersTo(beacon(), NEIGHBOUR).size())
+                        .sum())
+                .isEqualTo(200);
     }
 
     private Beacons beaconsOf(Puppet peer) {
-        SealedDatagrams sealed = new SealedDatagrams(crypto, network, peer.author.id, peer.author.keys.control(), random);
+        SealedDatagrams sealed =
+                new SealedDatagrams(crypto, network, peer.author.id, peer.author.keys.control(), random);
         return new Beacons(crypto, network, sealed, node -> Optional.of(controlKey), random);
     }
 
@@ -138,7 +148,10 @@ class BeaconsTest extends BadInput {
 
     private void moveTo(String address) {
         core.setTime(now());
-        core.lan().searchOn(List.of(new LanAddress(IpPrefix.parse(address), 2)), (member, endpoints) -> found.addAll(endpoints));
+        core.lan()
+                .searchOn(
+                        List.of(new LanAddress(IpPrefix.parse(address), 2)),
+                        (member, endpoints) -> found.addAll(endpoints));
     }
 
     private List<Step.Send> answersTo(byte[] datagram, InetSocketAddress from) {

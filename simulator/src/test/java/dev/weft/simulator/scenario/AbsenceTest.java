@@ -45,7 +45,9 @@ class AbsenceTest {
 
     @Test
     void memberThatMovesSpeaksFirst() {
-        assertThat(millisUntilWhole(healedAfter(1, 1, LONG_MILLIS + 2_000))).as("without a move").isGreaterThan(QUICK_MILLIS);
+        assertThat(millisUntilWhole(healedAfter(1, 1, LONG_MILLIS + 2_000)))
+                .as("without a move")
+                .isGreaterThan(QUICK_MILLIS);
         VirtualMesh mesh = healedAfter(1, 1, LONG_MILLIS + 2_000);
         SimulatedNode node = mesh.nodes.get(0);
         LocalFacts old = node.facts();

@@ -31,7 +31,9 @@ class MeteredTest {
         VirtualMesh mesh = started(1, size, 1);
         long before = bytesOfFirst(mesh);
         mesh.run(5 * MINUTE_MILLIS);
-        assertThat((bytesOfFirst(mesh) - before) / 300).as("bytes a second, without headers").isBetween(1L, 10L);
+        assertThat((bytesOfFirst(mesh) - before) / 300)
+                .as("bytes a second, without headers")
+                .isBetween(1L, 10L);
         assertThat(mesh.counted("suspicions.written")).isZero();
     }
 
@@ -39,7 +41,8 @@ class MeteredTest {
     @CsvSource({"2, 1", "4, 1", "4, 3", "4, 4"})
     void everyFailureIsNoticedInTime(int size, int metered) {
         for (int victim = 0; victim < size; victim++) {
-            assertThat(millisUntilDead(started(victim, size, metered), victim, true)).isLessThan(NOTICED_MILLIS);
+            assertThat(millisUntilDead(started(victim, size, metered), victim, true))
+                    .isLessThan(NOTICED_MILLIS);
         }
     }
 
@@ -86,7 +89,8 @@ class MeteredTest {
         VirtualMesh mesh = started(1, 6, 1);
         mesh.cutOff(mesh.nodes.get(0));
         mesh.run(MINUTE_MILLIS);
-        assertThat(mesh.nodes.get(0).core().shownView().count(MemberStatus.DEAD)).isEqualTo(5);
+        assertThat(mesh.nodes.get(0).core().shownView().count(MemberStatus.DEAD))
+                .isEqualTo(5);
         mesh.heal();
         assertThat(mesh.runUntil(() -> mesh.allShowAlive(6), MINUTE_MILLIS)).isLessThan(3_000);
     }
@@ -97,7 +101,12 @@ class MeteredTest {
         SimulatedNode metered = mesh.nodes.get(0);
         SimulatedNode author = mesh.nodes.get(1);
         mesh.tunnel(metered, author, true);
-        mesh.see(author, new DataPath(new TreeMap<>(Map.of(metered.id, Endpoint.of(metered.address))), new TreeSet<>(), new TreeSet<>()));
+        mesh.see(
+                author,
+                new DataPath(
+                        new TreeMap<>(Map.of(metered.id, Endpoint.of(metered.address))),
+                        new TreeSet<>(),
+                        new TreeSet<>()));
         mesh.breakLink(author, metered);
         mesh.run(MINUTE_MILLIS);
         mesh.leave(author);

@@ -33,7 +33,12 @@ public final class Setup {
         return Enrolment.exists(stateFolder);
     }
 
-    public static Enrolled found(AgentPaths paths, String networkName, Ipv4Range range, RecoveryPhrase recovery, @Nullable List<BootstrapNode> bootstrap) {
+    public static Enrolled found(
+            AgentPaths paths,
+            String networkName,
+            Ipv4Range range,
+            RecoveryPhrase recovery,
+            @Nullable List<BootstrapNode> bootstrap) {
         Enrolment.found(paths.stateFolder(), networkName, range, recovery, bootstrap);
         return describe(paths);
     }

@@ -107,7 +107,8 @@ public final class InitCommand extends EnrolCommand {
 
     @Override
     Enrolled enrol(AgentPaths paths) {
-        return phrase.use(paths, !isJson(), recovery -> Setup.found(paths, name(), freeRange, recovery, bootstrapNodes));
+        return phrase.use(
+                paths, !isJson(), recovery -> Setup.found(paths, name(), freeRange, recovery, bootstrapNodes));
     }
 
     @Override
@@ -136,12 +137,12 @@ public final class InitCommand extends EnrolCommand {
 
     private boolean mayBePublic() {
         try {
-        AgentConfig config = config();
-        return config.publicEndpoint() != null
-                || config.tcp() != null
-                || !config.controlEndpoints().isEmpty()
-                || Machine.local().localAddresses(List.of(), config.interfaceName()).stream()
-                        .anyMatch(address -> !Contact.isPrivate(new Endpoint(address, config.controlPort())));
+            AgentConfig config = config();
+            return config.publicEndpoint() != null
+                    || config.tcp() != null
+                    || !config.controlEndpoints().isEmpty()
+                    || Machine.local().localAddresses(List.of(), config.interfaceName()).stream()
+                            .anyMatch(address -> !Contact.isPrivate(new Endpoint(address, config.controlPort())));
         } catch (ConfigException | MachineException e) {
             // The network has been founded, and the agent will report this itself.
             return true;

@@ -82,7 +82,9 @@ public final class RendezvousCommand extends WeftCommand {
         private boolean json;
 
         final void decide(
-                String question, Function<AgentClient, PreviewJson> preview, Function<AgentClient, RendezvousJson> change) {
+                String question,
+                Function<AgentClient, PreviewJson> preview,
+                Function<AgentClient, RendezvousJson> change) {
             if (!confirmation.ask(this, preview, question, json ? changes -> changes : null)) {
                 return;
             }
@@ -114,14 +116,16 @@ public final class RendezvousCommand extends WeftCommand {
         @Parameters(
                 paramLabel = "MEMBER",
                 split = ",",
-                description = "The anchors: up to 3 members that are usually on (default: the present ones, else this machine).")
+                description =
+                        "The anchors: up to 3 members that are usually on (default: the present ones, else this machine).")
         private List<String> anchors = new ArrayList<>();
 
         @Option(
                 names = "--bootstrap",
                 paramLabel = "HOST:PORT",
                 split = ",",
-                description = "Up to 4 nodes that lead into the DHT, or 'public' (default: the present ones, else public).")
+                description =
+                        "Up to 4 nodes that lead into the DHT, or 'public' (default: the present ones, else public).")
         private @Nullable List<String> bootstrap;
 
         @Override
@@ -139,7 +143,13 @@ public final class RendezvousCommand extends WeftCommand {
     @Command(
             name = "off",
             description = "Switch the rendezvous off.",
-            footer = {"", "Only an owner can do that. Tunnels stay as they are.", "", "Example:", "  weft rendezvous off"})
+            footer = {
+                "",
+                "Only an owner can do that. Tunnels stay as they are.",
+                "",
+                "Example:",
+                "  weft rendezvous off"
+            })
     static final class Off extends Switch {
         @Override
         protected void run() {

@@ -8,4 +8,5 @@ import org.jspecify.annotations.Nullable;
  * @param node a member's name or id
  * @param endpoint HOST or HOST:PORT, as in the setting {@code publicEndpoint}
  */
-public record LocateRequestJson(@Nullable String node, @Nullable String endpoint) {}
+public record LocateRequestJson(
+        @Nullable String node, @Nullable String endpoint) {}

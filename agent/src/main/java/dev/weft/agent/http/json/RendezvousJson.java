@@ -20,5 +20,7 @@ public record RendezvousJson(
         List<RendezvousControl.SearchJson> searches) {
 
     /** The body of {@code POST /v1/rendezvous}. A field that is left out keeps its value. */
-    public record Request(@Nullable List<@Nullable String> anchors, @Nullable List<@Nullable String> bootstrap) {}
+    public record Request(
+            @Nullable List<@Nullable String> anchors,
+            @Nullable List<@Nullable String> bootstrap) {}
 }

@@ -101,11 +101,7 @@ public final class Derivation {
         View view = inputs.snapshot().view();
         return accessTable.of(
                 view,
-                List.of(
-                        rules.values(),
-                        inputs.topology(),
-                        config.name(),
-                        ports),
+                List.of(rules.values(), inputs.topology(), config.name(), ports),
                 () -> AccessTable.of(
                         rules.rulebook(), rules.trialEnds(), view, inputs.topology(), config.name(), ports));
     }

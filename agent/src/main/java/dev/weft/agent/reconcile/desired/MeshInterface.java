@@ -121,16 +121,23 @@ public final class MeshInterface {
 
     /**
      * Removes a silent member's addresses, so that programs fail immediately. Its peer stays and is probed
-     * occasionally, unless this machine is metered. When its machine returns, it starts a handshake itself as soon as it has something to send.
+     * occasionally, unless this machine is metered. When its machine returns, it starts a handshake itself as soon as
+     * it has something to send.
      */
     private void silence(NodeId member) {
         PublicKey32 key = keys.get(member);
         if (key != null && !relays.containsKey(key)) {
-            boolean isMetered = view.member(self).filter(own -> Metered.isAnnounced(own.services())).isPresent();
+            boolean isMetered = view.member(self)
+                    .filter(own -> Metered.isAnnounced(own.services()))
+                    .isPresent();
             peers.computeIfPresent(
                     key,
                     (same, peer) -> new DesiredPeer(
-                            key, peer.label(), new TreeSet<>(), peer.endpoints(), isMetered ? 0 : SEARCH_EVERY_SECONDS));
+                            key,
+                            peer.label(),
+                            new TreeSet<>(),
+                            peer.endpoints(),
+                            isMetered ? 0 : SEARCH_EVERY_SECONDS));
         }
     }
 

@@ -43,8 +43,7 @@ class JoinAgainTest {
 
         assertThat(again.out()).as(again.err()).contains("keeps its identity");
         assertThat(folder.resolve("state/keys/identity.key")).hasContent(key);
-        assertThat(contacts.get().get(0).endpoints())
-                .startsWith(Endpoint.parse("203.0.113.7:51821"));
+        assertThat(contacts.get().get(0).endpoints()).startsWith(Endpoint.parse("203.0.113.7:51821"));
     }
 
     @Test

@@ -44,6 +44,7 @@ class MeteredSessionsTest {
     private boolean isDue(Member self, Member peer, long ageSeconds) {
         PublicKey32 key = peer.wireguardKey();
         PeerState state = new PeerState(key, Optional.empty(), new TreeSet<>(), NOW_SECONDS - ageSeconds, 1, 1, 0);
-        return MeteredSessions.due(view, self.wireguardKey(), Map.of(key, state), idle, NOW_SECONDS).contains(key);
+        return MeteredSessions.due(view, self.wireguardKey(), Map.of(key, state), idle, NOW_SECONDS)
+                .contains(key);
     }
 }

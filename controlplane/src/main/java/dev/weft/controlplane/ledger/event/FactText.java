@@ -51,7 +51,8 @@ public final class FactText {
                 before == null || before.isRemoval() || before.fields().equals(fact.fields())
                         ? "gave the name " + NodeName.check(fact.key()) + " to " + addresses(fact)
                         : "moved the name " + NodeName.check(fact.key()) + " to " + addresses(fact);
-            case RENDEZVOUS -> "switched on the rendezvous " + read(Rendezvous.TOPIC, fact).text(names);
+            case RENDEZVOUS ->
+                "switched on the rendezvous " + read(Rendezvous.TOPIC, fact).text(names);
             case HOST_KEY -> "published " + (fact.followsVersion(0) ? "its" : "a new") + " SSH host key";
             case FORWARDING ->
                 "reported that it cannot carry "

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Works out what an owner signs to switch the {@link Rendezvous} on or off. */
 public record RendezvousPlan(View view, NodeId self) {
-    public static final TrustChange.State<Rendezvous> OFF = new TrustChange.State<>(Rendezvous.TOPIC, Rendezvous.KEY, null);
+    public static final TrustChange.State<Rendezvous> OFF =
+            new TrustChange.State<>(Rendezvous.TOPIC, Rendezvous.KEY, null);
 
     /**
      * Switches it on, or changes it.
@@ -31,15 +32,20 @@ public record RendezvousPlan(View view, NodeId self) {
                 ? present.map(Rendezvous::bootstrap).orElse(List.of())
                 : RequestException.checked("bootstrap", () -> BootstrapNode.parseAll(bootstrap));
         List<NodeId> ids = anchors.isEmpty()
-                ? present.filter(stated -> stated.isAnchoredIn(view)).map(Rendezvous::anchors).orElse(List.of(self))
+                ? present.filter(stated -> stated.isAnchoredIn(view))
+                        .map(Rendezvous::anchors)
+                        .orElse(List.of(self))
                 : anchors.stream().map(Member::id).toList();
         return new TrustChange.State<>(
-                Rendezvous.TOPIC, Rendezvous.KEY, RequestException.checked("anchors", () -> new Rendezvous(ids, nodes)));
+                Rendezvous.TOPIC,
+                Rendezvous.KEY,
+                RequestException.checked("anchors", () -> new Rendezvous(ids, nodes)));
     }
 
     private void requireFit(Member anchor) {
         if (!MemberNames.isCurrent(anchor)) {
-            throw new ControlPlaneException(anchor.name() + " is no longer a member (" + anchor.status().word() + ")");
+            throw new ControlPlaneException(
+                    anchor.name() + " is no longer a member (" + anchor.status().word() + ")");
         } else if (anchor.terms().isEphemeral()) {
             throw new ControlPlaneException(anchor.name() + " is ephemeral: name a member that stays");
         } else if (isTooOld(anchor)) {
@@ -49,7 +55,8 @@ public record RendezvousPlan(View view, NodeId self) {
 
     /** The members whose agents ignore the rendezvous; empty if there are none. */
     public Optional<String> tooOld() {
-        return new MemberNames(view).list(member -> isTooOld(member) && view.member(member.id()).isPresent());
+        return new MemberNames(view)
+                .list(member -> isTooOld(member) && view.member(member.id()).isPresent());
     }
 
     private boolean isTooOld(Member member) {

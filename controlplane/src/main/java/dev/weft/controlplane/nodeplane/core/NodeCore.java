@@ -410,7 +410,8 @@ public final class NodeCore {
     public void call(NodeId member, List<Endpoint> candidates, Moment at) {
         setTime(at);
         if (phase == Phase.RUNNING && ledger.overruledBy(member).isEmpty()) {
-            List<InetSocketAddress> to = candidates.stream().map(Endpoint::toSocketAddress).toList();
+            List<InetSocketAddress> to =
+                    candidates.stream().map(Endpoint::toSocketAddress).toList();
             transmitter.introduceAt(member, to);
             Packet ping = Packet.of(new Message.Ping(random.nextLong() >>> 1, ledger.digest()), List.of());
             to.forEach(address -> transmitter.reply(member, address, ping));

@@ -90,7 +90,10 @@ final class ProbeActions implements DetectorActions {
     public void contact(NodeId dead, boolean isThorough) {
         // After a split, the introductions of all members to the other side would be much of the load.
         if (!transmitter.wasHeard(dead)
-                || (isThorough && ledger.record(dead).filter(NodeRecord::isDeadByOutage).isEmpty())) {
+                || (isThorough
+                        && ledger.record(dead)
+                                .filter(NodeRecord::isDeadByOutage)
+                                .isEmpty())) {
             transmitter.introduce(dead, clock.millis());
         }
         Ping ping = new Ping(random.nextLong() >>> 1, ledger.digest());

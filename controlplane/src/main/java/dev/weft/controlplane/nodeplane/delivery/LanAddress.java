@@ -33,7 +33,8 @@ public record LanAddress(IpPrefix own, int interfaceIndex) {
         try {
             // Of an interface's many IPv6 addresses, the link-local one stands for all.
             return own.address().isLinkLocalAddress()
-                    ? Optional.of(new InetSocketAddress(Inet6Address.getByAddress(null, ALL_NODES.getAddress(), interfaceIndex), port))
+                    ? Optional.of(new InetSocketAddress(
+                            Inet6Address.getByAddress(null, ALL_NODES.getAddress(), interfaceIndex), port))
                     : Optional.empty();
         } catch (UnknownHostException e) {
             throw new IllegalStateException(e);

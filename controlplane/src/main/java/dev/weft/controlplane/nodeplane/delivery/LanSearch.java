@@ -137,7 +137,9 @@ public final class LanSearch {
         }
         missing.removeIf(member -> !members.isPresent(member));
         // Every beacon wakes every neighbour, and in a large mesh somebody is always starting.
-        boolean leavesItToOthers = !isAlone && gap < MAX_GAP_MILLIS && MeshSize.isLarge(directory.ledger().view());
+        boolean leavesItToOthers = !isAlone
+                && gap < MAX_GAP_MILLIS
+                && MeshSize.isLarge(directory.ledger().view());
         awaited = activeRole.isTaken() && !leavesItToOthers ? someSilent() : List.of();
         if (!awaited.isEmpty()) {
             lastBeacon = beacons.write(awaited, clock.wallMillis());
@@ -148,17 +150,22 @@ public final class LanSearch {
 
     private List<NodeId> someSilent() {
         Stream<NodeId> doubted = members.present().stream()
-                .filter(member -> missing.contains(member) || !members.accusers(member).isEmpty());
+                .filter(member ->
+                        missing.contains(member) || !members.accusers(member).isEmpty());
         return Shuffle.some(Stream.concat(doubted, members.dead().stream()).toList(), Beacons.MAX_SLOTS, random);
     }
 
     private List<InetSocketAddress> destinations() {
         List<InetSocketAddress> all = new ArrayList<>();
         List<InetAddress> leases = formerLeases();
-        awaited.stream().flatMap(member -> portOf(member).or(() -> portOf(self)).stream()).distinct().limit(MAX_PORTS).forEach(port -> {
-            addresses.forEach(address -> address.everybody(port).ifPresent(all::add));
-            leases.forEach(address -> all.add(new InetSocketAddress(address, port)));
-        });
+        awaited.stream()
+                .flatMap(member -> portOf(member).or(() -> portOf(self)).stream())
+                .distinct()
+                .limit(MAX_PORTS)
+                .forEach(port -> {
+                    addresses.forEach(address -> address.everybody(port).ifPresent(all::add));
+                    leases.forEach(address -> all.add(new InetSocketAddress(address, port)));
+                });
         // Only the first copy to arrive is answered, and the way back may be closed for one family.
         Shuffle.inPlace(all, random);
         return all;
@@ -190,12 +197,15 @@ public final class LanSearch {
     private List<InetSocketAddress> stillHeldBy(NodeId member) {
         return awaited.contains(member)
                 ? List.of()
-                : directory.endpointsOf(member).stream().map(Endpoint::toSocketAddress).toList();
+                : directory.endpointsOf(member).stream()
+                        .map(Endpoint::toSocketAddress)
+                        .toList();
     }
 
     private boolean isNeighbour(InetAddress other) {
         return addresses.stream().anyMatch(address -> address.own().network().contains(other))
-                && addresses.stream().noneMatch(address -> address.own().address().equals(other));
+                && addresses.stream()
+                        .noneMatch(address -> address.own().address().equals(other));
     }
 
     /** Takes a beacon or an answer. Most beacons ask for somebody else, so they do not count as dropped. */
@@ -229,7 +239,8 @@ public final class LanSearch {
         for (NodeId member : awaited) {
             Optional<List<Endpoint>> endpoints = beacons.readAnswer(answer, member, lastBeacon);
             if (endpoints.isPresent()) {
-                awaited = awaited.stream().filter(other -> !other.equals(member)).toList();
+                awaited =
+                        awaited.stream().filter(other -> !other.equals(member)).toList();
                 outbox.log("beacon.answered", "node", member.shortText(), "endpoints", endpoints.get());
                 listener.accept(member, endpoints.get());
                 return;

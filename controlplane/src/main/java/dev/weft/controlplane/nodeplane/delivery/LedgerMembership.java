@@ -219,7 +219,9 @@ public final class LedgerMembership implements Membership {
         present = List.copyOf(nowPresent);
         dead = List.copyOf(nowDead);
         metered = findMetered();
-        unmetered = metered.isEmpty() ? present : present.stream().filter(node -> !metered.contains(node)).toList();
+        unmetered = metered.isEmpty()
+                ? present
+                : present.stream().filter(node -> !metered.contains(node)).toList();
         outages = new KnownOutages(
                 areUnderstood,
                 deadByOutage,

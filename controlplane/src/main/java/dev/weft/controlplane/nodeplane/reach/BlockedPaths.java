@@ -135,7 +135,10 @@ public final class BlockedPaths {
             if (now >= state.nextAt && sent < MAX_AT_ONCE) {
                 boolean isAsked = isExpected.test(entry.getKey());
                 state.asked = isAsked ? Math.min(state.asked, pace.minUnanswered) + 1 : 0;
-                state.nextAt = now + (state.asked > pace.minUnanswered ? tunnels.periodMillis(entry.getKey(), pace.closedMillis) : pace.periodMillis);
+                state.nextAt = now
+                        + (state.asked > pace.minUnanswered
+                                ? tunnels.periodMillis(entry.getKey(), pace.closedMillis)
+                                : pace.periodMillis);
                 if (isAsked) {
                     sent++;
                     ask.accept(entry.getKey());

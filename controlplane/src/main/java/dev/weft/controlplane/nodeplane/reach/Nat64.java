@@ -38,7 +38,8 @@ public record Nat64(IpPrefix prefix, List<IpPrefix> routed) implements Translati
     /** The prefixes that the addresses of {@link #NAME} reveal. */
     public static List<IpPrefix> prefixesIn(List<InetAddress> answers) {
         return answers.stream()
-                .filter(answer -> answer instanceof Inet6Address && !answer.isMulticastAddress() && !answer.isLinkLocalAddress())
+                .filter(answer ->
+                        answer instanceof Inet6Address && !answer.isMulticastAddress() && !answer.isLinkLocalAddress())
                 .flatMap(answer -> LENGTHS.stream()
                         .filter(length -> OF_NAME.contains(extract(answer, length)))
                         .limit(1)
@@ -62,7 +63,8 @@ public record Nat64(IpPrefix prefix, List<IpPrefix> routed) implements Translati
         return seen.address() instanceof Inet6Address
                 && LENGTHS.stream()
                         .map(length -> extract(seen.address(), length))
-                        .anyMatch(embedded -> announced.stream().map(Endpoint::address).anyMatch(embedded::equals));
+                        .anyMatch(embedded ->
+                                announced.stream().map(Endpoint::address).anyMatch(embedded::equals));
     }
 
     @Override

@@ -182,7 +182,10 @@ final class PacketSizes {
         }
         boolean isKnown = state.largestDelivered.isPresent();
         long period = tunnels.mayLapse(peer) ? LAPSING_PERIOD_MILLIS : PERIOD_MILLIS;
-        state.nextAt = now + (isKnown ? tunnels.periodMillis(peer, Math.max(period, states.size() * SPREAD_MILLIS)) : SPREAD_MILLIS);
+        state.nextAt = now
+                + (isKnown
+                        ? tunnels.periodMillis(peer, Math.max(period, states.size() * SPREAD_MILLIS))
+                        : SPREAD_MILLIS);
         state.sent.clear();
         state.round = 0;
         state.largestAnswered = 0;

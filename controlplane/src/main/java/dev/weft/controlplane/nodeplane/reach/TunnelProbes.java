@@ -224,7 +224,9 @@ public final class TunnelProbes {
         state.unanswered = 0;
         state.isMetered = tunnels.isMetered(peer);
         state.roundTripMillis = OptionalLong.of(Math.max(1, now - state.sentAt));
-        state.nextAt = tunnels.mayLapse(peer) ? NEVER : now + tunnels.periodMillis(peer, PERIOD_MILLIS - random.nextLong(PERIOD_MILLIS / 5));
+        state.nextAt = tunnels.mayLapse(peer)
+                ? NEVER
+                : now + tunnels.periodMillis(peer, PERIOD_MILLIS - random.nextLong(PERIOD_MILLIS / 5));
         silent.remove(peer);
     }
 

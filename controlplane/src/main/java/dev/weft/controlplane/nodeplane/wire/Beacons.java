@@ -101,8 +101,9 @@ public final class Beacons {
         byte[] beacon = noise(BEACON, HEADER_BYTES + blocks * BLOCK_BYTES);
         ByteBuffer slots = ByteBuffer.wrap(beacon).position(HEADER_BYTES);
         for (NodeId member : members) {
-            secrets.apply(member).ifPresent(secret -> slots.putLong(tag(secret, beacon, self, NO_PERIOD))
-                    .putLong(tag(secret, beacon, self, wallMillis / PERIOD_MILLIS)));
+            secrets.apply(member)
+                    .ifPresent(secret -> slots.putLong(tag(secret, beacon, self, NO_PERIOD))
+                            .putLong(tag(secret, beacon, self, wallMillis / PERIOD_MILLIS)));
         }
         return beacon;
     }
@@ -120,7 +121,8 @@ public final class Beacons {
             long undated = slots.getLong();
             long dated = slots.getLong();
             if (undated == expected) {
-                return LongStream.of(now, now - 1, now + 1).anyMatch(period -> dated == tag(secret, beacon, member, period))
+                return LongStream.of(now, now - 1, now + 1)
+                                .anyMatch(period -> dated == tag(secret, beacon, member, period))
                         ? Match.RECENT
                         : Match.OUTDATED;
             }
@@ -138,10 +140,15 @@ public final class Beacons {
             text.put(endpoint.address().getAddress()).putShort((short) endpoint.port());
         }
         byte[] header = noise(ANSWER, HEADER_BYTES);
-        return secrets.apply(member).map(secret -> ByteBuffer.allocate(ANSWER_BYTES)
-                .put(header)
-                .put(crypto.seal(key(secret, header, self, NO_PERIOD), SealedDatagrams.nonce(0), header(beacon), text.array()))
-                .array());
+        return secrets.apply(member)
+                .map(secret -> ByteBuffer.allocate(ANSWER_BYTES)
+                        .put(header)
+                        .put(crypto.seal(
+                                key(secret, header, self, NO_PERIOD),
+                                SealedDatagrams.nonce(0),
+                                header(beacon),
+                                text.array()))
+                        .array());
     }
 
     /** The endpoints in an answer; empty unless this member wrote it for this very beacon. */
@@ -168,7 +175,10 @@ public final class Beacons {
     private byte[] noise(int type, int bytes) {
         byte[] datagram = new byte[bytes];
         random.nextBytes(datagram);
-        return ByteBuffer.wrap(datagram).put((byte) SealedDatagrams.VERSION).put((byte) type).array();
+        return ByteBuffer.wrap(datagram)
+                .put((byte) SealedDatagrams.VERSION)
+                .put((byte) type)
+                .array();
     }
 
     private static byte[] header(byte[] datagram) {

@@ -33,7 +33,8 @@ class Nat64Test {
         assertThat(Nat64.prefixesIn(List.of(parseAddress(answer)))).containsExactly(nat64.prefix());
         assertThat(nat64.outward(member.address())).isEqualTo(parseAddress(translated));
         assertThat(nat64.inward(parseAddress(translated))).isEqualTo(member.address());
-        assertThat(Nat64.standsFor(new Endpoint(parseAddress(translated), 1), List.of(member))).isTrue();
+        assertThat(Nat64.standsFor(new Endpoint(parseAddress(translated), 1), List.of(member)))
+                .isTrue();
     }
 
     @ParameterizedTest
