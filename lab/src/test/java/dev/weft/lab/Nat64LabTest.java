@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,6 +28,7 @@ class Nat64LabTest {
     /** With this length, the reserved byte lies in the middle of the IPv4 address. */
     private static final String PREFIX = "2001:db8:64::/48";
 
+    @AutoClose
     private final NatLab lab = new NatLab("nat64", NatLab.Kind.ACCEPTING);
 
     @BeforeEach
@@ -75,11 +76,6 @@ class Nat64LabTest {
         serve("tayga", "--nodetach");
         sh(LAPTOP, "rm -f /etc/resolv.conf; echo nameserver 2001:db8:1::1 >/etc/resolv.conf");
         lab.found("");
-    }
-
-    @AfterEach
-    void down() {
-        lab.close();
     }
 
     @Test
