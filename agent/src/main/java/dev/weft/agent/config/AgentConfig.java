@@ -1,6 +1,7 @@
 package dev.weft.agent.config;
 
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.naming.DomainName;
 import dev.weft.controlplane.rules.OwnRules;
 import dev.weft.program.log.LogFormat;
 import dev.weft.program.log.LogLevel;
@@ -27,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param metricsPort TCP port on the mesh addresses for metrics; 0: none
  * @param hostsFile receives the members' names; null when names are disabled
  * @param shortNames the names that the hosts file also gets without their domain
+ * @param acceptDomains the public domains in which the network may answer for names on this machine
+ * @param strictDns whether queries fail while the network's DNS servers do not answer
  * @param sshHostKey the public key to publish; null for none
  * @param relay whether this machine carries the traffic of members that cannot reach each other
  * @param readableRelays whether its own traffic may pass a relay that can read it
@@ -55,6 +58,8 @@ public record AgentConfig(
         int metricsPort,
         @Nullable Path hostsFile,
         Set<String> shortNames,
+        Set<DomainName> acceptDomains,
+        boolean strictDns,
         @Nullable Path sshHostKey,
         boolean relay,
         boolean readableRelays,
@@ -83,6 +88,7 @@ public record AgentConfig(
         endpoints = List.copyOf(endpoints);
         controlEndpoints = List.copyOf(controlEndpoints);
         shortNames = Set.copyOf(shortNames);
+        acceptDomains = Set.copyOf(acceptDomains);
     }
 
     /** Whether beacons are sent and answered. An answer would name the machine's own addresses. */

@@ -110,6 +110,8 @@ public final class AgentConfigReader {
                 toml.numberOrZero(ConfigKey.METRICS_PORT, 0, 1, MAX_PORT),
                 toml.fileOrOff(ConfigKey.HOSTS_FILE, AgentConfig.DEFAULT_HOSTS_FILE),
                 toml.texts(ConfigKey.SHORT_NAMES, label -> NodeName.isValid(label) && !label.equals("localhost")),
+                toml.domains(ConfigKey.ACCEPT_DOMAINS),
+                toml.flag(ConfigKey.STRICT_DNS, false),
                 toml.fileOrOff(ConfigKey.SSH_HOST_KEY, AgentConfig.DEFAULT_SSH_HOST_KEY),
                 relay,
                 toml.flag(ConfigKey.READABLE_RELAYS, true),

@@ -38,6 +38,13 @@ public enum ConfigKey {
             "shortNames",
             "the names that also resolve without .weft on this machine: a list such as [\"cloud\", \"nas\"], in lower case"
                     + " and without localhost"),
+    ACCEPT_DOMAINS(
+            "acceptDomains",
+            "the public domains in which the network may answer for names on this machine: a list such as"
+                    + " [\"home.example.org\"], where \".\" is every domain"),
+    STRICT_DNS(
+            "strictDns",
+            "whether queries fail while the network's DNS servers for \".\" do not answer: true or false"),
     SSH_HOST_KEY(
             "sshHostKey",
             "the public Ed25519 key of this machine's SSH server, which the members are told: an absolute path, or \"off\""),

@@ -2,6 +2,7 @@ package dev.weft.agent.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.naming.DomainName;
 import dev.weft.controlplane.rules.OwnRules;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -216,6 +217,14 @@ final class TomlTable {
             texts.add(element.textValue());
         }
         return texts;
+    }
+
+    Set<DomainName> domains(ConfigKey key) {
+        try {
+            return Set.copyOf(texts(key, text -> !text.isBlank()).stream().map(DomainName::parse).toList());
+        } catch (IllegalArgumentException e) {
+            return wrong(key, String.valueOf(e.getMessage()), Set.of());
+        }
     }
 
     /** A single value stands for a list of one. */
