@@ -32,8 +32,11 @@ public final class FeatureLevel {
     /** From this level on, an agent leaves {@link Metered} members out of the schedule of probes. */
     public static final int METERED = 7;
 
+    /** From this level on, an agent knows the network's own domain, aliases and DNS servers. */
+    public static final int NAMING = 8;
+
     /** The level of this version. */
-    public static final int CURRENT = 7;
+    public static final int CURRENT = 8;
 
     /** The attribute of {@link Service#MESH} that holds the level. */
     public static final String ATTRIBUTE = "level";

@@ -77,6 +77,12 @@ public record View(
         return successors.getOrDefault(member, member);
     }
 
+    /** The same as a member; empty if that machine has left or was revoked. */
+    public Optional<Member> holderOf(NodeId place) {
+        return member(inPlaceOf(place))
+                .filter(member -> member.status() != MemberStatus.LEFT && member.status() != MemberStatus.REVOKED);
+    }
+
     public Optional<Member> member(NodeId id) {
         return members.stream().filter(member -> member.id().equals(id)).findFirst();
     }

@@ -24,6 +24,7 @@ public final class PackageOrder {
             "controlplane.identity",
             "controlplane.feed",
             "controlplane",
+            "controlplane.naming",
             "controlplane.routing",
             "controlplane.rules",
             "controlplane.invite",

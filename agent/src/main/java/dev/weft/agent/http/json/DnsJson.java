@@ -1,0 +1,23 @@
+package dev.weft.agent.http.json;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The network's DNS servers.
+ *
+ * @param notes sentences about what keeps them from working, and the remedy
+ */
+public record DnsJson(List<ZoneJson> domains, List<String> notes) {
+    /** @param accepted whether this machine's settings let it use these servers */
+    public record ZoneJson(String domain, List<ServerJson> servers, boolean accepted) {}
+
+    /**
+     * @param member null for a server that is known by its address
+     * @param address null for a member that has left or was revoked
+     */
+    public record ServerJson(@Nullable NamedNodeJson member, @Nullable String address) {}
+
+    /** The body of {@code POST /v1/dns}. */
+    public record Request(@Nullable String domain, @Nullable List<@Nullable String> servers) {}
+}

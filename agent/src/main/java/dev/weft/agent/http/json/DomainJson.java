@@ -1,0 +1,16 @@
+package dev.weft.agent.http.json;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The network's own domain.
+ *
+ * @param domain null if it has none
+ * @param accepted whether this machine's settings let it use the domain
+ * @param notes sentences about what keeps it from working, and the remedy
+ */
+public record DomainJson(@Nullable String domain, boolean accepted, List<String> notes) {
+    /** The body of {@code POST /v1/domain}. */
+    public record Request(@Nullable String domain) {}
+}
