@@ -22,25 +22,35 @@ dht_programs() {
 }
 
 host_programs() {
-    local folder=$root/target/host-programs part package wanted=("${host_packages[@]}")
-    local work=$folder.new
-    [[ ! -d $folder || $(cat "$folder/packages" 2>/dev/null) != "${host_packages[*]}" ]] || return 0
+    local part
+    # Only newer distributions have the optional parts of Docker and Podman as packages.
+    unpack_tree host-programs "firewalls, network managers and VPNs" "docker-cli netavark aardvark-dns" "${host_packages[@]}"
+    # What the package's scripts would do.
+    for part in "$root"/target/host-programs/usr/sbin/{iptables,ip6tables}{,-save,-restore}; do
+        [[ -L $part ]] || ln -s xtables-nft-multi "$part"
+    done
+}
+
+https_programs() { unpack_tree https-programs "Caddy, nginx, lego, Pebble and Knot" "" caddy nginx nginx-common lego pebble knot libnss3-tools; }
+
+unpack_tree() { # its folder in target, what it holds, optional packages, packages…
+    local name=$1 title=$2 optional=$3 folder=$root/target/$1 part package
+    shift 3
+    local work=$folder.new wanted=("$@")
+    [[ ! -d $folder || $(cat "$folder/packages" 2>/dev/null) != "$*" ]] || return 0
     rm -rf "$folder" "$work"
     mkdir -p "$work/archives/partial" "$work"/tree/usr/{bin,sbin,lib}
     refresh_lists
-    # Only newer distributions have these parts of Docker and Podman as packages.
-    for package in docker-cli netavark aardvark-dns; do ! package_exists "$package" || wanted+=("$package"); done
+    for package in $optional; do ! package_exists "$package" || wanted+=("$package"); done
     # Besides these packages, apt fetches those of their dependencies that this machine lacks.
-    step "Fetching firewalls, network managers and VPNs" host-programs "is this machine online, and are its apt sources right?" \
+    step "Fetching $title" "$name" "is this machine online, and are its apt sources right?" \
         apt_get install --download-only --reinstall -o "Dir::Cache::archives=$work/archives" -o APT::Sandbox::User=root \
         "${wanted[@]}"
     for part in bin sbin lib; do ln -s "usr/$part" "$work/tree/$part"; done
     for package in "$work"/archives/*.deb; do
         dpkg-deb --fsys-tarfile "$package" | tar -x --keep-directory-symlink -C "$work/tree"
     done
-    # What the package's scripts would do.
-    for part in {iptables,ip6tables}{,-save,-restore}; do ln -sf xtables-nft-multi "$work/tree/usr/sbin/$part"; done
-    printf '%s\n' "${host_packages[*]}" >"$work/tree/packages"
+    printf '%s\n' "$*" >"$work/tree/packages"
     mv "$work/tree" "$folder"
     rm -rf "$work"
 }

@@ -67,6 +67,11 @@ may_run() { # a regular expression
     return 1
 }
 
+# It is a long form, and the only test that needs its programs.
+runs_https_lab() {
+    [[ $tier == selected || ${options[*]} == *-Dlab.long=true* ]] && [[ -z $only_pass || $only_pass == lab ]] && may_run HttpsLab
+}
+
 # The compiler keeps only one processor busy, so the other one does what need not wait for it.
 build_for_tests() { # options of Maven
     local versions archives code=0
@@ -258,6 +263,7 @@ tests() {
         require_test_programs
         tool hosts
         [[ ${options[*]} != *-Dlab.containers=@(all|*recent_docker)* ]] || recent_docker
+        if runs_https_lab; then https_programs; fi
     fi
     trap give_back EXIT
     if [[ $tier == prepare ]]; then tool versions; else locked run_tests "${options[@]}"; fi
