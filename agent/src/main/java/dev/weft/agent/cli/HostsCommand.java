@@ -1,6 +1,7 @@
 package dev.weft.agent.cli;
 
 import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.hosts.DomainConsent;
 import dev.weft.agent.hosts.HostsException;
 import dev.weft.agent.hosts.MachineNames;
 import dev.weft.agent.hosts.ShortNames;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Option;
             "",
             "An agent that may write the hosts file keeps them there by itself. One that may not, as under systemd, leaves",
             "them beside its socket; the unit weft-hosts@NAME takes them from there, as does --apply, which needs root and",
-            "accepts nothing but names in .weft. It adds the short names that the setting shortNames lists, writes the",
+            "accepts nothing but names in .weft. It adds the short names and the domain that the settings allow, writes the",
             "members' SSH host keys, and registers the agent's resolver with systemd-resolved.",
             "",
             "Examples:",
@@ -73,6 +74,7 @@ final class HostsCommand extends WeftCommand {
                     paths().wantedNames(),
                     hosts,
                     new ShortNames(config().shortNames()),
+                    new DomainConsent(config().acceptDomains(), config().declineDomains()),
                     ProcessRunner.local(),
                     out()::println);
         } catch (HostsException e) {

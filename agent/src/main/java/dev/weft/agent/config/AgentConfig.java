@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param hostsFile receives the members' names; null when names are disabled
  * @param shortNames the names that the hosts file also gets without their domain
  * @param acceptDomains the public domains in which the network may answer for names on this machine
+ * @param declineDomains the domains in which it may not, even if they are private
  * @param strictDns whether queries fail while the network's DNS servers do not answer
  * @param sshHostKey the public key to publish; null for none
  * @param relay whether this machine carries the traffic of members that cannot reach each other
@@ -59,6 +60,7 @@ public record AgentConfig(
         @Nullable Path hostsFile,
         Set<String> shortNames,
         Set<DomainName> acceptDomains,
+        Set<DomainName> declineDomains,
         boolean strictDns,
         @Nullable Path sshHostKey,
         boolean relay,
@@ -89,6 +91,7 @@ public record AgentConfig(
         controlEndpoints = List.copyOf(controlEndpoints);
         shortNames = Set.copyOf(shortNames);
         acceptDomains = Set.copyOf(acceptDomains);
+        declineDomains = Set.copyOf(declineDomains);
     }
 
     /** Whether beacons are sent and answered. An answer would name the machine's own addresses. */

@@ -111,6 +111,7 @@ public final class AgentConfigReader {
                 toml.fileOrOff(ConfigKey.HOSTS_FILE, AgentConfig.DEFAULT_HOSTS_FILE),
                 toml.texts(ConfigKey.SHORT_NAMES, label -> NodeName.isValid(label) && !label.equals("localhost")),
                 toml.domains(ConfigKey.ACCEPT_DOMAINS),
+                toml.domains(ConfigKey.DECLINE_DOMAINS),
                 toml.flag(ConfigKey.STRICT_DNS, false),
                 toml.fileOrOff(ConfigKey.SSH_HOST_KEY, AgentConfig.DEFAULT_SSH_HOST_KEY),
                 relay,

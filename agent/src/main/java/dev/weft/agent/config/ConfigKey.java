@@ -42,6 +42,9 @@ public enum ConfigKey {
             "acceptDomains",
             "the public domains in which the network may answer for names on this machine: a list such as"
                     + " [\"home.example.org\"], where \".\" is every domain"),
+    DECLINE_DOMAINS(
+            "declineDomains",
+            "the network's domains that this machine neither uses nor reports: a list such as [\"office.internal\", \".\"]"),
     STRICT_DNS(
             "strictDns",
             "whether queries fail while the network's DNS servers for \".\" do not answer: true or false"),

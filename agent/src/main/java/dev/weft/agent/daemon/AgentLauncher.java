@@ -12,6 +12,7 @@ import dev.weft.agent.endpoint.ManualSource;
 import dev.weft.agent.endpoint.Nat64Discovery;
 import dev.weft.agent.finding.Health;
 import dev.weft.agent.hook.EventHook;
+import dev.weft.agent.hosts.DomainConsent;
 import dev.weft.agent.hosts.HostKeyPublisher;
 import dev.weft.agent.hosts.HostsKeeper;
 import dev.weft.agent.hosts.MachineNames;
@@ -180,14 +181,16 @@ public final class AgentLauncher {
         long startMillis = ProcessAge.millis();
         Path hosts = config.hostsFile();
         Netlink network = new Netlink();
+        DomainConsent consent = new DomainConsent(config.acceptDomains(), config.declineDomains());
         return new NameService(
                 new HostsKeeper(
                         hosts,
                         new ShortNames(config.shortNames()),
+                        consent,
                         paths.wantedNames(),
                         Clock.system(),
                         START_TIME_FACTOR * startMillis),
-                hosts == null ? null : MachineNames.of(hosts, paths.wantedNames()),
+                hosts == null ? null : MachineNames.of(hosts, paths.wantedNames(), consent),
                 new HostKeyPublisher(config.sshHostKey(), plane::governance),
                 () -> network.links().stream()
                         .filter(link -> link.name().equals(config.interfaceName()))

@@ -7,6 +7,8 @@ import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.naming.DomainName;
+import dev.weft.controlplane.naming.OwnDomain;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,12 +29,14 @@ final class Zone {
     record Target(NamedHost host, int port) {}
 
     private final View view;
+    private final Optional<DomainName> domain;
     private final Map<String, NamedHost> byName = new HashMap<>();
     private final Map<InetAddress, NamedHost> byAddress = new HashMap<>();
     private final Map<String, List<Target>> byService = new HashMap<>();
 
     Zone(Snapshot snapshot, NameDuties duties) {
         view = snapshot.view();
+        domain = OwnDomain.in(view);
         HostNames names = HostNames.of(snapshot, duties);
         for (Member member : view.members()) {
             NamedHost host = names.members().get(member.id());
@@ -56,7 +60,7 @@ final class Zone {
     /**
      * Looks a name up.
      *
-     * @param labels in lower case, without the final {@code weft}
+     * @param labels in lower case, without the final {@code weft} or the own domain
      * @return empty if the name does not exist; an empty list if it only has names below it
      */
     Optional<List<Target>> find(List<String> labels) {
@@ -82,6 +86,11 @@ final class Zone {
             return Optional.of(List.of(new Target(host, 0)));
         }
         return name.equals(SERVICES) ? Optional.of(List.of()) : Optional.empty();
+    }
+
+    /** The domain that has the same names as {@code .weft}. Guests get it whether or not this machine accepts it. */
+    Optional<DomainName> domain() {
+        return domain;
     }
 
     Optional<NamedHost> hostAt(InetAddress address) {

@@ -337,6 +337,13 @@ public enum Code {
             "While an exit is in use, its resolver replaces the servers that systemd-resolved asks by DNS over TLS.",
             "To keep TLS, set 'DNS=' to servers on the internet, 'DNSOverTLS=yes' and 'Domains=~.' in"
                     + " /etc/systemd/resolved.conf, and restart systemd-resolved and the agent."),
+    DOMAIN_NOT_ACCEPTED(
+            Symptom.NAMES,
+            Severity.NOTE,
+            "The owners have given the network a domain, or DNS servers for one, that this machine uses only if its"
+                    + " root agrees. Names in .weft work all the same.",
+            "Add the domain to 'acceptDomains' in /etc/weft/NAME.toml, which lets the owners redirect every name in"
+                    + " it, or to 'declineDomains'. Then run 'systemctl restart weft@NAME'."),
     KNOWN_HOSTS_FAILED(
             Symptom.NAMES,
             Severity.WARNING,

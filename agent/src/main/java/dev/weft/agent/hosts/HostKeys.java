@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
 /** The SSH host keys that members publish: one Ed25519 key each, in Base64 as OpenSSH writes it. */
@@ -53,16 +54,18 @@ final class HostKeys {
         return keys;
     }
 
-    /** Lines for a known-hosts file. A key counts only for its author's own names, and never for a wildcard. */
+    /** Lines for a known-hosts file. A key counts only for its author's names and aliases, never for a wildcard. */
     static List<String> lines(View view) {
         Map<NodeId, String> keys = of(view);
         HostNames names = HostNames.of(view);
         List<String> lines = new ArrayList<>();
-        names.members().forEach((id, host) -> {
+        BiConsumer<NodeId, NamedHost> add = (id, host) -> {
             if (keys.containsKey(id)) {
                 lines.add(String.join(",", names.fullNames(host)) + " " + TYPE + " " + keys.get(id));
             }
-        });
+        };
+        names.members().forEach(add);
+        names.forEachAlias(view, add);
         return lines;
     }
 }

@@ -8,6 +8,7 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.NodeName;
+import dev.weft.controlplane.naming.Alias;
 import dev.weft.controlplane.routing.LostAddresses;
 import dev.weft.controlplane.rules.ReservedNames;
 import java.net.Inet4Address;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -33,7 +35,7 @@ import java.util.stream.Stream;
  *
  * @param network the network's name
  * @param members by id, in the order of their names
- * @param others the guests and the hosts behind routers
+ * @param others the aliases, the guests and the hosts behind routers
  * @param ambiguous the shared names, each with the names assigned instead
  */
 public record HostNames(
@@ -91,7 +93,20 @@ public record HostNames(
 
     /** All the names that this node's machine knows. Given names go before guests. */
     public static HostNames of(Snapshot snapshot, NameDuties duties) {
-        return of(snapshot).with(GivenNames.of(snapshot.view())).with(duties.guests());
+        HostNames names = of(snapshot);
+        List<NamedHost> given = new ArrayList<>(GivenNames.of(snapshot.view()));
+        names.forEachAlias(snapshot.view(), (member, alias) -> given.add(alias));
+        return names.with(given).with(duties.guests());
+    }
+
+    /** Gives each alias the addresses of its member, and skips it if that is gone. */
+    void forEachAlias(View view, BiConsumer<NodeId, NamedHost> action) {
+        for (Alias alias : Alias.in(view)) {
+            NamedHost member = members.get(alias.member());
+            if (member != null) {
+                action.accept(alias.member(), new NamedHost(alias.name(), member.addresses()));
+            }
+        }
     }
 
     /**

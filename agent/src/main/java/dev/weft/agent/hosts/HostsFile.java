@@ -3,6 +3,7 @@ package dev.weft.agent.hosts;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.SecurityLabel;
 import dev.weft.controlplane.identity.NetworkId;
+import dev.weft.controlplane.naming.DomainName;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -34,8 +35,10 @@ final class HostsFile {
     static final int MAX_BYTES = 16 * 1024 * 1024;
     private static final long ABANDONED_SECONDS = 10;
 
+    private record Block(NetworkId network, List<String> lines, @Nullable DomainName domain) {}
+
     /** The file's content, and the block that it should hold. */
-    private record Comparison(ByteBuffer content, NetworkId network, List<String> lines) {}
+    private record Comparison(ByteBuffer content, Block block) {}
 
     /** The result of an update. */
     enum Outcome {
@@ -75,8 +78,14 @@ final class HostsFile {
 
     /** Sets the lines of the network's block; an empty list removes the block. */
     Outcome setBlock(NetworkId network, List<String> lines) throws IOException {
+        return setBlock(network, lines, null);
+    }
+
+    /** Also gives each host its name in the domain, if there is one. */
+    Outcome setBlock(NetworkId network, List<String> lines, @Nullable DomainName domain) throws IOException {
+        Block block = new Block(network, List.copyOf(lines), domain);
         Path file = Files.exists(path) ? path.toRealPath() : path;
-        if (isUpToDate(file, network, lines)) {
+        if (isUpToDate(file, block)) {
             return Outcome.UNCHANGED;
         }
         Path fresh = file.resolveSibling("." + file.getFileName() + ".weft");
@@ -85,10 +94,10 @@ final class HostsFile {
         } catch (FileAlreadyExistsException e) {
             return Outcome.BUSY;
         } catch (FileSystemException e) {
-            return Files.isWritable(file) ? inPlace(file, network, lines) : outcomeOf(e);
+            return Files.isWritable(file) ? inPlace(file, block) : outcomeOf(e);
         }
         try {
-            return replace(file, fresh, network, lines);
+            return replace(file, fresh, block);
         } finally {
             Files.deleteIfExists(fresh);
         }
@@ -102,19 +111,20 @@ final class HostsFile {
                 : reason.contains("Read-only file system") ? Outcome.READ_ONLY : Outcome.DENIED;
     }
 
-    private boolean isUpToDate(Path file, NetworkId network, List<String> lines) throws IOException {
+    private boolean isUpToDate(Path file, Block block) throws IOException {
         byte[] content = read(file);
-        Comparison comparison = new Comparison(ByteBuffer.wrap(content), network, List.copyOf(lines));
-        boolean matches = comparison.equals(matched) || Arrays.equals(content, changed(content, network, lines));
+        Comparison comparison = new Comparison(ByteBuffer.wrap(content), block);
+        boolean matches = comparison.equals(matched) || Arrays.equals(content, changed(content, block));
         matched = matches ? comparison : null;
         return matches;
     }
 
-    private byte[] changed(byte[] content, NetworkId network, List<String> lines) {
-        return HostsText.parse(content, network, kind)
-                .with(lines)
-                .withShortNames(shortNames)
-                .bytes();
+    private byte[] changed(byte[] content, Block block) {
+        HostsText text = HostsText.parse(content, block.network(), kind)
+                .with(block.lines())
+                .withShortNames(shortNames);
+        DomainName domain = block.domain();
+        return (domain == null ? text : text.withDomain(domain)).bytes();
     }
 
     static byte[] read(Path file) throws IOException {
@@ -149,9 +159,9 @@ final class HostsFile {
                 .close();
     }
 
-    private Outcome replace(Path file, Path fresh, NetworkId network, List<String> lines) throws IOException {
-        byte[] content = changed(read(file), network, lines);
-        if (content.length == 0 && kind == BlockKind.KNOWN_HOSTS) {
+    private Outcome replace(Path file, Path fresh, Block block) throws IOException {
+        byte[] content = changed(read(file), block);
+        if (content.length == 0 && kind != BlockKind.HOSTS) {
             // Unlike the hosts file, this one exists only for Weft.
             Files.deleteIfExists(file);
             return Outcome.WRITTEN;
@@ -202,8 +212,8 @@ final class HostsFile {
         view.setPermissions(rights.permissions());
     }
 
-    private Outcome inPlace(Path file, NetworkId network, List<String> lines) throws IOException {
-        byte[] content = changed(read(file), network, lines);
+    private Outcome inPlace(Path file, Block block) throws IOException {
+        byte[] content = changed(read(file), block);
         try {
             write(file, content);
             return Outcome.WRITTEN;

@@ -1,9 +1,13 @@
 package dev.weft.agent.hosts;
 
+import dev.weft.agent.finding.Code;
+import dev.weft.agent.finding.Finding;
 import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NetworkId;
+import dev.weft.controlplane.naming.DomainName;
+import dev.weft.controlplane.naming.OwnDomain;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,9 +29,11 @@ public final class HostsKeeper {
             "under systemd: systemctl start weft-hosts@NAME.path; else as root now and then:"
                     + " weft hosts --apply; or hostsFile = \"off\" in the settings";
 
+    private static final Finding ALL_DECIDED = Code.DOMAIN_NOT_ACCEPTED.found("");
     private static final Logger LOG = LoggerFactory.getLogger(HostsKeeper.class);
 
     private final @Nullable HostsFile hosts;
+    private final DomainConsent consent;
     private final Path wanted;
     private final Clock clock;
     private @Nullable NetworkId network;
@@ -42,6 +48,8 @@ public final class HostsKeeper {
     /** Cached, because the file is checked every few seconds. */
     private List<String> wantedLines = List.of();
 
+    private @Nullable DomainName domain;
+    private Finding unaccepted = ALL_DECIDED;
     private List<Object> linesFrom = List.of();
     private final HandOver handOver;
     private boolean gone;
@@ -53,15 +61,16 @@ public final class HostsKeeper {
      * @param wanted where to leave the names when {@code hosts} cannot be written
      */
     public HostsKeeper(@Nullable Path hosts, Path wanted, Clock clock) {
-        this(hosts, ShortNames.NONE, wanted, clock, HAND_OVER_TIMEOUT_MILLIS);
+        this(hosts, ShortNames.NONE, DomainConsent.NONE, wanted, clock, HAND_OVER_TIMEOUT_MILLIS);
     }
 
     /**
-     * Allows short names, and a longer timeout for slow machines.
+     * Allows short names, public domains, and a longer timeout for slow machines.
      *
      * @param takenWithinMillis how long a privileged process may take to pick up the names
      */
-    public HostsKeeper(@Nullable Path hosts, ShortNames shortNames, Path wanted, Clock clock, long takenWithinMillis) {
+    public HostsKeeper(@Nullable Path hosts, ShortNames shortNames, DomainConsent consent, Path wanted, Clock clock, long takenWithinMillis) {
+        this.consent = consent;
         this.handOver = new HandOver(Math.max(HAND_OVER_TIMEOUT_MILLIS, takenWithinMillis));
         this.hosts = hosts == null ? null : new HostsFile(hosts, BlockKind.HOSTS, shortNames, clock);
         this.wanted = wanted;
@@ -71,6 +80,11 @@ public final class HostsKeeper {
     /** Why the names are not in the file, and the remedy; empty if they are there or are disabled. */
     public String problem() {
         return hosts == null || lastProblem.isEmpty() ? "" : hosts.path() + ": " + lastProblem;
+    }
+
+    /** The network's domains that wait for root's decision; without evidence if there are none. */
+    public synchronized Finding unaccepted() {
+        return unaccepted;
     }
 
     /** Updates the file in a network without guests. */
@@ -85,6 +99,7 @@ public final class HostsKeeper {
         }
         network = snapshot.view().network();
         if (snapshot.standing() != Snapshot.Standing.MEMBER) {
+            unaccepted = ALL_DECIDED;
             set(hosts, snapshot.view(), List.of());
             return;
         }
@@ -93,6 +108,8 @@ public final class HostsKeeper {
             HostNames names = HostNames.of(snapshot, duties);
             reportAmbiguous(names);
             wantedLines = names.lines();
+            domain = OwnDomain.in(snapshot.view()).filter(consent::accepts).orElse(null);
+            unaccepted = consent.undecided(snapshot.view());
             linesFrom = inputs;
         }
         set(hosts, snapshot.view(), wantedLines);
@@ -112,7 +129,7 @@ public final class HostsKeeper {
         Path file = hostsFile.path();
         NetworkId whose = java.util.Objects.requireNonNull(network);
         try {
-            switch (hostsFile.setBlock(whose, lines)) {
+            switch (hostsFile.setBlock(whose, lines, domain)) {
                 // A sandbox may make the file read-only for this process only.
                 case DENIED, READ_ONLY -> leave(file, whose, lines);
                 case IMMUTABLE -> problem(file, "it is immutable", "chattr -i " + file + "; " + WantedNames.NO_NAMES);
@@ -153,7 +170,7 @@ public final class HostsKeeper {
     private void leave(Path file, NetworkId whose, List<String> lines) throws IOException {
         List<String> inFile = HostsText.parse(HostsFile.read(file), whose).block();
         // Rewrite even if unchanged: the watcher may have missed the last write.
-        WantedNames.write(wanted, whose, lines);
+        WantedNames.write(wanted, whose + (domain == null ? "" : " " + domain), lines);
         if (handOver.isOverdue(inFile, clock.monotonicMillis())) {
             problem(
                     file,

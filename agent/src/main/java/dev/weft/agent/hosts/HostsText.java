@@ -1,9 +1,16 @@
 package dev.weft.agent.hosts;
 
 import dev.weft.controlplane.identity.NetworkId;
+import dev.weft.controlplane.naming.DomainName;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The content of a hosts or known-hosts file, in which each network has a block of lines between two markers.
@@ -49,6 +56,10 @@ final class HostsText {
         int next = 0;
         while (next < lines.size()) {
             String line = lines.get(next++);
+            if (DomainLines.isOf(network, line)) {
+                block.add(line.stripTrailing());
+                continue;
+            }
             boolean afterUnended = isMark(line, begin(network, true));
             if (!afterUnended && !isMark(line, begin(network, false))) {
                 (found ? after : before).append(line);
@@ -102,7 +113,7 @@ final class HostsText {
         return line.stripTrailing().equals(mark);
     }
 
-    /** The lines of the block, without line endings. */
+    /** The lines of the block and those in the own domain, without line endings. */
     List<String> block() {
         return block;
     }
@@ -120,6 +131,22 @@ final class HostsText {
         return new HostsText(network, kind, before, unended, names.addTo(block, before + after), after);
     }
 
+    /** Call it after {@link #with}, and only for a domain that root accepts. */
+    HostsText withDomain(DomainName domain) {
+        List<String> lines = new ArrayList<>(block);
+        lines.addAll(DomainLines.forHosts(network, block, domain, before + after));
+        return new HostsText(network, kind, before, unended, lines, after);
+    }
+
+    /** Those of the wanted names that the text of a hosts file defines. */
+    static Set<String> namesIn(String text, Predicate<String> isWanted) {
+        return text.lines()
+                .flatMap(line -> Stream.of(line.replaceFirst("#.*", "").split("\\s+", -1)))
+                .map(word -> word.toLowerCase(Locale.ROOT))
+                .filter(isWanted)
+                .collect(Collectors.toSet());
+    }
+
     byte[] bytes() {
         return (block.isEmpty() ? withoutBlock() : withBlock()).getBytes(BYTES);
     }
@@ -131,6 +158,9 @@ final class HostsText {
 
     private String withBlock() {
         String start = before.isEmpty() || before.endsWith("\n") ? before : before + "\n";
-        return start + begin(network, unended) + "\n" + String.join("\n", block) + "\n" + end(network) + "\n" + after;
+        Map<Boolean, String> inDomain = block.stream()
+                .map(line -> line + "\n")
+                .collect(Collectors.partitioningBy(line -> DomainLines.isOf(network, line), Collectors.joining()));
+        return start + begin(network, unended) + "\n" + inDomain.get(false) + end(network) + "\n" + inDomain.get(true) + after;
     }
 }

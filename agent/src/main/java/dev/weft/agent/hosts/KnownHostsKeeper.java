@@ -3,6 +3,7 @@ package dev.weft.agent.hosts;
 import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NetworkId;
+import dev.weft.controlplane.naming.OwnDomain;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,15 +21,21 @@ public final class KnownHostsKeeper {
 
     private final Path file;
     private final HostsFile knownHosts;
+    private final HostsFile sshConfig;
+    private final Path hosts;
+    private final DomainConsent consent;
     private final Path wanted;
     private final Clock clock;
     private final HandOver handOver = new HandOver(HAND_OVER_TIMEOUT_MILLIS);
     private volatile String problem = "";
 
     /** @param wanted where to leave the lines when the file cannot be written */
-    KnownHostsKeeper(Path hosts, Path wanted, Clock clock) {
+    KnownHostsKeeper(Path hosts, Path wanted, DomainConsent consent, Clock clock) {
+        this.hosts = hosts;
+        this.consent = consent;
         this.file = beside(hosts);
         this.knownHosts = new HostsFile(file, BlockKind.KNOWN_HOSTS, ShortNames.NONE, clock);
+        this.sshConfig = new HostsFile(file.resolveSibling("weft_config"), BlockKind.SSH_CONFIG, ShortNames.NONE, clock);
         this.wanted = wanted;
         this.clock = clock;
     }
@@ -47,10 +54,11 @@ public final class KnownHostsKeeper {
      *
      * @return a summary for the user; empty if there is nothing to do
      */
-    static String apply(Path wanted, Path hosts) {
+    static String apply(Path wanted, Path hosts, DomainConsent consent) {
         Path file = beside(hosts);
+        KnownHostsKeeper keeper = new KnownHostsKeeper(hosts, wanted, consent, Clock.system());
         return Files.exists(wanted) && hasSsh(file)
-                ? WantedNames.apply(wanted, file, BlockKind.KNOWN_HOSTS, ShortNames.NONE)
+                ? WantedNames.apply(wanted, file, (network, lines, domain) -> keeper.write(network, lines, true))
                 : "";
     }
 
@@ -58,13 +66,13 @@ public final class KnownHostsKeeper {
     public void update(Snapshot snapshot) {
         if (snapshot.standing() != Snapshot.Standing.JOINING) {
             boolean isMember = snapshot.standing() == Snapshot.Standing.MEMBER;
-            set(snapshot.view().network(), isMember ? HostKeys.lines(snapshot.view()) : List.of());
+            set(snapshot.view().network(), isMember ? HostKeys.lines(snapshot.view()) : List.of(), OwnDomain.in(snapshot.view()).isPresent());
         }
     }
 
     /** Removes the network's keys, also from what is waiting for the privileged unit. */
     public void remove(NetworkId network) {
-        set(network, List.of());
+        set(network, List.of(), false);
         try {
             if (Files.exists(wanted)) {
                 WantedNames.write(wanted, network, List.of());
@@ -74,12 +82,26 @@ public final class KnownHostsKeeper {
         }
     }
 
-    private void set(NetworkId network, List<String> lines) {
+    /** Writes the keys, and then what lets ssh find them by the names in the own domain. */
+    private HostsFile.Outcome write(NetworkId network, List<String> lines, boolean mayHaveDomain) throws IOException {
+        HostsFile.Outcome keys = knownHosts.setBlock(network, lines);
+        if (keys != HostsFile.Outcome.WRITTEN && keys != HostsFile.Outcome.UNCHANGED) {
+            return keys;
+        }
+        List<String> names = mayHaveDomain ? HostsText.parse(HostsFile.read(hosts), network).block() : List.of();
+        HostsFile.Outcome config = sshConfig.setBlock(network, DomainLines.forSsh(names, lines, consent));
+        if (config == HostsFile.Outcome.IMMUTABLE) {
+            throw new IOException(sshConfig.path() + " is immutable");
+        }
+        return config == HostsFile.Outcome.UNCHANGED ? keys : config;
+    }
+
+    private void set(NetworkId network, List<String> lines, boolean mayHaveDomain) {
         if (!hasSsh(file)) {
             return;
         }
         try {
-            switch (knownHosts.setBlock(network, lines)) {
+            switch (write(network, lines, mayHaveDomain)) {
                 case WRITTEN, UNCHANGED -> {
                     handOver.done();
                     problem = "";

@@ -15,9 +15,9 @@ public record MachineNames(KnownHostsKeeper knownHosts, ResolvedKeeper resolved)
     private static final long BUS_LIMIT_MILLIS = 5_000;
 
     /** @param wantedNames where the agent leaves the names for the privileged unit; the rest lies beside them */
-    public static MachineNames of(Path hosts, Path wantedNames) {
+    public static MachineNames of(Path hosts, Path wantedNames, DomainConsent consent) {
         return new MachineNames(
-                new KnownHostsKeeper(hosts, wantedNames.resolveSibling(KnownHostsKeeper.FILE), Clock.system()),
+                new KnownHostsKeeper(hosts, wantedNames.resolveSibling(KnownHostsKeeper.FILE), consent, Clock.system()),
                 new ResolvedKeeper(
                         wantedNames.resolveSibling(ResolvedLink.FILE),
                         () -> Files.exists(ResolvedLink.RESOLVED_SOCKET),
@@ -30,11 +30,11 @@ public record MachineNames(KnownHostsKeeper knownHosts, ResolvedKeeper resolved)
      * not hold back the others.
      */
     public static void apply(
-            Path wantedNames, Path hosts, ShortNames shortNames, CommandRunner runner, Consumer<String> report) {
+            Path wantedNames, Path hosts, ShortNames shortNames, DomainConsent consent, CommandRunner runner, Consumer<String> report) {
         List<String> failures = new ArrayList<>();
         for (Supplier<String> step : List.<Supplier<String>>of(
-                () -> WantedNames.apply(wantedNames, hosts, shortNames),
-                () -> KnownHostsKeeper.apply(wantedNames.resolveSibling(KnownHostsKeeper.FILE), hosts),
+                () -> WantedNames.apply(wantedNames, hosts, shortNames, consent),
+                () -> KnownHostsKeeper.apply(wantedNames.resolveSibling(KnownHostsKeeper.FILE), hosts, consent),
                 () -> ResolvedLink.apply(wantedNames.resolveSibling(ResolvedLink.FILE), runner))) {
             try {
                 String done = step.get();

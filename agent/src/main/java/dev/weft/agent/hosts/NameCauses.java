@@ -2,8 +2,11 @@ package dev.weft.agent.hosts;
 
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.naming.Alias;
+import dev.weft.controlplane.naming.OwnDomain;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -39,14 +42,17 @@ final class NameCauses {
                         .ifPresent(causes::add);
             }
         }
-        List<Fact<NamedHost>> given = new ArrayList<>(now.facts().of(GivenNames.TOPIC));
-        given.removeAll(new HashSet<>(before.facts().of(GivenNames.TOPIC)));
+        List<Fact<?>> given = new ArrayList<>();
+        for (Topic<?> topic : List.of(GivenNames.TOPIC, Alias.TOPIC, OwnDomain.TOPIC)) {
+            given.addAll(now.facts().of(topic));
+            given.removeAll(new HashSet<Fact<?>>(before.facts().of(topic)));
+        }
         given.stream().limit(MAX_SHOWN).forEach(fact -> causes.add(fact.entry().shortText()));
         if (!causes.isEmpty()) {
             return String.join(",", causes);
         }
         // If no line changed, another program must have modified the file.
-        return sameLines ? "drift" : before.facts().equals(now.facts()) ? "local" : "facts";
+        return sameLines && OwnDomain.in(before).equals(OwnDomain.in(now)) ? "drift" : before.facts().equals(now.facts()) ? "local" : "facts";
     }
 
     /** The data in a member's lines; empty when it has none. */

@@ -1,12 +1,9 @@
 package dev.weft.agent.hosts;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The names that also resolve without {@code .weft}. Whoever writes the hosts file takes them from the settings, which
@@ -36,11 +33,7 @@ public record ShortNames(Set<String> labels) {
         if (labels.isEmpty()) {
             return lines;
         }
-        Set<String> taken = rest.lines()
-                .flatMap(line -> Stream.of(line.replaceFirst("#.*", "").split("\\s+", -1)))
-                .map(word -> word.toLowerCase(Locale.ROOT))
-                .filter(labels::contains)
-                .collect(Collectors.toSet());
+        Set<String> taken = HostsText.namesIn(rest, labels::contains);
         return lines.stream()
                 .map(line -> {
                     Matcher parts = FULL_LINE.matcher(line);

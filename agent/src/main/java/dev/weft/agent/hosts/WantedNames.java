@@ -2,6 +2,7 @@ package dev.weft.agent.hosts;
 
 import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.identity.NetworkId;
+import dev.weft.controlplane.naming.DomainName;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,10 +12,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The file that an agent leaves in its own folder for a privileged process when it may not write the hosts file. It
- * holds the network's id, followed by the lines of its block.
+ * holds the network's id and its own domain, if it has one, followed by the lines of its block.
  */
 public final class WantedNames {
     /** The name of the file, beside the agent's socket. */
@@ -59,16 +61,23 @@ public final class WantedNames {
 
     /**
      * Writes the agent's requested names to the hosts file. The caller has a privilege that the agent lacks, so each
-     * line is validated and may only define names in the mesh's own domain.
+     * line is validated and may only define names in {@code .weft}. The network's own domain is left out unless root
+     * accepts it.
      *
      * @param shortNames from the settings, never from the agent
      * @return a summary for the user
      */
-    public static String apply(Path file, Path hosts, ShortNames shortNames) {
-        return apply(file, hosts, BlockKind.HOSTS, shortNames);
+    public static String apply(Path file, Path hosts, ShortNames shortNames, DomainConsent consent) {
+        HostsFile target = new HostsFile(hosts, BlockKind.HOSTS, shortNames, Clock.system());
+        return apply(file, hosts, (network, lines, domain) -> target.setBlock(network, lines, domain.filter(consent::accepts).orElse(null)));
     }
 
-    static String apply(Path file, Path hosts, BlockKind kind, ShortNames shortNames) {
+    /** Validates and writes what an agent has left. */
+    interface Target {
+        HostsFile.Outcome set(NetworkId network, List<String> lines, Optional<DomainName> domain) throws IOException;
+    }
+
+    static String apply(Path file, Path hosts, Target target) {
         try {
             if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
                 return "nothing to do: no agent has left names in " + file;
@@ -80,9 +89,10 @@ public final class WantedNames {
             if (lines.isEmpty()) {
                 throw new HostsException(file + " is empty");
             }
-            NetworkId network = NetworkId.parse(lines.get(0));
-            HostsFile.Outcome outcome = new HostsFile(hosts, kind, shortNames, Clock.system())
-                    .setBlock(network, lines.subList(1, lines.size()));
+            String[] first = lines.get(0).split(" ", 2);
+            NetworkId network = NetworkId.parse(first[0]);
+            Optional<DomainName> domain = first.length == 1 ? Optional.empty() : Optional.of(new DomainName(first[1]));
+            HostsFile.Outcome outcome = target.set(network, lines.subList(1, lines.size()), domain);
             return switch (outcome) {
                 case UNCHANGED -> hosts + " has these names already";
                 case WRITTEN -> hosts + " has " + (lines.size() - 1) + " lines of network " + network.shortText();

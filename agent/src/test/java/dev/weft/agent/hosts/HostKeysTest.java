@@ -82,14 +82,14 @@ class HostKeysTest {
 
     @Test
     void fileKeepsOtherNetworksAndIsRemovedWithTheLast() throws IOException {
-        KnownHostsKeeper keeper = new KnownHostsKeeper(hosts, wanted, new FakeClock());
+        KnownHostsKeeper keeper = new KnownHostsKeeper(hosts, wanted, DomainConsent.NONE, new FakeClock());
         keeper.update(Samples.snapshot());
         assertThat(known).doesNotExist();
 
         NetworkId shop = new NetworkId(8, 8);
         String inShop = "till.weft,till.shop.weft ssh-ed25519 " + OTHER;
         WantedNames.write(wanted, shop, List.of(inShop));
-        assertThat(KnownHostsKeeper.apply(wanted, hosts)).contains("1 lines");
+        assertThat(KnownHostsKeeper.apply(wanted, hosts, DomainConsent.NONE)).contains("1 lines");
         Snapshot snapshot = withKey(Samples.snapshot(), 2, KEY);
         keeper.update(snapshot);
         assertThat(Files.readAllLines(known)).contains(inShop, LINE);
@@ -112,7 +112,7 @@ class HostKeysTest {
             WantedNames.write(wanted, Samples.NETWORK, List.of(line));
 
             assertThatThrownBy(
-                            () -> MachineNames.apply(names, hosts, ShortNames.NONE, ProcessRunner.local(), done -> {}))
+                            () -> MachineNames.apply(names, hosts, ShortNames.NONE, DomainConsent.NONE, ProcessRunner.local(), done -> {}))
                     .hasMessageContaining("is not a line with names in .weft");
         }
         assertThat(known).doesNotExist();

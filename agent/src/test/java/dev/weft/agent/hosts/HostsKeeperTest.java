@@ -185,9 +185,9 @@ class HostsKeeperTest {
         assertThat(logged()).doesNotContain("names.missing");
         assertThat(keeper.problem()).isEmpty();
 
-        assertThat(WantedNames.apply(wanted, hosts, ShortNames.NONE)).contains("lines of network");
+        assertThat(WantedNames.apply(wanted, hosts, ShortNames.NONE, DomainConsent.NONE)).contains("lines of network");
         assertThat(Files.readString(hosts)).startsWith(BEFORE).contains(" node2.weft ");
-        assertThat(WantedNames.apply(wanted, hosts, ShortNames.NONE)).contains("already");
+        assertThat(WantedNames.apply(wanted, hosts, ShortNames.NONE, DomainConsent.NONE)).contains("already");
         assertThat(WantedNames.inFile(hosts, snapshot.view().network()))
                 .isEqualTo(HostNames.of(snapshot.view()).lines());
 
@@ -198,7 +198,7 @@ class HostsKeeperTest {
         assertThat(keeper.problem()).contains(forbidden.toString(), "nobody took the names", "weft hosts --apply");
 
         keeper.remove(snapshot);
-        assertThat(WantedNames.apply(wanted, hosts, ShortNames.NONE)).contains("0 lines");
+        assertThat(WantedNames.apply(wanted, hosts, ShortNames.NONE, DomainConsent.NONE)).contains("0 lines");
         assertThat(hosts).hasContent(BEFORE);
     }
 
@@ -237,13 +237,13 @@ class HostsKeeperTest {
                 network + "\n" + "x".repeat(WantedNames.MAX_BYTES))) {
             Files.writeString(wanted, text);
             assertThatExceptionOfType(HostsException.class)
-                    .isThrownBy(() -> WantedNames.apply(wanted, hosts, ShortNames.NONE));
+                    .isThrownBy(() -> WantedNames.apply(wanted, hosts, ShortNames.NONE, DomainConsent.NONE));
         }
         Files.delete(wanted);
         Files.createSymbolicLink(wanted, Path.of("/etc/hostname"));
-        assertThat(WantedNames.apply(wanted, hosts, ShortNames.NONE)).contains("nothing to do");
+        assertThat(WantedNames.apply(wanted, hosts, ShortNames.NONE, DomainConsent.NONE)).contains("nothing to do");
         Files.delete(wanted);
-        assertThat(WantedNames.apply(wanted, hosts, ShortNames.NONE)).contains("nothing to do");
+        assertThat(WantedNames.apply(wanted, hosts, ShortNames.NONE, DomainConsent.NONE)).contains("nothing to do");
         assertThat(hosts).hasContent(BEFORE);
     }
 }

@@ -15,11 +15,15 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The unit's helper does to the files and to systemd-resolved what {@code weft hosts --apply} does. */
 @Timeout(120)
@@ -33,6 +37,7 @@ class NamesHelperTest {
     private final Path run;
     private final Path hosts;
     private final Path keys;
+    private final Path sshConfig;
     private final Path settings;
     private final Path busctl;
     private final Path calls;
@@ -42,6 +47,7 @@ class NamesHelperTest {
         run = Files.createDirectory(folder.resolve("run"));
         hosts = Files.writeString(folder.resolve("hosts"), BEFORE);
         keys = Files.createDirectory(folder.resolve("ssh")).resolve("weft_known_hosts");
+        sshConfig = keys.resolveSibling("weft_config");
         settings = folder.resolve("weft.toml");
         calls = folder.resolve("calls");
         settle("shortNames = [\"nas\", 'web'] # \"bank\"\n");
@@ -95,7 +101,7 @@ class NamesHelperTest {
         };
         AgentConfig config = AgentConfigReader.read(settings, "host");
         try {
-            MachineNames.apply(run.resolve("hosts"), hosts, new ShortNames(config.shortNames()), bus, done -> {});
+            MachineNames.apply(run.resolve("hosts"), hosts, new ShortNames(config.shortNames()), new DomainConsent(config.acceptDomains(), config.declineDomains()), bus, done -> {});
             return 0;
         } catch (HostsException e) {
             return 1;
@@ -104,7 +110,7 @@ class NamesHelperTest {
 
     private List<String> outcome(int code) throws IOException {
         List<String> outcome = new ArrayList<>(List.of(Integer.toString(code)));
-        for (Path file : List.of(hosts, keys, calls)) {
+        for (Path file : List.of(hosts, keys, sshConfig, calls)) {
             outcome.add(Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "missing");
         }
         return outcome;
@@ -116,6 +122,7 @@ class NamesHelperTest {
         for (boolean isHelper : List.of(false, true)) {
             Files.writeString(hosts, before, StandardCharsets.ISO_8859_1);
             Files.deleteIfExists(keys);
+            Files.deleteIfExists(sshConfig);
             Files.deleteIfExists(calls);
             outcomes.add(outcome(isHelper ? helper() : command()));
         }
@@ -135,6 +142,8 @@ class NamesHelperTest {
                 begin.formatted(" after an unended line"),
                 "# weft " + ID + " end",
                 "# weft other end",
+                "10.86.0.2 nas.old.internal # weft " + ID,
+                "10.87.0.2 Web.home.internal # weft other",
                 NAS.strip(),
                 NAS.strip() + " nas",
                 NAS.strip() + " bank",
@@ -149,7 +158,7 @@ class NamesHelperTest {
             for (int line = random.nextInt(9); line > 0; line--) {
                 before.append(pieces.get(random.nextInt(pieces.size()))).append(ends.get(random.nextInt(ends.size())));
             }
-            leave("hosts", ID + "\n" + wishes.get(round % wishes.size()));
+            leave("hosts", ID + (round % 2 == 0 ? "\n" : " home.internal\n") + wishes.get(round % wishes.size()));
             assertThat(both(before.toString())).isZero();
         }
     }
@@ -160,6 +169,11 @@ class NamesHelperTest {
         for (String text : List.of(
                 "",
                 "office\n" + NAS,
+                ID + " bank.example home.internal\n" + NAS,
+                ID + " *.internal\n" + NAS,
+                ID + " 0.2.1\n" + NAS,
+                ID + " " + "a.".repeat(123) + "internal\n" + NAS,
+                ID + " home.internal\n10.86.1.1 bank.example # weft " + ID + "\n",
                 ID.substring(0, 25) + "b\n" + NAS,
                 ID + "\n10.86.1.1 bank.example\n",
                 ID + "\n10.86.1.1 nas.weft nas\n",
@@ -179,6 +193,58 @@ class NamesHelperTest {
             assertThat(both(BEFORE)).isOne();
             assertThat(keys).doesNotExist();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            home.example.org   |                    |                 | false | false
+            home.example.org   | "home.example.org" | "."             | true  | true
+            home.example.org   | "example.org", "." |                 | true  | true
+            home.example.org   | "."                |                 | true  | false
+            home.example.org   | "."                | "example.org"   | false | false
+            myhome.example.org | "home.example.org" |                 | false | false
+            example.org        | "home.example.org" |                 | false | false
+            home.internal      |                    |                 | true  | true
+            home.internal      |                    | "home.internal" | false | false
+            google.internal    |                    |                 | false | false
+            internal           |                    |                 | false | false
+            .                  | "."                |                 | false | false
+            """)
+    void domainNeedsRootsConsentWhateverTheAgentAsks(
+            String domain, @Nullable String accepted, @Nullable String declined, boolean hasName, boolean hasKey) throws Exception {
+        settle("acceptDomains = [%s] # \"org\"\ndeclineDomains = [%s]".formatted(Objects.toString(accepted, ""), Objects.toString(declined, "")));
+        leave("hosts", ID + " " + domain + "\n10.86.0.1 a.weft a.lab.weft\n");
+        leave("known_hosts", ID + "\n" + KEY);
+
+        assertThat(both(BEFORE)).isZero();
+        assertThat(hosts).content().contains(" a.weft ");
+        assertThat(Files.readString(hosts).contains("10.86.0.1 a." + domain + " ")).isEqualTo(hasName);
+        assertThat(Files.exists(sshConfig)).isEqualTo(hasKey);
+    }
+
+    @Test
+    void nameInASharedDomainStaysWithTheFirstNetwork() throws Exception {
+        String other = "10.87.0.1 a.home.internal # weft " + "a".repeat(26) + "\n";
+        leave("hosts", ID + " home.internal\n10.86.0.1 a.weft\n" + NAS);
+        leave("known_hosts", ID + "\n" + KEY + KEY.replace("a.", "nas."));
+
+        assertThat(both(other)).isZero();
+        assertThat(hosts).content().startsWith(other).containsOnlyOnce(" a.home.internal");
+        assertThat(sshConfig).content().containsOnlyOnce("Match").contains(" nas.home.internal\n    HostKeyAlias nas.lab.weft\n");
+
+        leave("hosts", ID + "\n");
+        assertThat(helper()).isZero();
+        assertThat(hosts).hasContent(other);
+        assertThat(sshConfig).doesNotExist();
+    }
+
+    @Test
+    void nameThatIsTooLongForDnsIsLeftOut() throws Exception {
+        String domain = "x.".repeat(120) + "xx.internal";
+        leave("hosts", ID + " " + domain + "\n10.86.0.1 a.weft\n10.86.0.2 bb.weft\n");
+
+        assertThat(both(BEFORE)).isZero();
+        assertThat(hosts).content().contains(" a." + domain).doesNotContain(" bb.x");
     }
 
     @Test
@@ -257,6 +323,8 @@ class NamesHelperTest {
                 "\"shortNames\" = [\"nas\"]",
                 "shortNames = [\"n\\u0061s\"]",
                 "shortNames = [\"localhost\"]",
+                "acceptDomains = [\"Example.org.\"]",
+                "declineDomains = \"home.internal\"",
                 "hostsFile = \"off\"")) {
             settle(more);
             assertThat(helper()).as(more).isEqualTo(3);

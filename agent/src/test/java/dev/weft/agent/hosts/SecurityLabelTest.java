@@ -47,7 +47,7 @@ class SecurityLabelTest {
 
     @Test
     void commandKeepsItAndReplacesAtomically() throws Exception {
-        MachineNames.apply(wanted, hosts, new ShortNames(Set.of()), runner, done -> {});
+        MachineNames.apply(wanted, hosts, new ShortNames(Set.of()), DomainConsent.NONE, runner, done -> {});
         assertLabelled(hosts, "nas.weft");
         assertThat(Files.getAttribute(hosts, "unix:ino")).isNotEqualTo(inode);
     }

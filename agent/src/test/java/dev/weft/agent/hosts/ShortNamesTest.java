@@ -31,14 +31,14 @@ class ShortNamesTest {
 
     private List<String> apply(ShortNames names, String... lines) throws IOException {
         WantedNames.write(wanted, Samples.NETWORK, List.of(lines));
-        WantedNames.apply(wanted, hosts, names);
+        WantedNames.apply(wanted, hosts, names, DomainConsent.NONE);
         return WantedNames.inFile(hosts, Samples.NETWORK);
     }
 
     @Test
     void onlyListedNamesBecomeShort() throws IOException {
         assertThat(apply(LISTED, CLOUD, MAIL)).containsExactly(CLOUD + " cloud", MAIL);
-        assertThat(WantedNames.apply(wanted, hosts, LISTED)).contains("already");
+        assertThat(WantedNames.apply(wanted, hosts, LISTED, DomainConsent.NONE)).contains("already");
     }
 
     @Test
