@@ -15,8 +15,10 @@ import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -72,6 +74,11 @@ record LocalRouting(
     @Override
     public void catchUp() {
         reconciler.passNow();
+    }
+
+    @Override
+    public Optional<PublicKey32> peerFor(InetAddress address) {
+        return reconciler.peerFor(address);
     }
 
     @Override

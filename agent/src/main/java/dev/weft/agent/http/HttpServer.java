@@ -115,6 +115,7 @@ final class HttpServer {
     private static void modify(HttpConfiguration http) {
         http.setRequestHeaderSize(MAX_HEADER_BYTES);
         http.setSendServerVersion(false);
+        http.addCustomizer((request, responseHeaders) -> ProxyRequest.strip(request));
     }
 
     private static QueuedThreadPool threads() {

@@ -28,17 +28,21 @@ import dev.weft.agent.reconcile.tunnel.TunnelState;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import java.net.InetAddress;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -473,6 +477,18 @@ public final class ReconcilePass {
         return before == null
                 ? Set.of()
                 : before.desired().routing().inputs().tunnels().silent();
+    }
+
+    /** Goes by the peers as they were last read, and by the routes of this moment. */
+    Optional<PublicKey32> peerFor(InetAddress address) {
+        PassResult before = last;
+        IpPrefix host = IpPrefix.host(address);
+        return Stream.ofNullable(before)
+                .flatMap(result -> result.actual().interfaces().entrySet().stream())
+                .flatMap(named -> named.getValue().peers().values().stream()
+                        .filter(peer -> peer.allowedIps().contains(host) && machine.leadsInto(address, named.getKey())))
+                .map(PeerState::key)
+                .findFirst();
     }
 
     /** The guests' peers as they were last read, by key. */

@@ -16,8 +16,10 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.time.Backoff;
+import java.net.InetAddress;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -220,6 +222,11 @@ public final class Reconciler implements AutoCloseable {
     /** The members whose traffic the last pass has left rejected, because their tunnels were silent. */
     public Set<NodeId> silentMembers() {
         return reconcilePass.silentMembers();
+    }
+
+    /** The WireGuard peer that gets this machine's packets for a member's or a guest's address, if any does. */
+    public Optional<PublicKey32> peerFor(InetAddress address) {
+        return reconcilePass.peerFor(address);
     }
 
     /** The peers of the guests that this machine receives, by key. */

@@ -6,13 +6,18 @@ import dev.weft.agent.routing.RouteChoices;
 import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A machine that only remembers what was chosen. */
 public final class FakeRouting implements RoutingMachine {
+    /** The peer for every address. */
+    public volatile @Nullable PublicKey32 peer;
+
     public volatile Map<PublicKey32, Long> guestHandshakes = Map.of();
     private volatile @Nullable NodeId exit;
     private RouteChoices choices = RouteChoices.NONE;
@@ -54,6 +59,11 @@ public final class FakeRouting implements RoutingMachine {
 
     @Override
     public void catchUp() {}
+
+    @Override
+    public Optional<PublicKey32> peerFor(InetAddress address) {
+        return Optional.ofNullable(peer);
+    }
 
     @Override
     public long epochSeconds() {

@@ -5,8 +5,10 @@ import dev.weft.agent.routing.RouteChoices;
 import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,9 @@ public interface RoutingMachine {
 
     /** When each guest of this machine last had a handshake, by key, in seconds since 1970; 0 for never. */
     Map<PublicKey32, Long> guestHandshakes();
+
+    /** The WireGuard peer that gets this machine's packets for a member's or a guest's address, if any does. */
+    Optional<PublicKey32> peerFor(InetAddress address);
 
     /** The exit that this machine has chosen; null for none. */
     @Nullable

@@ -130,6 +130,11 @@ public final class Machine {
         return network.sourceTo(address);
     }
 
+    /** Whether other programs' packets to the address enter this interface. Nothing is sent. */
+    public boolean leadsInto(InetAddress address, String name) {
+        return network.leadsInto(address, name);
+    }
+
     /** Whether a route leads to that address. Nothing is sent. */
     public boolean hasRouteTo(InetAddress address) {
         return network.sourceTo(address).isPresent();

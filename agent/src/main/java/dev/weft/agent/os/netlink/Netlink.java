@@ -69,6 +69,18 @@ public final class Netlink implements NetworkState {
     }
 
     @Override
+    public synchronized boolean leadsInto(InetAddress address, String name) {
+        try {
+            List<RouteMessage> links = list(() -> NetlinkRequest.link(name));
+            return list(() -> NetlinkRequest.ordinaryRouteTo(address), RouteMessage::routeLookup).stream()
+                    .anyMatch(path -> links.stream().anyMatch(link -> link.index() == path.index()));
+        } catch (NetlinkException e) {
+            // No such interface, or no route.
+            return false;
+        }
+    }
+
+    @Override
     public synchronized OptionalInt mtuTo(InetAddress address) {
         try {
             return list(() -> NetlinkRequest.routeTo(address), RouteMessage::routeLookup).stream()

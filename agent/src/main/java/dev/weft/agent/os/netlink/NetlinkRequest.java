@@ -36,6 +36,7 @@ final class NetlinkRequest {
     private static final int ROUTE_BYTES = 12;
     private static final int ROUTE_TYPE_OFFSET = 7;
     private static final int ROUTE_MARK = 16;
+    private static final int ROUTE_USER = 25;
     private static final int RULE_BYTES = 12;
     private static final int NESTED = 0x8000;
 
@@ -85,6 +86,10 @@ final class NetlinkRequest {
 
     /** The one route that a packet to this address would take. */
     static NetlinkRequest routeTo(InetAddress address) {
+        return routeTo(address, ROUTE_MARK, Rule.UNDERLAY_MARK);
+    }
+
+    private static NetlinkRequest routeTo(InetAddress address, int selector, int value) {
         byte[] bytes = address.getAddress();
         NetlinkRequest request = new NetlinkRequest(GET_ROUTE, ACKNOWLEDGE);
         request.buffer.put((byte) (bytes.length == Integer.BYTES ? LibC.AF_INET : LibC.AF_INET6));
@@ -92,9 +97,14 @@ final class NetlinkRequest {
         request.skip(ROUTE_BYTES - 2);
         request.buffer.putShort((short) (2 * Short.BYTES + bytes.length)).putShort((short) RouteMessage.ROUTE_TO);
         request.buffer.put(bytes);
-        request.buffer.putShort((short) (2 * Short.BYTES + Integer.BYTES)).putShort((short) ROUTE_MARK);
-        request.buffer.putInt(Rule.UNDERLAY_MARK);
+        request.buffer.putShort((short) (2 * Short.BYTES + Integer.BYTES)).putShort((short) selector);
+        request.buffer.putInt(value);
         return request;
+    }
+
+    /** The route for other programs. The agent's user is exempt from its own routing rules, and root never is. */
+    static NetlinkRequest ordinaryRouteTo(InetAddress address) {
+        return routeTo(address, ROUTE_USER, 0);
     }
 
     static NetlinkRequest newWireGuard(String name) {

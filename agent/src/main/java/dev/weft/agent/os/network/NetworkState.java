@@ -23,6 +23,11 @@ public interface NetworkState {
         return Optional.empty();
     }
 
+    /** Whether other programs' packets to the address enter this interface. Nothing is sent. */
+    default boolean leadsInto(InetAddress address, String name) {
+        return false;
+    }
+
     /** The path MTU to the address, as far as the kernel knows; empty if there is no route. Nothing is sent. */
     default OptionalInt mtuTo(InetAddress address) {
         return OptionalInt.empty();

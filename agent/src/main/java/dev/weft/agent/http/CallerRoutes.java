@@ -1,0 +1,118 @@
+package dev.weft.agent.http;
+
+import dev.weft.agent.http.connection.Answers;
+import dev.weft.agent.http.json.CallerJson;
+import dev.weft.agent.http.json.NamedNodeJson;
+import dev.weft.agent.http.view.AgentNode;
+import dev.weft.agent.routing.Caller;
+import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.plan.RequestException;
+import dev.weft.program.http.Problem;
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** Tells people and reverse proxies who calls from an address. */
+final class CallerRoutes {
+    /** An address as logs and {@code wg} print it: in brackets, with a port, or as a prefix of one host. */
+    private static final Pattern DECORATED =
+            Pattern.compile("^(?:\\[(.+)](?::\\d{1,5})?|(.+\\.\\d+)(?::\\d{1,5}|/32)|([^:]*:.*)/128)$");
+
+    private static final Pattern CONDITION = Pattern.compile("tag:[a-z0-9][a-z0-9-]*|id:[a-z2-7]{26}");
+    /** Some proxies pass on the caller's own header in place of an empty one. No tag can have this name. */
+    private static final String NO_TAGS = "-";
+
+    private final AgentNode agent;
+
+    CallerRoutes(AgentNode agent) {
+        this.agent = agent;
+    }
+
+    void register(RoutesConfig routes) {
+        Answers.read(routes, "/v1/whois", this::whois);
+        // A final slash is what an empty variable leaves of a condition, and must not let everybody in.
+        Answers.read(
+                routes,
+                ProxyRequest.PATH,
+                context -> authorize(context, context.path().endsWith("/") ? conditions("") : List.of()));
+        // In the path, because a proxy may pass on the caller's query.
+        Answers.read(
+                routes,
+                ProxyRequest.PATH + "/{anyOf}",
+                context -> authorize(context, conditions(context.pathParam("anyOf"))));
+    }
+
+    private void whois(Context context) throws IOException {
+        try {
+            Answers.json(context, identify("address", context.queryParams("address")));
+        } catch (Caller.UnprovenException e) {
+            throw new Problem(404, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void authorize(Context context, List<String> anyOf) {
+        context.header("Cache-Control", "no-store");
+        CallerJson caller;
+        try {
+            caller = identify(
+                    ProxyRequest.ADDRESS, Collections.list(context.req().getHeaders(ProxyRequest.ADDRESS)));
+        } catch (Caller.UnprovenException e) {
+            throw refusal();
+        }
+        if (!anyOf.isEmpty()
+                && !anyOf.contains("id:" + caller.id())
+                && caller.tags().stream().noneMatch(tag -> anyOf.contains("tag:" + tag))) {
+            throw refusal();
+        }
+        context.header("X-Weft-Id", caller.id())
+                .header("X-Weft-Name", caller.name())
+                .header("X-Weft-Kind", caller.kind())
+                .header("X-Weft-Tags", caller.tags().isEmpty() ? NO_TAGS : String.join(",", caller.tags()));
+    }
+
+    /** The proxy may show it to a stranger, so it tells nothing about the network. */
+    private static Problem refusal() {
+        return new Problem(
+                403,
+                "this device cannot be identified, or lacks the required tag or id; on the server,"
+                        + " 'weft whois ADDRESS' shows what is known about it");
+    }
+
+    private static List<String> conditions(String text) {
+        List<String> conditions = List.of(text.toLowerCase(Locale.ROOT).split(",", -1));
+        if (!conditions.stream().allMatch(CONDITION.asMatchPredicate())) {
+            throw Problem.ofField(
+                    "anyOf", "end the path with tag:NAME or id:ID (all 26 characters), or several separated by commas");
+        }
+        return conditions;
+    }
+
+    private CallerJson identify(String field, List<String> values) throws Caller.UnprovenException {
+        if (values.size() != 1) {
+            throw Problem.ofField(field, "send " + field + " exactly once, with the caller's IP address");
+        }
+        InetAddress address = RequestException.checked(field, () -> parse(values.get(0).strip()));
+        Snapshot snapshot = agent.controlPlane().snapshot();
+        Caller caller = Caller.at(
+                address, agent.routing().peerFor(address), snapshot, agent.routing().epochSeconds());
+        NodeId gateway = caller.gateway();
+        return new CallerJson(
+                address.getHostAddress(),
+                caller.id().toString(),
+                caller.name(),
+                gateway == null ? "member" : "guest",
+                agent.rules().rulebook(snapshot).tags().getOrDefault(caller.id(), List.of()),
+                gateway == null ? null : NamedNodeJson.of(gateway, snapshot.view()));
+    }
+
+    private static InetAddress parse(String text) {
+        return Endpoint.parseAddress(DECORATED.matcher(text).replaceFirst("$1$2$3"));
+    }
+}
