@@ -28,6 +28,7 @@ class GrammarTest {
             "page",
             "explain",
             "whoami",
+            "whois",
             "rendezvous",
             "rules check",
             "rules log",

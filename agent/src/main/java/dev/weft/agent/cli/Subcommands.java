@@ -69,6 +69,7 @@ record Subcommands(List<Subcommand> list) {
                     new Subcommand(Task.ACCESS, "tag", TagCommand.class),
                     new Subcommand(Task.ACCESS, "recover", RecoverCommand.class),
                     new Subcommand(Task.ACCESS, "rules", RulesCommand.class),
+                    new Subcommand(Task.ACCESS, "whois", WhoisCommand.class),
                     new Subcommand(Task.BEYOND, "route", RouteCommand.class),
                     new Subcommand(Task.BEYOND, "exit", ExitCommand.class),
                     new Subcommand(Task.BEYOND, "guest", GuestCommand.class),

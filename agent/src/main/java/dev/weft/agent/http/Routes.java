@@ -74,6 +74,7 @@ final class Routes {
         new RevocationRoutes(agent, Clock.system()).register(routes);
         new OwnerRoutes(agent).register(routes);
         new TagRoutes(agent).register(routes);
+        new CallerRoutes(agent).register(routes);
         new RendezvousRoutes(agent).register(routes);
         new PreviewRoutes(agent, Clock.system()).register(routes);
         routes.post("/v1/rotate-key", this::rotateKey);

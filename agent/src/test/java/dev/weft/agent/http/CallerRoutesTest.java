@@ -165,7 +165,7 @@ class CallerRoutesTest {
         agent.controlPlane.follow(mesh);
         assertThat(auth("", ipv4)).contains("X-Weft-Tags: editors,family\r");
 
-        mesh.applyRules("untag family = laptop");
+        mesh.applyRules("untag family from laptop");
         agent.controlPlane.follow(mesh);
         assertThat(auth("", ipv4)).contains("X-Weft-Tags: -\r");
     }

@@ -130,6 +130,9 @@ class OpenApiTest {
         check("GET", "/v1/rules/log", "a version", http.get("/v1/rules/log"));
         check("GET", "/v1/ledger", "a fact", http.get("/v1/ledger?kind=stated"));
         check("GET", "/v1/ledger", "the newest", http.get("/v1/ledger?newest=true&limit=1"));
+        agent.routing.peer = mesh.wireguardKey(2);
+        String whois = "/v1/whois?address=" + mesh.view().ipv6Range().addressOf(mesh.id(2)).getHostAddress();
+        check("GET", "/v1/whois", whois, http.get(whois));
         checkSession();
         call(decisions(), called);
         called.addAll(List.of("POST /v1/console/links", "POST /v1/console/session", "GET /v1/events"));
@@ -245,6 +248,9 @@ class OpenApiTest {
                         "GET|/v1/access|/v1/access?from=node1|",
                         "POST|/v1/rules/check|/v1/rules/check?faults=true|{\"text\":\"no\"}",
                         "GET|/v1/lookup/{name}|/v1/lookup/phone|",
+                        "GET|/v1/whois|/v1/whois|",
+                        "GET|/v1/auth|/v1/auth|",
+                        "GET|/v1/auth/{anyOf}|/v1/auth/tag:web|",
                         "GET|/v1/lookup/{name}|/v1/lookup/nas|",
                         "GET|/v1/lookup/{name}|/v1/lookup/node2|",
                         "PUT|/v1/services/{name}|/v1/services/chat|{\"port\":1,\"attributes\":{\"a\":\"b\"}}",
