@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.zxing.ReaderException;
 import com.google.zxing.common.BitMatrix;
 import com.google.zxing.qrcode.decoder.Decoder;
+import dev.weft.agent.http.json.GuestsJson;
 import dev.weft.chat.browser.Browser;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
@@ -68,6 +69,8 @@ class ConsoleLabTest {
         approveItsRoute();
         nameTheNas();
         addAPhone();
+        changeNamesAndServers();
+        identifyCallers();
         tightenTheRules();
         lookAtEachView();
         tagTheRouter();
@@ -114,12 +117,71 @@ class ConsoleLabTest {
     }
 
     private void nameTheNas() throws IOException {
+        console.view("names");
         console.press("Name a host");
         browser.type("nas" + Browser.TAB + "192.168.1.20" + Browser.ENTER);
         console.sign("Give the name");
         sites.awaitPage(1, "nas.weft", "nas");
         browser.awaitText("#names", "nas.weft");
-        browser.picture("console-routes");
+    }
+
+    private void changeNamesAndServers() throws IOException {
+        console.view("names");
+        console.press("Set the domain");
+        browser.type("Home.Internal." + Browser.ENTER);
+        console.sign("Set the domain");
+        console.press("Add an alias");
+        browser.type("photos" + Browser.ENTER);
+        console.sign("Give the name");
+        console.press("Move the alias photos");
+        browser.type(Browser.TAB + "node2");
+        console.submit("Preview");
+        console.sign("Give the name");
+        sites.awaitPage(1, "photos.home.internal", "node2");
+
+        console.press("Add servers");
+        browser.type("." + Browser.TAB + "node2" + Browser.ENTER);
+        console.sign("Set the servers");
+        console.press("Edit the servers for all names");
+        browser.type(Browser.TAB + "node2, 192.168.1.20" + Browser.ENTER);
+        browser.awaitText("#sheet", "This changes");
+        console.pictures("console-dns-preview", "#sheet");
+        console.sign("Set the servers");
+        browser.awaitText("#dns", "node2, 192.168.1.20");
+        assertThat(browser.text("#dns")).contains("Not in acceptDomains");
+        lookUp(network.identity(ROUTER).meshIp4() + ":443", "node2");
+        console.pictures("console-dns", "#dns");
+
+        console.press("Remove the servers for all names");
+        console.sign("Remove");
+        browser.awaitText("#dns", "its own DNS servers");
+        console.press("Remove the domain home.internal");
+        console.sign("Remove");
+        browser.awaitText("#domain", "only in .weft");
+    }
+
+    private void lookUp(String address, String answer) {
+        console.click(".question [name=address]");
+        browser.run("document.activeElement.select()");
+        browser.type(address + Browser.ENTER);
+        browser.awaitText("#caller", answer);
+    }
+
+    /** The answers follow the kernel's peers and routes. */
+    private void identifyCallers() {
+        assertThat(sites.refused(1, "weft whois 192.168.1.20")).contains("behind node2");
+        for (String phone : network.agent(1).get("/v1/guests", GuestsJson.class).guests().get(0).addresses()) {
+            lookUp(phone, "Guest of node1");
+            assertThat(network.agent(ROUTER).text("/v1/whois?address=" + phone)).contains("phone");
+        }
+        for (String router : List.of(String.valueOf(network.identity(ROUTER).meshIp4()), network.identity(ROUTER).meshIp6())) {
+            String ip = router.contains(":") ? "ip -6" : "ip";
+            String rule = " to " + router + " lookup 77 priority 77";
+            sites.sh(1, ip + " route add " + router + " dev eth0 table 77; " + ip + " rule add" + rule);
+            assertThat(sites.refused(1, "weft whois " + router)).contains("belongs to node2");
+            sites.sh(1, ip + " rule del" + rule + "; " + ip + " route flush table 77");
+            assertThat(network.weft(1, "whois", router)).contains("node2");
+        }
     }
 
     private void addAPhone() throws IOException, ReaderException {
@@ -197,7 +259,8 @@ class ConsoleLabTest {
                 "machines", "node2.weft",
                 "map", "in use",
                 "phones", "Valid",
-                "routes", "nas.weft",
+                "routes", "Carries it",
+                "names", "nas.weft",
                 "rules", "Signed by node1",
                 "activity", "added the guest phone");
         for (int width : List.of(390, 1_280)) {
@@ -265,6 +328,9 @@ class ConsoleLabTest {
         browser.awaitText("#session", "Owner for");
         assertThat(network.weft(1, "page", "--end")).contains("Ended 1 session");
         browser.awaitText("#ended", "The admin session has ended");
+        console.view("names");
+        lookUp(network.identity(ROUTER).meshIp6(), "was revoked");
+        browser.awaitText("#names", "node2 (no longer a member)");
         assertThat(network.weft(1, "name")).doesNotContain("forged");
     }
 }

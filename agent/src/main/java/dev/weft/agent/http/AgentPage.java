@@ -27,6 +27,7 @@ public final class AgentPage {
             "map.js",
             "members.js",
             "moments.js",
+            "names.js",
             "overview.js",
             "parts.js",
             "past.js",

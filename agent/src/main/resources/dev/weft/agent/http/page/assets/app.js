@@ -11,6 +11,7 @@ import { laggards } from './laggards.js';
 import { follow } from './live.js';
 import * as map from './map.js';
 import { MemberTable } from './members.js';
+import * as names from './names.js';
 import { Overview } from './overview.js';
 import { Past } from './past.js';
 import { moveTo, place } from './place.js';
@@ -48,6 +49,7 @@ const tabs = new Tabs({
   phones: { title: 'Phones', mount: guestsView.mount },
   tags: { title: 'Tags', mount: mountTags },
   routes: { title: 'Routes', mount: routes.mount },
+  names: { title: 'Names', mount: names.mount },
   rules: { title: 'Rules', mount: rulesView.mount },
   activity: { title: 'Activity', mount: activity.mount },
 }, { open: explain });

@@ -1,11 +1,10 @@
-// The view of routes, exits and given names. What waits for an owner stands first.
+// The view of routes and exits. What waits for an owner stands first.
 
 import { el } from './dom.js';
-import { items, textField } from './fields.js';
 import { read } from './live.js';
 import { action, heading, locked, notes, redraw, table } from './parts.js';
-import { openSheet, paragraph } from './sheet.js';
-import { mirrored, review, reviewAtOnce } from './signing.js';
+import { paragraph } from './sheet.js';
+import { mirrored, reviewAtOnce } from './signing.js';
 import * as words from './words.js';
 
 /** What an approved offer means for this machine. */
@@ -40,17 +39,6 @@ function state(route, members) {
 
 const approve = (route) => reviewAtOnce(`Approve ${subject(route)}`, 'Approve', mirrored('POST', '/v1/routes/approve', request(route)));
 const withdraw = (route) => reviewAtOnce(`Withdraw ${subject(route)}`, 'Withdraw', mirrored('POST', '/v1/routes/remove', request(route)));
-const removeName = ({ name }) => reviewAtOnce(`Remove the name ${name}.weft`, 'Remove', mirrored('DELETE', `/v1/names/${encodeURIComponent(name)}`));
-
-function nameHost() {
-  openSheet('Name a host',
-    textField('name', 'Name', 'It becomes NAME.weft on every machine.', { required: true }),
-    textField('addresses', 'Address', 'Such as 192.168.1.20. An IPv6 address may follow.', { required: true }),
-  ).offer('Preview', (values) => {
-    const name = values.name.trim();
-    return review(`Name a host ${name}`, 'Give the name', mirrored('POST', '/v1/names', { name, addresses: items(values.addresses) }));
-  });
-}
 
 function offers(waiting) {
   return waiting.length === 0 ? [] : [
@@ -67,25 +55,16 @@ function approved(routes, members) {
       action('owner', 'Withdraw', subject(route), () => withdraw(route), 'quiet refused')]));
 }
 
-function hosts(names) {
-  return names.length === 0 ? el('p', 'empty', 'No host has been given a name.')
-    : table(['Name', 'Address', 'Given by', ''], names.map((host) => [`${host.name}.weft`, host.addresses.join(', '), host.givenBy.name,
-      action('owner', 'Remove', `the name ${host.name}`, () => removeName(host), 'quiet refused')]));
-}
-
 export function mount(root) {
-  const [waitingBox, routesBox, namesBox] = ['waiting', 'routes', 'names'].map((id) => Object.assign(el('div'), { id }));
+  const [waitingBox, routesBox] = ['waiting', 'routes'].map((id) => Object.assign(el('div'), { id }));
   root.append(waitingBox,
     el('section', 'part', heading('Routes and exits', 'The networks behind members, and the members through which others can reach the internet.'), routesBox,
-      paragraph("A machine makes its own offers. There, run 'sudo weft route add 192.168.1.0/24' or 'sudo weft exit offer', and the offer appears here.", 'soft')),
-    el('section', 'part', heading('Names', 'For hosts that run no agent, such as a printer behind a router.',
-      action('owner', 'Name a host', '', nameHost), locked('owner', 'Name a host')), namesBox));
+      paragraph("A machine makes its own offers. There, run 'sudo weft route add 192.168.1.0/24' or 'sudo weft exit offer', and the offer appears here.", 'soft')));
   return async ({ members }) => {
-    const [{ routes, notes: remarks }, { names, tooOld }] = await Promise.all([read('/v1/routes'), read('/v1/names')]);
+    const { routes, notes: remarks } = await read('/v1/routes');
     const waiting = routes.filter((route) => !route.approvedBy);
     const rest = routes.filter((route) => route.approvedBy);
     redraw(waitingBox, waiting, () => offers(waiting));
     redraw(routesBox, [rest, remarks, rest.map((route) => state(route, members).textContent)], () => [approved(rest, members), ...notes(remarks)]);
-    redraw(namesBox, [names, tooOld], () => [hosts(names), ...notes(names.length > 0 && tooOld ? [tooOld] : [])]);
   };
 }
