@@ -18,6 +18,9 @@ weft_host_settings: {}
 weft_routes: []
 weft_offers_exit: false
 weft_exit: ""
+weft_domain: ""
+weft_aliases: {}
+weft_dns: {}
 weft_rules_file: ""
 weft_rules_if_version: ""
 weft_rules_if_nobody_gains: false

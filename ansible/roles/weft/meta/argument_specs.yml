@@ -95,6 +95,22 @@ argument_specs:
         type: str
         default: ""
         description: The member that this host uses as its exit, or none. If it is empty, the host's choice is left alone.
+      weft_domain:
+        type: str
+        default: ""
+        description: >-
+          The network's own domain, or none. If it is empty, the domain is left alone. weft_founder signs it, and must be an owner. A
+          host uses a public domain only if acceptDomains in its settings lists it.
+      weft_aliases:
+        type: dict
+        default: {}
+        description: Maps each alias to the name of a member, or to an empty value to remove it. Other aliases are left alone.
+      weft_dns:
+        type: dict
+        default: {}
+        description: >-
+          Maps each domain, or "." for all, to its DNS servers, which are members or addresses, or to an empty list to remove them.
+          Other domains are left alone.
       weft_rules_file:
         type: str
         default: ""

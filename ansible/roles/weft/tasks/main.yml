@@ -13,7 +13,14 @@
 - name: Bring the host to its state
   ansible.builtin.include_tasks: "{{ weft_state }}.yml"
 
-# Once, and after the last host of the last batch, because rules can name only those that have joined.
+# Once, and after the last host of the last batch, because aliases and rules can name only those that have joined.
+- name: Bring the names to their state
+  ansible.builtin.include_tasks: names.yml
+  when:
+    - "[weft_domain, weft_aliases, weft_dns] is any"
+    - inventory_hostname == ansible_play_hosts | last
+    - not ansible_check_mode or weft_have_all_joined | bool
+
 - name: Bring the rules to their state
   ansible.builtin.include_tasks: rules.yml
   when:
