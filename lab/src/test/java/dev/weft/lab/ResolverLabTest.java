@@ -25,6 +25,10 @@ class ResolverLabTest {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final String DIG = "dig +tries=1 -p 61053 @node2.weft ";
 
+    /** The machine's own ~/.ssh is not part of the lab. */
+    private static final String SSH =
+            "ssh -i /etc/ssh/ann -o IdentityAgent=none -o UserKnownHostsFile=/dev/null -o BatchMode=yes ";
+
     /** Where {@code ./run test --all} unpacks the Debian packages, without installing them. */
     private static final Path SSHD = Path.of("../target/sshd").toAbsolutePath().normalize();
 
@@ -110,19 +114,17 @@ class ResolverLabTest {
         serve(22, "ssh_host_ed25519_key");
         serve(2201, "next");
         serve(2202, "other");
-        // The machine's own ~/.ssh is not part of the lab.
-        String options = "ssh -i /etc/ssh/ann -o IdentityAgent=none -o UserKnownHostsFile=/dev/null -o BatchMode=yes ";
-        String ssh = example("ssh").replace("ssh ", options);
+        String ssh = example("ssh").replace("ssh ", SSH);
 
         await("the first connection", () -> attempt(1, ssh).exitCode() == 0);
         for (int port : List.of(2201, 2202)) {
-            String wrong = ssh.replace(options, options + "-o HostKeyAlias=node2.weft -p " + port + " ");
+            String wrong = ssh.replace(SSH, SSH + "-o HostKeyAlias=node2.weft -p " + port + " ");
             await("the key at " + port, () -> output(1, wrong).contains("HOST IDENTIFICATION HAS CHANGED"));
             assertThat(attempt(1, wrong).exitCode()).isNotZero();
         }
         run(1, "printf 'Host box\\n HostName node2.weft\\nHost *\\nInclude /etc/ssh/ssh_config\\n' >/etc/ssh/ann.conf");
         for (String name : List.of("box", "Node2.WEFT")) {
-            run(1, ssh.replace(options, options + "-F /etc/ssh/ann.conf ").replace("node2.weft", name));
+            run(1, ssh.replace(SSH, SSH + "-F /etc/ssh/ann.conf ").replace("node2.weft", name));
         }
         assertThat(run(1, "ssh -G -T -o HostName=other.example node2.weft")).doesNotContain("weft_known_hosts");
         assertThat(run(1, "ssh -G -T other.example")).doesNotContain("weft");
@@ -130,19 +132,52 @@ class ResolverLabTest {
         run(2, "cp /etc/ssh/next.pub /etc/ssh/ssh_host_ed25519_key.pub");
         await(
                 "a new key counts",
-                () -> attempt(1, ssh.replace(options, options + "-p 2201 ")).exitCode() == 0);
+                () -> attempt(1, ssh.replace(SSH, SSH + "-p 2201 ")).exitCode() == 0);
         assertThat(output(1, ssh)).contains("Host key verification failed");
     }
 
     @Test
     @Order(5)
+    void aliasAndOwnDomainWorkWhereRootAgrees() throws IOException {
+        Prerequisite.require(Files.exists(SSHD), "an SSH server");
+        String ssh = SSH + "-o StrictHostKeyChecking=yes -p 2201 ann@%s true";
+        run(1, example("weft name add photos").replace("server", "node2") + example("weft domain set"));
+
+        await("the alias", () -> attempt(1, ssh.formatted("photos.weft")).exitCode() == 0);
+        String consent = "acceptDomains = [\"home.example.org\"]";
+        await("the remedy", () -> output(1, "weft status").replaceAll("\\s+", " ").contains(consent));
+        assertThat(run(1, "cat /etc/hosts")).doesNotContain("example.org");
+        await("health", () -> attempt(1, "curl -sf http://127.0.0.1:51822/v1/health").exitCode() == 0);
+
+        Files.writeString(lab.folder().node("node1").config().resolve("weft.toml"), consent + "\nshortNames = [\"photos\"]\n");
+        lab.end(List.of(1), false);
+        lab.start(List.of(1));
+        for (String name : List.of("node2.home.example.org", "Photos.Home.example.org")) {
+            await(name, () -> attempt(1, ssh.formatted(name)).exitCode() == 0);
+        }
+        String ipv4 = mesh.addresses(2).get(0);
+        assertThat(run(1, "getent ahostsv4 photos.home.example.org")).startsWith(ipv4);
+        assertThat(run(1, "getent ahostsv4 photos")).startsWith(ipv4);
+        assertThat(run(1, "getent hosts " + ipv4)).containsPattern("^\\S+ +node2.weft");
+        assertThat(output(1, SSH + "ann@photos.home.example.org true")).contains("HOST IDENTIFICATION HAS CHANGED");
+        assertThat(run(1, "ssh -G -T other.home.example.org")).doesNotContain("weft");
+        assertThat(run(2, "cat /etc/hosts")).contains("photos.weft").doesNotContain("example.org");
+        await("its resolver", () -> output(1, DIG + "+short a.photos.home.example.org").equals(ipv4));
+
+        run(1, "weft domain set home.internal");
+        await("another domain", () -> attempt(1, ssh.formatted("photos.home.internal")).exitCode() == 0);
+        assertThat(run(1, "cat /etc/hosts /etc/ssh/weft_config")).doesNotContain("example.org");
+    }
+
+    @Test
+    @Order(6)
     void namesOutliveTheAgentUntilDown() {
         lab.end(List.of(1), true);
         assertThat(run(1, "getent ahostsv4 node2.weft"))
                 .startsWith(mesh.addresses(2).get(0));
 
         run(1, "weft down");
-        assertThat(output(1, "cat /etc/hosts /etc/ssh/weft_known_hosts")).doesNotContain("node2");
+        assertThat(output(1, "cat /etc/hosts /etc/ssh/weft_*")).doesNotContain("node2");
     }
 
     private static void serve(int port, String key) {
