@@ -8,6 +8,7 @@ import java.net.Inet4Address;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Whom the resolver answers, and from which zone. The zone is built only if somebody asks before the next change. */
@@ -15,10 +16,35 @@ final class Directory {
     private final Snapshot snapshot;
     private final NameDuties duties;
     private final List<IpPrefix> containers;
+    private final OtherDomains others;
     private @Nullable Zone zone;
 
+    /** Deals with the names outside {@code .weft}. */
+    interface OtherDomains {
+        /** @param name its labels, in lower case */
+        Handling handling(InetAddress source, List<String> name);
+
+        /** May block; empty if no server responds. */
+        Optional<byte[]> ask(Handling handling, byte[] query, boolean isTcp);
+    }
+
+    /** Passes every query from these sources on to the same servers. */
+    record PassingOn(List<IpPrefix> sources, Upstream upstream) implements OtherDomains {
+        @Override
+        public Handling handling(InetAddress source, List<String> name) {
+            boolean isServed = sources.stream().anyMatch(range -> range.contains(source));
+            return Handling.of(isServed ? Handling.Action.ASK_SYSTEM : Handling.Action.REFUSE);
+        }
+
+        @Override
+        public Optional<byte[]> ask(Handling handling, byte[] query, boolean isTcp) {
+            return upstream.ask(query, isTcp);
+        }
+    }
+
     /** @param containers the ranges of this machine's containers */
-    Directory(Snapshot snapshot, NameDuties duties, List<IpPrefix> containers) {
+    Directory(Snapshot snapshot, NameDuties duties, List<IpPrefix> containers, OtherDomains others) {
+        this.others = others;
         this.snapshot = snapshot;
         this.duties = duties;
         this.containers = containers;
@@ -34,6 +60,10 @@ final class Directory {
 
     boolean forwardsFor(InetAddress source) {
         return duties.forwardsFor().stream().anyMatch(range -> range.contains(source));
+    }
+
+    OtherDomains others() {
+        return others;
     }
 
     synchronized Zone zone() {

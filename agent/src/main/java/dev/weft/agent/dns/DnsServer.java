@@ -39,17 +39,20 @@ final class DnsServer implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DnsServer.class);
 
-    private final Upstream upstream;
     private final Clock clock;
     private final Workers workers = new Workers();
+
+    // Queries that wait for a dead server of the network must not take the threads of the others.
+    private final Workers withFallBack = new Workers();
+    private final Workers withoutFallBack = new Workers();
+
     private final Map<InetSocketAddress, List<Closeable>> open = new HashMap<>();
     private final Map<InetSocketAddress, String> failures = new ConcurrentHashMap<>();
     private @Nullable Selector selector;
     private volatile @Nullable Directory directory;
     private boolean closed;
 
-    DnsServer(Upstream upstream, Clock clock) {
-        this.upstream = upstream;
+    DnsServer(Clock clock) {
         this.clock = clock;
     }
 
@@ -156,11 +159,18 @@ final class DnsServer implements AutoCloseable {
         reply(query, client.getAddress(), false).ifPresent(reply -> {
             if (!reply.tryUpstream()) {
                 send(udp, reply.bytes(), client);
-            } else if (!workers.start(client.getAddress(), () -> send(udp, forward(query, reply, false), client))) {
+            } else if (!workersFor(reply.handling()).start(client.getAddress(), () -> send(udp, forward(query, reply, false), client))) {
                 // A client repeats a question that gets no answer, but would believe a failure.
                 LOG.debug("too many DNS queries are pending to accept one from {}", client);
             }
         });
+    }
+
+    private Workers workersFor(Handling handling) {
+        if (handling.servers().isEmpty()) {
+            return workers;
+        }
+        return handling.otherwise() == Handling.Action.FAIL ? withoutFallBack : withFallBack;
     }
 
     private static void send(DatagramChannel udp, byte[] message, InetSocketAddress client) {
@@ -208,11 +218,13 @@ final class DnsServer implements AutoCloseable {
         Directory now = directory;
         return now == null || !now.answers(client)
                 ? Optional.empty()
-                : Responder.reply(query, now.zone(), now.forwardsFor(client), isTcp);
+                : Responder.reply(query, now.zone(), name -> now.others().handling(client, name), isTcp);
     }
 
     private byte[] forward(byte[] query, Responder.Reply failure, boolean isTcp) {
-        return upstream.ask(query, isTcp).orElse(failure.bytes());
+        return Optional.ofNullable(directory)
+                .flatMap(now -> now.others().ask(failure.handling(), query, isTcp))
+                .orElse(failure.bytes());
     }
 
     @Override

@@ -10,7 +10,6 @@ import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -22,15 +21,17 @@ final class ExitForwarder implements AutoCloseable {
     static final int MAX_LINKS = 16;
 
     private final DnsServer server;
+    private final Upstream upstream;
     private volatile List<InetAddress> exit = List.of();
 
     ExitForwarder(Clock clock) {
-        server = new DnsServer(new Upstream(() -> exit, NameDuties.DNS_PORT, Underlay.SYSTEM, clock), clock);
+        server = new DnsServer(clock);
+        upstream = new Upstream(() -> exit, NameDuties.DNS_PORT, Underlay.SYSTEM, clock);
     }
 
-    void update(Snapshot snapshot, NameDuties duties, Supplier<List<Link>> interfaces) {
+    void update(Snapshot snapshot, NameDuties duties, List<Link> interfaces) {
         exit = Stream.ofNullable(duties.exit()).toList();
-        List<Link> links = exit.isEmpty() ? List.of() : interfaces.get();
+        List<Link> links = exit.isEmpty() ? List.of() : interfaces;
         List<IpPrefix> own = links.stream()
                 .flatMap(link -> link.addresses().stream())
                 .map(held -> IpPrefix.host(held.address()))
@@ -38,7 +39,7 @@ final class ExitForwarder implements AutoCloseable {
         Stream<InetAddress> loopback =
                 duties.exit() instanceof Inet6Address ? Stream.of(NameDuties.LOOPBACK) : Stream.empty();
         server.serve(
-                new Directory(snapshot, new NameDuties(duties.guests(), own, null), List.of()),
+                new Directory(snapshot, new NameDuties(duties.guests(), own, null), List.of(), new Directory.PassingOn(own, upstream)),
                 Stream.concat(loopback, linkLocalAddresses(links).stream())
                         .map(address -> new InetSocketAddress(address, NameDuties.DNS_PORT))
                         .toList());

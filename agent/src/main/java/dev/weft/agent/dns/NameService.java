@@ -14,12 +14,13 @@ import dev.weft.agent.os.network.ContainerNetworks;
 import dev.weft.agent.os.network.Link;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.naming.DomainName;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,11 +36,14 @@ public final class NameService implements AutoCloseable {
     private final HostsKeeper hosts;
     private final @Nullable MachineNames machine;
     private final HostKeyPublisher hostKey;
-    private final Supplier<Optional<Link>> meshInterface;
-    private final DnsServer server = new DnsServer(Upstream.ofThisMachine(Clock.system()), Clock.system());
+    private final String meshInterface;
+    private final DnsSettings settings;
+    private final Failover failover = new Failover(Clock.system());
+    private final DnsServer server = new DnsServer(Clock.system());
     private final Supplier<List<Link>> links;
     private final ExitForwarder toExit = new ExitForwarder(Clock.system());
     private final Health.Part findings;
+    private List<Finding> aboutServers = List.of();
     private boolean gone;
 
     /**
@@ -51,10 +55,12 @@ public final class NameService implements AutoCloseable {
             HostsKeeper hosts,
             @Nullable MachineNames machine,
             HostKeyPublisher hostKey,
-            Supplier<Optional<Link>> meshInterface,
+            DnsSettings settings,
+            String meshInterface,
             Supplier<List<Link>> links,
             Health health) {
         this.links = links;
+        this.settings = settings;
         this.findings = health.register();
         this.hosts = hosts;
         this.machine = machine;
@@ -73,35 +79,59 @@ public final class NameService implements AutoCloseable {
             machine.knownHosts().update(snapshot);
         }
         try {
-            serve(snapshot, duties, meshInterface.get().orElse(null));
-            toExit.update(snapshot, duties, links);
+            List<Link> all = links.get();
+            serve(snapshot, duties, all);
+            toExit.update(snapshot, duties, all);
         } catch (MachineException e) {
             LOG.debug("cannot read the mesh interface", e);
         }
         findings.set(currentFindings());
     }
 
-    private void serve(Snapshot snapshot, NameDuties duties, @Nullable Link link) {
+    private void serve(Snapshot snapshot, NameDuties duties, List<Link> all) {
+        Link link = all.stream().filter(each -> each.name().equals(meshInterface)).findFirst().orElse(null);
         List<InetAddress> own = snapshot.view().member(snapshot.self()).stream()
                 .<InetAddress>flatMap(self -> Stream.of(self.meshIp4(), self.meshIp6()))
                 .filter(address -> link != null
                         && link.addresses().stream().map(IpPrefix::address).anyMatch(held -> held.equals(address)))
                 .toList();
+        List<IpPrefix> containers = ContainerNetworks.ranges(all);
+        Stream<IpPrefix> addresses = all.stream().flatMap(each -> each.addresses().stream()).map(held -> IpPrefix.host(held.address()));
+        ServerChoice choice = new ServerChoice(snapshot, duties, settings, Stream.concat(addresses, containers.stream()).toList());
+        int index = link == null ? 0 : link.index();
+        Uplink uplink = new Uplink(settings, () -> snapshot, Clock.system());
+        Forwarder forwarder = new Forwarder(choice, failover, index, settings.usesExit(), duties.exit(), uplink, Clock.system());
+        boolean isMember = snapshot.standing() == Snapshot.Standing.MEMBER;
         server.serve(
-                new Directory(snapshot, duties, ContainerNetworks.ranges(links.get())),
+                new Directory(snapshot, duties, containers, forwarder),
                 own.stream()
-                        .filter(address -> snapshot.standing() == Snapshot.Standing.MEMBER)
+                        .filter(address -> isMember)
                         .map(address -> new InetSocketAddress(address, NameDuties.DNS_PORT))
                         .toList());
         String network = snapshot.view().networkName();
         if (machine != null) {
+            // A resolver that cannot listen must not take the machine's DNS with it.
+            List<DomainName> domains = choice.domains().stream()
+                    .filter(domain -> isMember && (settings.isStrict() || server.problem().isEmpty() || (!domain.isRoot() && duties.exit() == null)))
+                    .toList();
             machine.resolved()
                     .update(
-                            link == null || own.isEmpty() || network.isEmpty()
-                                    ? null
-                                    : new ResolvedLink(link.index(), own.get(0), network, false),
-                            duties.exit());
+                            own.isEmpty() || network.isEmpty() ? null : new ResolvedLink(index, own.get(0), network, false, domains),
+                            duties.exit(),
+                            settings.isStrict());
         }
+        aboutServers = List.of(
+                Code.DNS_SERVER_FAILING.found(failover.review(choice)),
+                Code.DNS_SERVERS_UNUSED.found(whyUnused(choice.forwardedDomains())));
+    }
+
+    private String whyUnused(List<DomainName> domains) {
+        if (domains.isEmpty() || (machine != null && machine.resolved().isAvailable())) {
+            return "";
+        }
+        return (machine == null ? "hostsFile is \"off\"" : "systemd-resolved does not run")
+                + ", so Weft cannot send this machine's queries to the network's DNS servers for "
+                + domains.stream().map(domain -> "'" + domain + "'").collect(Collectors.joining(", "));
     }
 
     /** Why the names are not in the hosts file, and the remedy; empty if they are there or are disabled. */
@@ -115,6 +145,8 @@ public final class NameService implements AutoCloseable {
                 Code.RESOLVER_PORT_TAKEN.found(server.problem()),
                 Code.RESOLVER_PORT_TAKEN.found(toExit.problem()),
                 Code.SSH_KEY_UNUSABLE.found(hostKey.problem())));
+        found.add(hosts.unaccepted());
+        found.addAll(aboutServers);
         if (machine != null) {
             found.add(Code.RESOLVER_UNREGISTERED.found(machine.resolved().problem()));
             found.add(Code.DNS_OVER_TLS_SUSPENDED.found(machine.resolved().lostTls()));
@@ -127,16 +159,19 @@ public final class NameService implements AutoCloseable {
     public synchronized void remove(Snapshot snapshot) {
         gone = true;
         if (machine != null) {
-            machine.resolved().update(null, null);
+            machine.resolved().update(null, null, false);
             machine.knownHosts().remove(snapshot.view().network());
         }
         hosts.remove(snapshot);
         close();
     }
 
-    /** Stops the resolver, and leaves the files as they are. */
+    /** Stops the resolver, and leaves the hosts file and the host keys as they are. */
     @Override
     public void close() {
+        if (machine != null) {
+            machine.resolved().stop();
+        }
         server.close();
         toExit.close();
     }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import org.xbill.DNS.AAAARecord;
 import org.xbill.DNS.ARecord;
 import org.xbill.DNS.DClass;
@@ -51,14 +52,18 @@ final class Responder {
     /**
      * The response to a question.
      *
-     * @param bytes the message
-     * @param tryUpstream whether the machine's own resolvers should answer, and the message is only for their failure
+     * @param bytes the message; if the query is to be forwarded, only for the case that no server responds
      */
     @SuppressWarnings("ArrayRecordComponent") // only passed on
-    record Reply(byte[] bytes, boolean tryUpstream) {}
+    record Reply(byte[] bytes, Handling handling) {
+        boolean tryUpstream() {
+            return handling.isForwarded();
+        }
+    }
 
     private final Zone zone;
     private final Message response;
+    private Handling handling = Handling.of(Handling.Action.ANSWER_FROM_ZONE);
 
     private Responder(Zone zone, Header asked, boolean mayForward) {
         this.zone = zone;
@@ -77,7 +82,7 @@ final class Responder {
     }
 
     /** Empty if the message is not a query: answering a response could start an endless exchange. */
-    static Optional<Reply> reply(byte[] bytes, Zone zone, boolean mayForward, boolean isTcp) {
+    static Optional<Reply> reply(byte[] bytes, Zone zone, Function<List<String>, Handling> others, boolean isTcp) {
         Header header;
         try {
             header = new Header(bytes);
@@ -87,7 +92,7 @@ final class Responder {
         if (header.getFlag(Flags.QR)) {
             return Optional.empty();
         }
-        Responder responder = new Responder(zone, header, mayForward);
+        Responder responder = new Responder(zone, header, others.apply(List.of()).isForwarded());
         int maxBytes = PLAIN_UDP_BYTES;
         int code;
         try {
@@ -96,7 +101,7 @@ final class Responder {
             if (options != null) {
                 maxBytes = Math.max(PLAIN_UDP_BYTES, Math.min(MAX_UDP_BYTES, options.getPayloadSize()));
             }
-            code = responder.answer(query, mayForward);
+            code = responder.answer(query, others);
             if (options != null) {
                 // Without its DO bit back, a client concludes that this server cannot pass on signatures (RFC 3225).
                 int flags = options.getFlags() & ExtendedFlags.DO;
@@ -107,7 +112,7 @@ final class Responder {
         }
         responder.response.getHeader().setRcode(code & 0xF);
         return Optional.of(
-                new Reply(responder.response.toWire(isTcp ? Message.MAXLENGTH : maxBytes), code == Rcode.SERVFAIL));
+                new Reply(responder.response.toWire(isTcp ? Message.MAXLENGTH : maxBytes), responder.handling));
     }
 
     /** Whether the response is one after which the C library asks its next server. */
@@ -120,8 +125,12 @@ final class Responder {
         }
     }
 
+    static boolean isRefusal(byte[] response) throws IOException {
+        return new Header(response).getRcode() == Rcode.REFUSED;
+    }
+
     /** Returns the response code, which is SERVFAIL for a question to pass on. */
-    private int answer(Message query, boolean mayForward) {
+    private int answer(Message query, Function<List<String>, Handling> others) {
         if (query.getHeader().getOpcode() != Opcode.QUERY) {
             return Rcode.NOTIMP;
         }
@@ -137,29 +146,39 @@ final class Responder {
             return Rcode.REFUSED;
         }
         if (question.getName().subdomain(ORIGIN)) {
-            return answerName(question);
+            return answerName(question, ORIGIN);
         }
-        return addressIn(question.getName())
-                .filter(zone::covers)
-                .map(address -> answerAddress(question, address))
-                .orElse(mayForward ? Rcode.SERVFAIL : Rcode.REFUSED);
+        Optional<InetAddress> address = addressIn(question.getName()).filter(zone::covers);
+        if (address.isPresent()) {
+            return answerAddress(question, address.get());
+        }
+        handling = others.apply(labelsBelow(Name.root, question.getName()));
+        if (handling.otherwise() == Handling.Action.ANSWER_FROM_ZONE) {
+            return answerName(question, Name.fromConstantString(zone.domain().orElseThrow() + "."));
+        }
+        return handling.isForwarded() ? Rcode.SERVFAIL : Rcode.REFUSED;
     }
 
-    private int answerName(Record question) {
-        Name name = question.getName();
+    private static List<String> labelsBelow(Name apex, Name name) {
         List<String> labels = new ArrayList<>();
-        for (int i = 0; i < name.labels() - ORIGIN.labels(); i++) {
+        for (int i = 0; i < name.labels() - apex.labels(); i++) {
             labels.add(name.getLabelString(i).toLowerCase(Locale.ROOT));
         }
+        return labels;
+    }
+
+    private int answerName(Record question, Name apex) {
+        Name name = question.getName();
+        List<String> labels = labelsBelow(apex, name);
         Optional<List<Zone.Target>> found = zone.find(labels);
         List<Record> records = new ArrayList<>();
         if (labels.isEmpty()) {
-            records.add(authority(ORIGIN));
+            records.add(authority(apex));
         }
         for (Zone.Target target :
                 found.orElse(List.of()).stream().limit(MAX_TARGETS).toList()) {
             if (target.port() != 0) {
-                records.add(new SRVRecord(name, DClass.IN, TTL_SECONDS, 0, 1, target.port(), nameOf(target.host())));
+                records.add(new SRVRecord(name, DClass.IN, TTL_SECONDS, 0, 1, target.port(), nameOf(target.host(), apex)));
             }
             for (InetAddress address : target.host().addresses()) {
                 records.add(
@@ -168,14 +187,14 @@ final class Responder {
                                 : new AAAARecord(name, DClass.IN, TTL_SECONDS, address));
             }
         }
-        addAnswers(question, records, ORIGIN);
+        addAnswers(question, records, apex);
         return found.isPresent() ? Rcode.NOERROR : Rcode.NXDOMAIN;
     }
 
     private int answerAddress(Record question, InetAddress address) {
         Name name = question.getName();
         List<Record> records = zone.hostAt(address).stream()
-                .<Record>map(host -> new PTRRecord(name, DClass.IN, TTL_SECONDS, nameOf(host)))
+                .<Record>map(host -> new PTRRecord(name, DClass.IN, TTL_SECONDS, nameOf(host, ORIGIN)))
                 .toList();
         addAnswers(question, records, new Name(name, 1));
         return records.isEmpty() ? Rcode.NXDOMAIN : Rcode.NOERROR;
@@ -199,8 +218,8 @@ final class Responder {
         return new SOARecord(apex, DClass.IN, ttl, ORIGIN, ORIGIN, 1, ttl, ttl, ttl, ttl);
     }
 
-    private static Name nameOf(NamedHost host) {
-        return Name.fromConstantString(host.name() + "." + ORIGIN);
+    private static Name nameOf(NamedHost host, Name apex) {
+        return Name.fromConstantString(host.name() + "." + apex);
     }
 
     private static Optional<InetAddress> addressIn(Name name) {

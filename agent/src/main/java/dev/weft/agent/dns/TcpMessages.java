@@ -12,11 +12,14 @@ final class TcpMessages {
     private TcpMessages() {}
 
     static void write(Socket socket, byte[] message) throws IOException {
-        socket.getOutputStream()
-                .write(ByteBuffer.allocate(Short.BYTES + message.length)
-                        .putShort((short) message.length)
-                        .put(message)
-                        .array());
+        socket.getOutputStream().write(framed(message));
+    }
+
+    static byte[] framed(byte[] message) {
+        return ByteBuffer.allocate(Short.BYTES + message.length)
+                .putShort((short) message.length)
+                .put(message)
+                .array();
     }
 
     /** @param withinMillis for the whole message, so that sending it byte by byte does not gain time */

@@ -1,9 +1,11 @@
 package dev.weft.agent.dns;
 
+import dev.weft.agent.hosts.NameDuties;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.UnderlayUser;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.naming.DomainName;
 import dev.weft.controlplane.routing.LostAddresses;
 import dev.weft.controlplane.underlay.Underlay;
 import java.io.IOException;
@@ -14,20 +16,22 @@ import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.nio.channels.DatagramChannel;
 import java.nio.file.Path;
-import java.util.function.BooleanSupplier;
+import java.util.List;
+import java.util.Locale;
 import java.util.function.Supplier;
 
 /**
- * The machine's own connection, for the names and sockets that the agent needs to find its exit again. Nothing that the
- * agent does for others may take this way.
+ * The machine's own connection, for the names and sockets that the agent needs to find its exit or the network's DNS
+ * servers again. Nothing that the agent does for others may bypass an exit this way.
  */
 public final class Uplink implements Underlay {
-    private final BooleanSupplier usesExit;
+    private final DnsSettings settings;
+    private final Supplier<Snapshot> snapshot;
     private final UplinkResolver resolver;
 
-    /** @param usesExit whether an exit is chosen, working or not */
-    public Uplink(BooleanSupplier usesExit, Supplier<Snapshot> snapshot, Clock clock) {
-        this.usesExit = usesExit;
+    public Uplink(DnsSettings settings, Supplier<Snapshot> snapshot, Clock clock) {
+        this.settings = settings;
+        this.snapshot = snapshot;
         this.resolver = new UplinkResolver(
                 new ResolverFiles(Path.of("/")),
                 address -> !isOwn(address) && !isInMesh(address, snapshot.get()),
@@ -38,17 +42,33 @@ public final class Uplink implements Underlay {
 
     @Override
     public InetAddress[] resolve(String host) throws UnknownHostException {
-        if (!usesExit.getAsBoolean()) {
+        boolean usesExit = settings.usesExit().getAsBoolean();
+        if (!usesExit && !isRedirected(host)) {
             return SYSTEM.resolve(host);
         }
         try {
             return resolver.resolve(host).toArray(InetAddress[]::new);
         } catch (NoNameServerException e) {
+            if (!usesExit) {
+                throw new NoNameServerException("no name server of this machine's own network gives an answer; check"
+                        + " its connection, or put the name into /etc/hosts");
+            }
             throw UnderlayUser.id() != UnderlayUser.NONE
                     ? e
                     : new NoNameServerException("an agent that runs as root can ask beside its exit only with the"
                             + " capability CAP_SETUID and the user id 65535; grant these, or run it as another user");
         }
+    }
+
+    /** Whether the system's resolver would ask the network about a name that the world outside may know. */
+    boolean isRedirected(String host) {
+        if (settings.consent().listed().isEmpty()) {
+            return false;
+        }
+        List<String> name = List.of(host.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "").split("\\.", -1));
+        List<DomainName> domains = new ServerChoice(snapshot.get(), NameDuties.NONE, settings, List.of())
+                .domains().stream().filter(domain -> ServerChoice.covers(domain, name)).toList();
+        return !domains.isEmpty() && domains.stream().noneMatch(DomainName::isPrivate);
     }
 
     /** Exempt even while no exit is chosen, so that a connection survives the choice of one. */
@@ -77,7 +97,7 @@ public final class Uplink implements Underlay {
     }
 
     /** The machine's own network may lie in the mesh's range, so only the members' addresses count. */
-    private static boolean isInMesh(InetAddress address, Snapshot snapshot) {
+    static boolean isInMesh(InetAddress address, Snapshot snapshot) {
         View view = snapshot.view();
         return view.members().stream()
                 .anyMatch(member -> address.equals(member.meshIp6())

@@ -8,7 +8,6 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -22,9 +21,9 @@ final class Upstream {
     static final int WAIT_MILLIS = 2_000;
 
     static final int PORT = 53;
+    static final int MAX_UDP_BYTES = 4_096;
 
     private static final int HEADER_BYTES = 12;
-    private static final int MAX_UDP_BYTES = 4_096;
     private static final int MAX_TCP_BYTES = 65_535;
     private static final Logger LOG = LoggerFactory.getLogger(Upstream.class);
 
@@ -40,11 +39,6 @@ final class Upstream {
         this.clock = clock;
     }
 
-    /** Uses ordinary sockets, so that a root agent's exit also confines the questions that it passes on. */
-    static Upstream ofThisMachine(Clock clock) {
-        return new Upstream(() -> ResolverFiles.serversIn(Path.of("/etc/resolv.conf")), PORT, Underlay.SYSTEM, clock);
-    }
-
     /**
      * Asks the servers in turn, by the client's own transport. If all fail or refuse, the last such response is
      * returned, since it may give the reason; empty if none responds.
@@ -54,12 +48,9 @@ final class Upstream {
         for (InetAddress address : servers.get()) {
             InetSocketAddress server = new InetSocketAddress(address, port);
             try {
-                byte[] answer = isTcp ? askByTcp(server, query) : askByUdp(server, query);
-                if (answer.length >= HEADER_BYTES && Arrays.equals(answer, 0, Short.BYTES, query, 0, Short.BYTES)) {
-                    last = Optional.of(answer);
-                    if (!Responder.isServerFailure(answer)) {
-                        break;
-                    }
+                last = Optional.of(exchange(server, query, isTcp, WAIT_MILLIS));
+                if (!Responder.isServerFailure(last.get())) {
+                    break;
                 }
             } catch (IOException e) {
                 LOG.debug("the resolver at {} does not answer: {}", server, e.getMessage());
@@ -68,11 +59,22 @@ final class Upstream {
         return last;
     }
 
+    byte[] exchange(InetSocketAddress server, byte[] query, boolean isTcp, int waitMillis) throws IOException {
+        return checked(query, isTcp ? askByTcp(server, query, waitMillis) : askByUdp(server, query, waitMillis));
+    }
+
+    static byte[] checked(byte[] query, byte[] answer) throws IOException {
+        if (answer.length < HEADER_BYTES || !Arrays.equals(answer, 0, Short.BYTES, query, 0, Short.BYTES)) {
+            throw new IOException("the response does not match the query");
+        }
+        return answer;
+    }
+
     /** A new socket has a random port, and receives only from the server. */
-    private byte[] askByUdp(InetSocketAddress server, byte[] query) throws IOException {
+    private byte[] askByUdp(InetSocketAddress server, byte[] query, int waitMillis) throws IOException {
         try (DatagramSocket socket = sockets.udpChannel().socket()) {
             socket.connect(server);
-            socket.setSoTimeout(WAIT_MILLIS);
+            socket.setSoTimeout(waitMillis);
             socket.send(new DatagramPacket(query, query.length));
             DatagramPacket answer = new DatagramPacket(new byte[MAX_UDP_BYTES], MAX_UDP_BYTES);
             socket.receive(answer);
@@ -80,11 +82,11 @@ final class Upstream {
         }
     }
 
-    private byte[] askByTcp(InetSocketAddress server, byte[] query) throws IOException {
+    private byte[] askByTcp(InetSocketAddress server, byte[] query, int waitMillis) throws IOException {
         try (Socket socket = sockets.tcpSocket()) {
-            socket.connect(server, WAIT_MILLIS);
+            socket.connect(server, waitMillis);
             TcpMessages.write(socket, query);
-            return TcpMessages.read(socket, MAX_TCP_BYTES, WAIT_MILLIS, clock);
+            return TcpMessages.read(socket, MAX_TCP_BYTES, waitMillis, clock);
         }
     }
 }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,7 @@ public final class ResolvedKeeper {
     private static final Logger LOG = LoggerFactory.getLogger(ResolvedKeeper.class);
 
     private final Path file;
+    private final Path stoppedFile;
     private final BooleanSupplier isResolvedRunning;
     private final ResolvedBus bus;
     private final Clock clock;
@@ -34,12 +36,16 @@ public final class ResolvedKeeper {
     private @Nullable InetAddress wantedExit;
     private long nextMillis;
     private int tries;
+    private @Nullable ResolvedLink whenStopped;
+    private boolean isStopped;
+    private volatile boolean isSilent;
     private volatile String problem = "";
-    private volatile boolean losesTls;
+    private volatile String lostTls = "";
 
     /** @param file where to leave the wish */
     ResolvedKeeper(Path file, BooleanSupplier isResolvedRunning, CommandRunner runner, Clock clock) {
         this.file = file;
+        this.stoppedFile = file.resolveSibling(ResolvedLink.STOPPED_FILE);
         this.isResolvedRunning = isResolvedRunning;
         this.bus = new ResolvedBus(runner);
         this.clock = clock;
@@ -50,13 +56,20 @@ public final class ResolvedKeeper {
      *
      * @param link leads to this machine's own resolver; null while there is no interface
      * @param exit the mesh address of the exit in use, if there is one
+     * @param isStrict whether the registration should stay as it is when the agent ends
      */
-    public void update(@Nullable ResolvedLink link, @Nullable InetAddress exit) {
+    public synchronized void update(@Nullable ResolvedLink link, @Nullable InetAddress exit, boolean isStrict) {
+        if (isStopped) {
+            return;
+        }
         try {
             if (link == null || !isResolvedRunning.getAsBoolean()) {
                 wanted = null;
-                losesTls = false;
+                lostTls = "";
                 problem = "";
+                if (whenStopped != null) {
+                    prepareStop(null);
+                }
                 Files.deleteIfExists(file);
                 return;
             }
@@ -64,22 +77,29 @@ public final class ResolvedKeeper {
                 wanted = link;
                 wantedExit = exit;
                 tries = 0;
-                check(link, exit);
+                check(link, exit, isStrict);
             } else if (clock.monotonicMillis() >= nextMillis) {
-                check(link, exit);
+                check(link, exit, isStrict);
             }
         } catch (IOException e) {
             warn("cannot change " + file + ": " + e.getMessage());
         } catch (MachineException e) {
             // It was stopped, or has not noticed the interface yet.
+            isSilent = tries > 1;
             LOG.debug("systemd-resolved does not answer: {}", e.getMessage());
         }
     }
 
-    private void check(ResolvedLink own, @Nullable InetAddress exit) throws IOException {
+    private void check(ResolvedLink own, @Nullable InetAddress exit, boolean isStrict) throws IOException {
         tries++;
         nextMillis = clock.monotonicMillis() + (tries <= MAX_QUICK_TRIES ? RETRY_MILLIS : RECHECK_MILLIS);
-        ResolvedLink link = choose(own, exit);
+        isSilent = false;
+        ResolvedLink withoutAgent = withoutAgent(own, exit);
+        // An interface has one server for all its domains, so only the agent can tell them apart.
+        ResolvedLink link = own.domains().isEmpty()
+                ? withoutAgent
+                : new ResolvedLink(own.index(), own.server(), own.network(), withoutAgent.usesExit(), own.domains());
+        prepareStop(isStrict || link.equals(withoutAgent) ? null : withoutAgent);
         if (link.isRegistered(bus)) {
             tries = 0;
             problem = "";
@@ -94,23 +114,56 @@ public final class ResolvedKeeper {
         link.write(file);
     }
 
-    /** The exit's resolver gets all questions, unless they can go on to the machine's own servers by TLS. */
-    private ResolvedLink choose(ResolvedLink own, @Nullable InetAddress exit) {
-        if (exit == null) {
-            losesTls = false;
+    /**
+     * The exit's resolver gets all questions, unless they can go on to the machine's own servers by TLS. Without an
+     * exit, single domains stay registered, so that their names are not revealed to the LAN.
+     */
+    private ResolvedLink withoutAgent(ResolvedLink own, @Nullable InetAddress exit) {
+        lostTls = "";
+        if (exit == null && !own.getsEverything()) {
             return own;
         }
         ResolvedSecurity security = ResolvedSecurity.read(bus, own.index());
-        losesTls = security.usesTls() && !security.keepsTlsThroughExit();
-        return security.keepsTlsThroughExit() ? own : new ResolvedLink(own.index(), exit, own.network(), true);
+        if (security.usesTls() && (own.getsEverything() || !security.keepsTlsThroughExit())) {
+            lostTls = "systemd-resolved is set to use DNS over TLS, but asks "
+                    + (own.getsEverything()
+                            ? "the network's DNS servers without it"
+                            : "the exit's resolver without it, so the exit can read the questions");
+        }
+        return exit == null || security.keepsTlsThroughExit()
+                ? own.withoutRoot()
+                : new ResolvedLink(own.index(), exit, own.network(), true, List.of());
     }
 
-    /** What the exit in use does to DNS over TLS; empty if that goes on working, or is not used. */
+    private void prepareStop(@Nullable ResolvedLink link) throws IOException {
+        if (link == null) {
+            Files.deleteIfExists(stoppedFile);
+        } else if (!link.equals(whenStopped)) {
+            link.write(stoppedFile);
+        }
+        whenStopped = link;
+    }
+
+    /** Asks for a registration that works without the agent; later updates are ignored. */
+    public synchronized void stop() {
+        isStopped = true;
+        try {
+            if (whenStopped != null) {
+                whenStopped.write(file);
+            }
+        } catch (IOException e) {
+            warn("cannot change " + file + ": " + e.getMessage());
+        }
+    }
+
+    /** Whether systemd-resolved runs. Its socket stays when it is stopped. */
+    public boolean isAvailable() {
+        return isResolvedRunning.getAsBoolean() && !isSilent;
+    }
+
+    /** What the exit or the network's servers do to DNS over TLS; empty if that goes on working, or is not used. */
     public String lostTls() {
-        return losesTls
-                ? "systemd-resolved is set to use DNS over TLS, but asks the exit's resolver without it, so the exit can"
-                        + " read the questions"
-                : "";
+        return lostTls;
     }
 
     /** Why systemd-resolved does not know the resolver; empty if it does, or does not run. */

@@ -4,6 +4,7 @@ import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.MachineException;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.NodeName;
+import dev.weft.controlplane.naming.DomainName;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -13,6 +14,8 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What systemd-resolved should know about the mesh interface. The settings belong to the interface and vanish with it.
@@ -20,16 +23,20 @@ import java.util.List;
  * @param index the interface's
  * @param server the mesh address of the resolver to ask
  * @param network the network's name
- * @param everything whether that resolver gets all questions, and not only those about {@code .weft}
+ * @param usesExit whether that resolver gets all questions because an exit is in use
+ * @param domains those that it is asked about beside {@code .weft}; the root stands for all
  */
-public record ResolvedLink(int index, InetAddress server, String network, boolean everything) {
+public record ResolvedLink(int index, InetAddress server, String network, boolean usesExit, List<DomainName> domains) {
     /** The name of the file, beside the agent's socket, in which it leaves this for the privileged unit. */
     static final String FILE = "resolver";
+
+    /** Replaces {@link #FILE} when the agent ends. After a crash, its systemd unit sees to that. */
+    static final String STOPPED_FILE = "resolver-stopped";
 
     /** Exists once systemd-resolved has started. */
     static final Path RESOLVED_SOCKET = Path.of("/run/systemd/resolve/io.systemd.Resolve");
 
-    private static final int MAX_BYTES = 1_024;
+    private static final int MAX_BYTES = 16 * 1_024;
     private static final String NO_SERVERS = "a(iayqs) 0";
     private static final int AF_INET = 2;
     private static final int AF_INET6 = 10;
@@ -39,18 +46,29 @@ public record ResolvedLink(int index, InetAddress server, String network, boolea
             throw new IllegalArgumentException(index + " is not the index of an interface");
         }
         network = NodeName.check(network);
+        domains = List.copyOf(domains);
+    }
+
+    boolean getsEverything() {
+        return usesExit || domains.contains(DomainName.ROOT);
+    }
+
+    ResolvedLink withoutRoot() {
+        return new ResolvedLink(index, server, network, usesExit, domains.stream().filter(domain -> !domain.isRoot()).toList());
     }
 
     void write(Path file) throws IOException {
-        WantedNames.write(file, index + " " + server.getHostAddress() + " " + network + " " + everything, List.of());
+        String more = domains.stream().map(domain -> " " + domain).collect(Collectors.joining());
+        WantedNames.write(file, index + " " + server.getHostAddress() + " " + network + " " + usesExit + more, List.of());
     }
 
     /**
-     * Tells systemd-resolved what an agent has left in the file, which is not trusted.
+     * Tells systemd-resolved what an agent has left in the file, which is not trusted. Domains without consent are left
+     * out rather than refused, which would keep the earlier ones in force.
      *
      * @return a summary for the user; empty if there is nothing to do
      */
-    static String apply(Path file, CommandRunner runner) {
+    static String apply(Path file, DomainConsent consent, CommandRunner runner) {
         try {
             if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
                 return "";
@@ -60,14 +78,15 @@ public record ResolvedLink(int index, InetAddress server, String network, boolea
             }
             String[] words =
                     Files.readString(file, StandardCharsets.US_ASCII).strip().split(" ", -1);
-            if (words.length != 4) {
+            if (words.length < 4) {
                 throw new IOException("no agent wrote it");
             }
             return new ResolvedLink(
                             Integer.parseInt(words[0]),
                             Endpoint.parseAddress(words[1]),
                             words[2],
-                            Boolean.parseBoolean(words[3]))
+                            Boolean.parseBoolean(words[3]),
+                            Stream.of(words).skip(4).map(DomainName::new).filter(consent::accepts).toList())
                     .register(new ResolvedBus(runner));
         } catch (IOException | IllegalArgumentException | MachineException e) {
             throw new HostsException("cannot give " + file + " to systemd-resolved: " + e.getMessage(), e);
@@ -82,15 +101,17 @@ public record ResolvedLink(int index, InetAddress server, String network, boolea
         }
         String dnssec = dnssec(bus);
         // Without domains, a link with a server would get every question. So the server comes last.
-        bus.set(index, "SetLinkDefaultRoute", "ib", List.of(Boolean.toString(everything)));
+        bus.set(index, "SetLinkDefaultRoute", "ib", List.of(Boolean.toString(getsEverything())));
         bus.set(index, "SetLinkDomains", "ia(sb)", domainWords(""));
         // The resolver speaks no TLS, and its own names are not signed. WireGuard protects the path to it.
         bus.set(index, "SetLinkDNSOverTLS", "is", List.of("no"));
-        bus.set(index, "SetLinkDNSSECNegativeTrustAnchors", "ias", List.of("1", HostNames.DOMAIN));
+        List<String> unsigned = new ArrayList<>(List.of(HostNames.DOMAIN));
+        withoutRoot().domains.forEach(domain -> unsigned.add(domain.text()));
+        bus.set(index, "SetLinkDNSSECNegativeTrustAnchors", "ias", Stream.concat(Stream.of(Integer.toString(unsigned.size())), unsigned.stream()).toList());
         bus.set(index, "SetLinkDNSSEC", "is", List.of(dnssec));
         bus.set(index, "SetLinkDNSEx", "ia(iayqs)", serverWords(""));
         return "systemd-resolved asks " + new Endpoint(server, NameDuties.DNS_PORT) + " about "
-                + (everything ? "every domain" : "." + HostNames.DOMAIN);
+                + (getsEverything() ? "every domain" : "." + String.join(", .", unsigned));
     }
 
     /** Whether systemd-resolved has these settings. */
@@ -100,19 +121,20 @@ public record ResolvedLink(int index, InetAddress server, String network, boolea
                 && ResolvedSecurity.text(bus.link(index, "DNSSEC")).equals(dnssec(bus));
     }
 
-    /** An exit's answers about other domains are validated as strictly as those that it replaces. */
+    /** Answers about other domains are validated as strictly as those that it replaces. */
     private String dnssec(ResolvedBus bus) {
-        return everything ? ResolvedSecurity.read(bus, index).dnssec() : ResolvedSecurity.OFF;
+        return getsEverything() ? ResolvedSecurity.read(bus, index).dnssec() : ResolvedSecurity.OFF;
     }
 
     /** Domains for routing only. With several networks, the longer one leads to the resolver of this one. */
     private List<String> domainWords(String quote) {
-        List<String> domains = new ArrayList<>(List.of(HostNames.DOMAIN, network + "." + HostNames.DOMAIN));
-        if (everything) {
-            domains.add(".");
+        List<String> all = new ArrayList<>(List.of(HostNames.DOMAIN, network + "." + HostNames.DOMAIN));
+        withoutRoot().domains.forEach(domain -> all.add(domain.text()));
+        if (getsEverything()) {
+            all.add(".");
         }
-        List<String> words = new ArrayList<>(List.of(Integer.toString(domains.size())));
-        domains.forEach(domain -> words.addAll(List.of(quote + domain + quote, "true")));
+        List<String> words = new ArrayList<>(List.of(Integer.toString(all.size())));
+        all.forEach(domain -> words.addAll(List.of(quote + domain + quote, "true")));
         return words;
     }
 

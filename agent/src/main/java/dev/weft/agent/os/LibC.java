@@ -32,6 +32,8 @@ public final class LibC {
     public static final int EOPNOTSUPP = 95;
     public static final int EAFNOSUPPORT = 97;
     public static final int ENOBUFS = 105;
+    static final int ECONNREFUSED = 111;
+    static final int ENOKEY = 126;
 
     static {
         NativeLibraries.bind(LibC.class, "c");
@@ -42,6 +44,8 @@ public final class LibC {
     public static native int socket(int domain, int type, int protocol);
 
     public static native int bind(int socket, byte[] address, int length);
+
+    static native int connect(int socket, byte[] address, int length);
 
     public static native int setsockopt(int socket, int level, int name, byte[] value, int length);
 

@@ -8,6 +8,7 @@ import dev.weft.agent.cli.CommandText;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.AgentConfigReader;
 import dev.weft.agent.diagnosis.RouteWatch;
+import dev.weft.agent.dns.DnsSettings;
 import dev.weft.agent.dns.NameService;
 import dev.weft.agent.endpoint.EndpointHints;
 import dev.weft.agent.finding.Health;
@@ -102,7 +103,8 @@ class AgentDaemonTest {
                                 new HostsKeeper(folder.resolve("hosts"), folder.resolve("run/hosts"), Clock.system()),
                                 null,
                                 new HostKeyPublisher(null, controlPlane::governance),
-                                Optional::empty,
+                                DnsSettings.DEFAULT,
+                                "wg0",
                                 List::of,
                                 health),
                         new EndpointHints(

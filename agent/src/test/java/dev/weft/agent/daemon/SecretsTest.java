@@ -7,6 +7,7 @@ import dev.weft.agent.cli.CommandText;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.AgentConfigReader;
 import dev.weft.agent.diagnosis.RouteWatch;
+import dev.weft.agent.dns.DnsSettings;
 import dev.weft.agent.dns.NameService;
 import dev.weft.agent.endpoint.EndpointHints;
 import dev.weft.agent.finding.Health;
@@ -96,7 +97,8 @@ class SecretsTest {
                                 new HostsKeeper(null, state, Clock.system()),
                                 null,
                                 new HostKeyPublisher(null, plane::governance),
-                                Optional::empty,
+                                DnsSettings.DEFAULT,
+                                "wg0",
                                 List::of,
                                 health),
                         new EndpointHints(

@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -45,16 +46,12 @@ class DnsServerTest {
     private static final AtomicInteger PORTS = new AtomicInteger(NameDuties.DNS_PORT);
     private static final InetSocketAddress UPSTREAM = new InetSocketAddress(own(4), NameDuties.DNS_PORT);
 
-    private final Directory directory = new Directory(
-            Samples.snapshot(),
-            new NameDuties(List.of(), List.of(IpPrefix.host(GUEST), IpPrefix.parse("10.99.0.0/24")), null),
-            List.of(IpPrefix.parse("172.17.0.0/16")));
+    private final Directory directory;
 
     /** A port for each test, since a closed one is released a moment later. */
     private final InetSocketAddress address = new InetSocketAddress(own(3), PORTS.incrementAndGet());
 
     private final Path resolvConf;
-    private final Upstream upstream;
 
     @AutoClose
     private final DnsServer server;
@@ -64,9 +61,15 @@ class DnsServerTest {
         resolvConf = Files.writeString(
                 folder.resolve("resolv.conf"),
                 "nameserver " + own(5).getHostAddress() + "\nnameserver " + UPSTREAM.getHostString() + "\n");
-        upstream = new Upstream(
+        Upstream upstream = new Upstream(
                 () -> ResolverFiles.serversIn(resolvConf), UPSTREAM.getPort(), Underlay.SYSTEM, Clock.system());
-        server = new DnsServer(upstream, Clock.system());
+        List<IpPrefix> served = List.of(IpPrefix.host(GUEST), IpPrefix.parse("10.99.0.0/24"));
+        directory = new Directory(
+                Samples.snapshot(),
+                new NameDuties(List.of(), served, null),
+                List.of(IpPrefix.parse("172.17.0.0/16")),
+                new Directory.PassingOn(served, upstream));
+        server = new DnsServer(Clock.system());
         server.serve(directory, List.of(address));
     }
 
@@ -183,6 +186,37 @@ class DnsServerTest {
     void deadUpstreamYieldsServfailWhileMeshNamesStillResolve() throws IOException {
         assertThat(ask(GUEST, "other.example")).isEqualTo("SERVFAIL");
         assertThat(ask(GUEST, "node2.weft")).isEqualTo("NOERROR 10.86.0.18");
+    }
+
+    @Test
+    void deadServerOfOneDomainHoldsUpNoOtherName() throws IOException {
+        CompletableFuture<Optional<byte[]>> silence = new CompletableFuture<>();
+        Directory.OtherDomains others = new Directory.OtherDomains() {
+            @Override
+            public Handling handling(InetAddress source, List<String> name) {
+                return new Handling(
+                        List.of(new Handling.Server(own(7), Handling.Via.TUNNEL)),
+                        name.contains("internal") ? Handling.Action.FAIL : Handling.Action.ASK_SYSTEM);
+            }
+
+            @Override
+            public Optional<byte[]> ask(Handling handling, byte[] query, boolean isTcp) {
+                return handling.otherwise() == Handling.Action.FAIL ? silence.join() : Optional.of(query);
+            }
+        };
+        server.serve(new Directory(Samples.snapshot(), NameDuties.NONE, List.of(), others), List.of(address));
+        try (DatagramSocket guest = new DatagramSocket(0, GUEST)) {
+            for (int i = 0; i <= Workers.MAX_THREADS_PER_CLIENT; i++) {
+                send(guest, query("wiki.office.internal"));
+            }
+            assertThat(ask(GUEST, "other.example")).isEqualTo("NOERROR");
+            try (Socket client = new Socket(address.getAddress(), address.getPort(), GUEST, 0)) {
+                TcpMessages.write(client, query("node2.weft"));
+                assertThat(ResponderTest.text(new Message(read(client)))).isEqualTo("NOERROR 10.86.0.18");
+            }
+        } finally {
+            silence.complete(Optional.empty());
+        }
     }
 
     @Test

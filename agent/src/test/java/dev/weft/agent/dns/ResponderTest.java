@@ -10,6 +10,8 @@ import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.naming.DomainName;
+import dev.weft.controlplane.naming.OwnDomain;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -69,7 +71,7 @@ class ResponderTest {
     }
 
     private Message ask(Message query, boolean isTcp) throws IOException {
-        return new Message(Responder.reply(query.toWire(), zone, false, isTcp)
+        return new Message(Responder.reply(query.toWire(), zone, any -> Handling.of(Handling.Action.REFUSE), isTcp)
                 .orElseThrow()
                 .bytes());
     }
@@ -121,6 +123,21 @@ class ResponderTest {
         zone = new Zone(SampleFacts.withName(network(), name, "192.168.1.21"), GUESTS);
 
         assertThat(ask(name + ".weft", Type.A)).isEqualTo("NOERROR 192.168.1.21");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            a.Node2.HOME.example.org  | A   | NOERROR 10.86.0.18
+            chat.svc.home.example.org | SRV | NOERROR 0 1 51900 node1.home.example.org. 0 1 51900 node2.home.example.org.
+            nobody.home.example.org   | A   | NXDOMAIN
+            home.example.org          | A   | NOERROR
+            """)
+    void ownDomainHasTheSameNames(String name, String type, String expected) throws IOException {
+        zone = new Zone(SampleFacts.withValue(network(), OwnDomain.TOPIC, Samples.SELF, OwnDomain.KEY, new DomainName("home.example.org")), GUESTS);
+        Message response = new Message(Responder.reply(query(name, Type.value(type)).toWire(), zone, any -> Handling.of(Handling.Action.ANSWER_FROM_ZONE), false).orElseThrow().bytes());
+
+        assertThat(text(response)).isEqualTo(expected);
+        assertThat(response.getSection(Section.AUTHORITY)).allMatch(soa -> soa.getName().toString().equals("home.example.org."));
     }
 
     @Test
@@ -192,7 +209,7 @@ class ResponderTest {
     @Test
     void onlyOtherDomainsAreForwarded() {
         assertThat(List.of("other.example", "nobody.weft", "99.0.86.10.in-addr.arpa", "1.0.18.198.in-addr.arpa"))
-                .filteredOn(name -> Responder.reply(query(name, Type.PTR).toWire(), zone, true, false)
+                .filteredOn(name -> Responder.reply(query(name, Type.PTR).toWire(), zone, any -> Handling.of(Handling.Action.ASK_SYSTEM), false)
                         .orElseThrow()
                         .tryUpstream())
                 .containsExactly("other.example", "1.0.18.198.in-addr.arpa");
@@ -207,7 +224,7 @@ class ResponderTest {
         assertThat(text(ask(message, false))).isEqualTo("NOTIMP");
         assertThat(text(ask(new Message(1), false))).isEqualTo("FORMERR");
         message.getHeader().setFlag(Flags.QR);
-        assertThat(Responder.reply(message.toWire(), zone, true, false)).isEmpty();
+        assertThat(Responder.reply(message.toWire(), zone, any -> Handling.of(Handling.Action.ASK_SYSTEM), false)).isEmpty();
     }
 
     @Test
@@ -224,7 +241,7 @@ class ResponderTest {
             }
             byte[] damaged = round % 5 == 0 ? Arrays.copyOf(bytes, random.nextInt(2 * bytes.length)) : bytes;
             for (Responder.Reply reply :
-                    Responder.reply(damaged, zone, false, false).stream().toList()) {
+                    Responder.reply(damaged, zone, any -> Handling.of(Handling.Action.REFUSE), false).stream().toList()) {
                 assertThat(reply.tryUpstream())
                         .as("seed %d, round %d", seed, round)
                         .isFalse();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.testing.FakeClock;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.naming.DomainName;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -14,6 +15,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The timing and the refusals. {@code ./run container} has the real systemd-resolved. */
 class ResolvedKeeperTest {
-    private static final ResolvedLink OWN = new ResolvedLink(12, Endpoint.parseAddress("10.86.0.217"), "office", false);
+    private static final ResolvedLink OWN = new ResolvedLink(12, Endpoint.parseAddress("10.86.0.217"), "office", false, List.of());
     private static final InetAddress EXIT = Endpoint.parseAddress("10.86.0.18");
 
     private final FakeClock clock = new FakeClock();
@@ -64,7 +67,7 @@ class ResolvedKeeperTest {
         int wishes = 0;
         for (int round = 0; round < rounds; round++) {
             clock.nowMillis += 10_000;
-            keeper.update(OWN, null);
+            keeper.update(OWN, null, false);
             wishes += Files.deleteIfExists(file) ? 1 : 0;
         }
         return wishes;
@@ -91,37 +94,63 @@ class ResolvedKeeperTest {
 
     @Test
     void requestThatIsMetIsNotAppliedAgainWithEachName() {
-        keeper.update(OWN, null);
+        keeper.update(OWN, null, false);
         assertThat(file).exists();
         servers = "a(iayqs) 1 2 4 10 86 0 217 61053 \"\"";
         clock.nowMillis += ResolvedKeeper.RETRY_MILLIS;
-        keeper.update(OWN, null);
+        keeper.update(OWN, null, false);
         assertThat(file).doesNotExist();
     }
 
     @Test
     void withdrawnRequestIsNotLeftForTheUnit() {
         servers = "a(iayqs) 1 2 4 10 86 0 217 61053 \"\"";
-        keeper.update(OWN, EXIT);
+        keeper.update(OWN, EXIT, false);
         assertThat(file.resolveSibling(WantedNames.SIGNAL)).exists();
-        assertThat(ResolvedLink.apply(file, bus)).endsWith("10.86.0.18:61053 about every domain");
+        assertThat(ResolvedLink.apply(file, DomainConsent.NONE, bus)).endsWith("10.86.0.18:61053 about every domain");
         assertThat(commands).anyMatch(command -> command.endsWith("12 3 weft true office.weft true . true"));
 
-        keeper.update(OWN, null);
-        assertThat(ResolvedLink.apply(file, bus)).isEmpty();
+        keeper.update(OWN, null, false);
+        assertThat(ResolvedLink.apply(file, DomainConsent.NONE, bus)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            . a.internal | false | false | 12 10.86.0.217 office false a.internal
+            . a.internal | true  | false | 12 10.86.0.18 office true
+            a.internal   | true  | false | 12 10.86.0.18 office true
+            a.internal   | false | false |
+            . a.internal | false | true  |
+            . a.internal | true  | true  |
+            """)
+    void dnsOutlivesTheAgentUnlessStrict(String domains, boolean usesExit, boolean isStrict, @Nullable String stopped) {
+        ResolvedLink link = new ResolvedLink(12, OWN.server(), "office", false, Stream.of(domains.split(" ", -1)).map(DomainName::new).toList());
+        String running = "12 10.86.0.217 office " + usesExit + " " + domains;
+        Path afterCrash = file.resolveSibling(ResolvedLink.STOPPED_FILE);
+        keeper.update(link, usesExit ? EXIT : null, isStrict);
+        assertThat(file).hasContent(running);
+        if (stopped == null) {
+            assertThat(afterCrash).doesNotExist();
+        } else {
+            assertThat(afterCrash).hasContent(stopped);
+        }
+
+        keeper.stop();
+        keeper.update(OWN, null, isStrict);
+        assertThat(file).hasContent(stopped == null ? running : stopped);
     }
 
     @Test
     void unitLeavesOtherServersAloneAndValidatesTheRequest() throws IOException {
         servers = "a(iayqs) 1 2 4 192 168 1 1 0 \"\"";
-        keeper.update(OWN, null);
-        assertThatThrownBy(() -> ResolvedLink.apply(file, bus)).hasMessageContaining("another program");
+        keeper.update(OWN, null, false);
+        assertThatThrownBy(() -> ResolvedLink.apply(file, DomainConsent.NONE, bus)).hasMessageContaining("another program");
 
         servers = "a(iayqs) 0";
         for (String text :
                 List.of("", "-1 10.86.0.1 a false", "2 dns.example a false", "2 10.86.0.1 a.example false")) {
             Files.writeString(file, text);
-            assertThatThrownBy(() -> ResolvedLink.apply(file, bus)).isInstanceOf(HostsException.class);
+            assertThatThrownBy(() -> ResolvedLink.apply(file, DomainConsent.NONE, bus)).isInstanceOf(HostsException.class);
         }
         assertThat(commands).noneMatch(command -> command.contains(" call "));
     }
@@ -136,8 +165,8 @@ class ResolvedKeeperTest {
     })
     void anExitsAnswersAreValidatedLikeThoseThatTheyReplace(String object, String mode, String expected) {
         properties.put(object + " DNSSEC", "s \"" + mode + "\"");
-        keeper.update(OWN, EXIT);
-        ResolvedLink.apply(file, bus);
+        keeper.update(OWN, EXIT, false);
+        ResolvedLink.apply(file, DomainConsent.NONE, bus);
 
         assertThat(commands)
                 .anyMatch(command -> command.endsWith("SetLinkDNSSEC is 12 " + expected))
@@ -148,27 +177,27 @@ class ResolvedKeeperTest {
     void dnssecThatIsSwitchedOnLaterReachesTheExitsLink() {
         servers = "a(iayqs) 1 2 4 10 86 0 18 61053 \"\"";
         properties.put("_312 Domains", "a(sb) 3 \"weft\" true \"office.weft\" true \".\" true");
-        keeper.update(OWN, EXIT);
+        keeper.update(OWN, EXIT, false);
         assertThat(file).doesNotExist();
 
         properties.put("resolve1 DNSSEC", "s \"yes\"");
         clock.nowMillis += ResolvedKeeper.RECHECK_MILLIS;
-        keeper.update(OWN, EXIT);
+        keeper.update(OWN, EXIT, false);
         assertThat(file).exists();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"resolve1", "_32"})
     void tlsThatAnExitReplacesIsReported(String object) {
-        keeper.update(OWN, EXIT);
+        keeper.update(OWN, EXIT, false);
         assertThat(keeper.lostTls()).isEmpty();
 
         properties.put(object + " DNSOverTLS", "s \"yes\"");
         clock.nowMillis += ResolvedKeeper.RECHECK_MILLIS;
-        keeper.update(OWN, EXIT);
+        keeper.update(OWN, EXIT, false);
         assertThat(keeper.lostTls()).contains("DNS over TLS");
 
-        keeper.update(OWN, null);
+        keeper.update(OWN, null, false);
         assertThat(keeper.lostTls()).isEmpty();
     }
 
@@ -185,9 +214,9 @@ class ResolvedKeeperTest {
         properties.put("resolve1 DNSOverTLS", "s \"yes\"");
         properties.put("resolve1 DNS", "a(iiay) " + addresses);
         properties.put("resolve1 Domains", "a(isb) 1 0 \"" + domain + "\" true");
-        keeper.update(OWN, EXIT);
+        keeper.update(OWN, EXIT, false);
 
-        assertThat(ResolvedLink.apply(file, bus))
+        assertThat(ResolvedLink.apply(file, DomainConsent.NONE, bus))
                 .endsWith(stays ? "10.86.0.217:61053 about .weft" : "10.86.0.18:61053 about every domain");
         assertThat(keeper.lostTls().isEmpty()).isEqualTo(stays);
     }

@@ -1,0 +1,116 @@
+package dev.weft.agent.dns;
+
+import dev.weft.agent.dns.Handling.Server;
+import dev.weft.agent.os.Clock;
+import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.naming.DnsServers;
+import dev.weft.controlplane.routing.Ranges;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Asks the network's servers in order, and remembers which of them were silent. */
+final class Failover {
+    /** For all servers together; a fall-back must still fit into the 5 s after which clients give up. */
+    static final int MAX_WAIT_MILLIS = 3_000;
+
+    /**
+     * For a silent server, before falling back. It is never skipped: one slow name makes a server look dead, and must
+     * not switch its blocking off.
+     */
+    static final int SHORT_WAIT_MILLIS = 400;
+
+    /** How often a silent server gets its place and its full time for one query. */
+    static final long RETRY_MILLIS = 30_000;
+
+    /** A server that nobody has asked for this long may well be back. */
+    static final long FORGET_MILLIS = 300_000;
+
+    /** Sends the query to one server, and returns its response. */
+    interface Exchange {
+        byte[] with(Server server, int waitMillis) throws IOException;
+    }
+
+    private record Failure(long triedMillis, String reason) {}
+
+    private record Attempt(Server server, int waitMillis) {}
+
+    /** Bounded by the servers that the facts have named within {@link #FORGET_MILLIS}. */
+    private final Map<Server, Failure> failures = new ConcurrentHashMap<>();
+
+    private final Clock clock;
+
+    Failover(Clock clock) {
+        this.clock = clock;
+    }
+
+    /** Empty only if all are silent. Filters block by refusing and validators by failing, so neither is bypassed. */
+    Optional<byte[]> ask(Handling handling, Exchange exchange) {
+        Optional<byte[]> last = Optional.empty();
+        for (Attempt attempt : attempts(handling)) {
+            try {
+                byte[] answer = exchange.with(attempt.server(), attempt.waitMillis());
+                failures.remove(attempt.server());
+                last = Optional.of(answer);
+                if (Responder.isRefusal(answer) || !Responder.isServerFailure(answer)) {
+                    break;
+                }
+            } catch (IOException e) {
+                // Java gives no message for a closed UDP port.
+                String reason = Objects.requireNonNullElse(e.getMessage(), "the port is closed");
+                failures.merge(
+                        attempt.server(),
+                        new Failure(clock.monotonicMillis(), reason),
+                        (first, next) -> new Failure(first.triedMillis(), reason));
+            }
+        }
+        return last;
+    }
+
+    private List<Attempt> attempts(Handling handling) {
+        List<Server> servers = handling.servers().stream().filter(server -> server.via() != Handling.Via.NO_ROUTE).toList();
+        List<Attempt> attempts = new ArrayList<>();
+        List<Attempt> late = new ArrayList<>();
+        long now = clock.monotonicMillis();
+        for (Server server : servers) {
+            int waitMillis = Math.min(Upstream.WAIT_MILLIS, MAX_WAIT_MILLIS / servers.size());
+            Failure failure = failures.get(server);
+            if (failure == null
+                    || (now - failure.triedMillis() >= RETRY_MILLIS
+                            && failures.replace(server, failure, new Failure(now, failure.reason())))) {
+                attempts.add(new Attempt(server, waitMillis));
+            } else {
+                late.add(new Attempt(server, handling.otherwise() == Handling.Action.FAIL ? waitMillis : SHORT_WAIT_MILLIS));
+            }
+        }
+        attempts.addAll(late);
+        return attempts;
+    }
+
+    /** Which of the servers in use do not answer; empty if all do. Forgets old failures. */
+    String review(ServerChoice choice) {
+        failures.values().removeIf(failure -> clock.monotonicMillis() - failure.triedMillis() >= FORGET_MILLIS);
+        List<String> problems = new ArrayList<>();
+        for (DnsServers fact : choice.factsInUse()) {
+            String domain = fact.domain().isRoot() ? "all names" : fact.domain().text();
+            List<Server> servers = choice.servers(fact);
+            if (servers.isEmpty()) {
+                problems.add("every DNS server for " + domain + " has left the network or was revoked");
+            }
+            for (Server server : servers) {
+                String which = "the DNS server " + Ranges.text(IpPrefix.host(server.address())) + " for " + domain;
+                Failure failure = failures.get(server);
+                if (server.via() == Handling.Via.NO_ROUTE) {
+                    problems.add("no approved route leads to " + which);
+                } else if (failure != null) {
+                    problems.add(which + " did not answer the last query (" + failure.reason() + ")");
+                }
+            }
+        }
+        return String.join("; ", problems);
+    }
+}
