@@ -66,34 +66,37 @@ final class ServerChoice {
 
     /** @param name its labels, in lower case */
     Handling handling(InetAddress source, List<String> name) {
+        boolean isRedirected = domains().stream().anyMatch(domain -> covers(domain, name));
+        boolean isServed = isIn(duties.forwardsFor(), source);
         if (isOnMachine(source)) {
-            boolean isServed = settings.usesExit().getAsBoolean() || isIn(duties.forwardsFor(), source);
-            return choose(name, settings.consent()::accepts, usedHere.stream(), Action.ASK_PAST_STUB)
-                    .orElse(Handling.of(isServed ? Action.ASK_PAST_STUB : Action.REFUSE));
-        }
-        if (!isIn(duties.forwardsFor(), source)) {
-            return choose(name, domain -> true, Stream.empty(), Action.REFUSE).orElse(Handling.of(Action.REFUSE));
+            boolean isDeclined = settings.consent().declined().stream().anyMatch(domain -> !domain.isRoot() && covers(domain, name));
+            Action usual = isRedirected || isServed || settings.usesExit().getAsBoolean() ? Action.ASK_PAST_STUB : Action.REFUSE;
+            return isDeclined ? Handling.of(usual) : choose(name, settings.consent()::accepts, usedHere::contains, usual);
+        } else if (!isServed) {
+            return choose(name, domain -> true, fact -> false, Action.REFUSE);
         }
         // An exit does not know what its users' roots accept. A guest has chosen its gateway as its resolver.
-        Predicate<DomainName> applies = domain -> domain.isPrivate() || !Directory.isInMesh(view, source);
-        Action usual = domains().stream().anyMatch(domain -> covers(domain, name)) ? Action.ASK_PAST_STUB : Action.ASK_SYSTEM;
-        return choose(name, applies, facts.stream().filter(fact -> applies.test(fact.domain()) && !isServer(source, fact)), usual)
-                .orElse(Handling.of(usual));
+        return choose(
+                name,
+                domain -> domain.isPrivate() || !Directory.isInMesh(view, source),
+                fact -> !isServer(source, fact),
+                isRedirected ? Action.ASK_PAST_STUB : Action.ASK_SYSTEM);
     }
 
-    private Optional<Handling> choose(
-            List<String> name, Predicate<DomainName> accepts, Stream<DnsServers> candidates, Action fallBack) {
-        Optional<DnsServers> longest = candidates
-                .filter(fact -> covers(fact.domain(), name))
+    /** A server's own query does not go to the servers of a shorter domain either, which would send it back. */
+    private Handling choose(List<String> name, Predicate<DomainName> applies, Predicate<DnsServers> mayAsk, Action usual) {
+        Optional<DnsServers> longest = facts.stream()
+                .filter(fact -> covers(fact.domain(), name) && applies.test(fact.domain()))
                 .max(Comparator.comparingInt(fact -> fact.domain().labels().size()));
         if (ownDomain
-                .filter(own -> covers(own, name) && accepts.test(own))
+                .filter(own -> covers(own, name) && applies.test(own))
                 .filter(own -> longest.isEmpty() || longest.get().domain().contains(own))
                 .isPresent()) {
-            return Optional.of(Handling.of(Action.ANSWER_FROM_ZONE));
+            return Handling.of(Action.ANSWER_FROM_ZONE);
         }
-        return longest.map(fact ->
-                new Handling(servers(fact), fact.domain().isRoot() && !settings.isStrict() ? fallBack : Action.FAIL));
+        return longest.filter(mayAsk)
+                .map(fact -> new Handling(servers(fact), fact.domain().isRoot() && !settings.isStrict() ? usual : Action.FAIL))
+                .orElse(Handling.of(usual));
     }
 
     static boolean covers(DomainName domain, List<String> name) {

@@ -35,7 +35,7 @@ public record MachineNames(KnownHostsKeeper knownHosts, ResolvedKeeper resolved)
         for (Supplier<String> step : List.<Supplier<String>>of(
                 () -> WantedNames.apply(wantedNames, hosts, shortNames, consent),
                 () -> KnownHostsKeeper.apply(wantedNames.resolveSibling(KnownHostsKeeper.FILE), hosts, consent),
-                () -> ResolvedLink.apply(wantedNames.resolveSibling(ResolvedLink.FILE), runner))) {
+                () -> ResolvedLink.apply(wantedNames.resolveSibling(ResolvedLink.FILE), consent, runner))) {
             try {
                 String done = step.get();
                 if (!done.isEmpty()) {

@@ -66,7 +66,7 @@ class ServerChoiceTest {
     }
 
     private DnsSettings settings() {
-        return new DnsSettings(new DomainConsent(Set.of(new DomainName(accepted))), isStrict, () -> usesExit);
+        return new DnsSettings(new DomainConsent(Set.of(new DomainName(accepted)), Set.of(new DomainName("declined.example"))), isStrict, () -> usesExit);
     }
 
     private ServerChoice choice() {
@@ -85,6 +85,8 @@ class ServerChoiceTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             .           | self  | bank.example           | 10.86.0.18 TUNNEL ASK_PAST_STUB
+            .           | self  | a.declined.example     | ASK_PAST_STUB
+            .           | self  | a.here.internal        | ASK_PAST_STUB
             .           | self  | a.office.internal      | 192.168.1.53 TUNNEL FAIL
             .           | self  | backoffice.internal    | 10.86.0.18 TUNNEL ASK_PAST_STUB
             .           | self  | a.home.example.org     | ANSWER_FROM_ZONE
@@ -105,6 +107,7 @@ class ServerChoiceTest {
     void longestDomainThatAppliesToTheAskerWins(String consent, String asker, String name, String expected) {
         accepted = consent;
         dns(".", PI.id());
+        dns("here.internal", Samples.SELF);
         dns("pi.internal", PI.id());
         dns("lab.home.example.org", "192.168.1.54");
 

@@ -268,6 +268,7 @@ class NamesHelperTest {
         for (String wish : List.of(
                 "",
                 "3 10.86.0.1 lab false",
+                "12 10.86.0.1 lab false --help",
                 "-1 10.86.0.1 a false",
                 "2 dns.example a false",
                 "2 10.86.0.256 a false",
@@ -276,6 +277,20 @@ class NamesHelperTest {
             assertThat(both(BEFORE)).isOne();
             assertThat(calls).doesNotExist();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            example.net | false | 2 weft a.internal               | a.internal true
+            example.org | false | 3 weft a.internal b.example.org | b.example.org true
+            .           | true  | 3 weft a.internal b.example.org | b.example.org true . true
+            """)
+    void resolverGetsOnlyTheDomainsThatRootAccepts(String accepted, boolean getsAll, String unsigned, String last) throws Exception {
+        settle("acceptDomains = ['" + accepted + "']");
+        leave("resolver", "12 10.86.0.1 lab false . a.internal b.example.org\n");
+
+        assertThat(both(BEFORE)).isZero();
+        assertThat(calls).content().contains("DefaultRoute ib 12 " + getsAll, "ias 12 " + unsigned + "\n", last + "\n");
     }
 
     @Test
