@@ -4,6 +4,7 @@ import dev.weft.agent.announcement.FactsSource;
 import dev.weft.agent.announcement.SlowStart;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.diagnosis.RouteWatch;
+import dev.weft.agent.dns.DnsSettings;
 import dev.weft.agent.dns.NameService;
 import dev.weft.agent.dns.Uplink;
 import dev.weft.agent.endpoint.EndpointHints;
@@ -163,7 +164,7 @@ public final class AgentLauncher {
         try (NodePlane plane = open(paths, config)) {
             LocalSettings settings = settings(plane, paths, config, new SettingsRules(config.rules(), null));
             Health health = new Health();
-            names(paths, config, plane, health).remove(plane.snapshot());
+            names(paths, config, dns(config, settings), plane, health).remove(plane.snapshot());
             new NatTraversal(config, Underlay.SYSTEM, plane::snapshot).close();
             return new ReconcilePass(machine, settings, health, new SteadyTime(Clock.system()))
                     .tearDown(plane.snapshot());
@@ -176,12 +177,19 @@ public final class AgentLauncher {
                 paths.socket(), local == null ? null : local.toSocketAddress(), config.metricsPort());
     }
 
-    private static NameService names(AgentPaths paths, AgentConfig config, ControlPlane plane, Health health) {
+    private static DnsSettings dns(AgentConfig config, LocalSettings settings) {
+        return new DnsSettings(
+                new DomainConsent(config.acceptDomains(), config.declineDomains()),
+                config.strictDns(),
+                () -> settings.exit().get() != null);
+    }
+
+    private static NameService names(AgentPaths paths, AgentConfig config, DnsSettings dns, ControlPlane plane, Health health) {
         // Another unit may write the names, and a machine on which this start was slow is slow to run that too.
         long startMillis = ProcessAge.millis();
         Path hosts = config.hostsFile();
         Netlink network = new Netlink();
-        DomainConsent consent = new DomainConsent(config.acceptDomains(), config.declineDomains());
+        DomainConsent consent = dns.consent();
         return new NameService(
                 new HostsKeeper(
                         hosts,
@@ -192,9 +200,8 @@ public final class AgentLauncher {
                         START_TIME_FACTOR * startMillis),
                 hosts == null ? null : MachineNames.of(hosts, paths.wantedNames(), consent),
                 new HostKeyPublisher(config.sshHostKey(), plane::governance),
-                () -> network.links().stream()
-                        .filter(link -> link.name().equals(config.interfaceName()))
-                        .findFirst(),
+                dns,
+                config.interfaceName(),
                 network::links,
                 health);
     }
@@ -218,7 +225,7 @@ public final class AgentLauncher {
         Reconciler reconciler = new Reconciler(machine, settings, health, clock, Reconciler.DEFAULT_POLL_MILLIS);
         Histogram passes = new Histogram(0.005, 0.01, 0.02, 0.05, 0.1, 0.25, 0.5, 1, 2.5);
         reconciler.onPass(millis -> passes.add(millis / 1e3));
-        Uplink uplink = new Uplink(() -> settings.exit().get() != null, plane::snapshot, clock);
+        Uplink uplink = new Uplink(dns(config, settings), plane::snapshot, clock);
         PlaneKeeper keeper = new PlaneKeeper(
                 plane, config.planes(), paths.stateFolder(), uplink, () -> Instant.ofEpochSecond(clock.epochSeconds()));
         NatTraversal nat = new NatTraversal(config, uplink, keeper.planes()::snapshot);
@@ -239,7 +246,7 @@ public final class AgentLauncher {
                 }),
                 plane::changeWireguardKey,
                 keeper,
-                names(paths, config, keeper.planes(), health),
+                names(paths, config, dns(config, settings), keeper.planes(), health),
                 new EndpointHints(new StoredContacts(paths.stateFolder()), plane::setContacts, uplink::resolve, health)
                         .callingWith(plane::call)
                         .with(rendezvous)

@@ -334,9 +334,9 @@ public enum Code {
     DNS_OVER_TLS_SUSPENDED(
             Symptom.NAMES,
             Severity.WARNING,
-            "While an exit is in use, its resolver replaces the servers that systemd-resolved asks by DNS over TLS.",
+            "An exit's resolver or the network's DNS servers replace those that systemd-resolved asks by DNS over TLS.",
             "To keep TLS, set 'DNS=' to servers on the internet, 'DNSOverTLS=yes' and 'Domains=~.' in"
-                    + " /etc/systemd/resolved.conf, and restart systemd-resolved and the agent."),
+                    + " /etc/systemd/resolved.conf, remove '.' from 'acceptDomains', and restart systemd-resolved and the agent."),
     DOMAIN_NOT_ACCEPTED(
             Symptom.NAMES,
             Severity.NOTE,
@@ -344,6 +344,21 @@ public enum Code {
                     + " root agrees. Names in .weft work all the same.",
             "Add the domain to 'acceptDomains' in /etc/weft/NAME.toml, which lets the owners redirect every name in"
                     + " it, or to 'declineDomains'. Then run 'systemctl restart weft@NAME'."),
+    DNS_SERVER_FAILING(
+            Symptom.NAMES,
+            Severity.WARNING,
+            "One of the network's DNS servers cannot be asked. If a domain has no other, its names are not found;"
+                    + " queries for '.' go to this machine's usual servers, unless 'strictDns' is set.",
+            "Check that the server listens on that address, and that a route, the rules and its firewall let this"
+                    + " machine reach port 53. With a strict rp_filter in a LAN of the same range, run 'weft route"
+                    + " prefer ADDRESS'."),
+    DNS_SERVERS_UNUSED(
+            Symptom.NAMES,
+            Severity.NOTE,
+            "The network has DNS servers, but Weft can direct this machine's programs to them only through"
+                    + " systemd-resolved.",
+            "Run systemd-resolved and leave 'hostsFile' on, or let your own resolver forward the domains to port 61053"
+                    + " of this machine's mesh address. To do without them, add them to 'declineDomains'."),
     KNOWN_HOSTS_FAILED(
             Symptom.NAMES,
             Severity.WARNING,
