@@ -39,7 +39,7 @@ final class HostLab implements AutoCloseable {
     private static final Path PROGRAMS =
             Path.of("../target/host-programs").toAbsolutePath().normalize();
 
-    private static final Path SCRIPT =
+    static final Path SCRIPT =
             Path.of("src/test/resources/dev/weft/lab/host-profile.sh").toAbsolutePath();
 
     final LivingNetwork network;
@@ -76,6 +76,12 @@ final class HostLab implements AutoCloseable {
             close();
             throw e;
         }
+    }
+
+    /** The tree of unpacked programs, for other labs. */
+    static Path programs() {
+        Prerequisite.require(Files.isDirectory(PROGRAMS), "dnsmasq and systemd-resolved");
+        return PROGRAMS;
     }
 
     private void buildInternet() {

@@ -2,6 +2,8 @@ package dev.weft.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.http.json.DnsJson;
+import dev.weft.agent.http.json.DomainJson;
 import dev.weft.agent.http.json.RoutesJson;
 import dev.weft.controlplane.identity.Entropy;
 import dev.weft.controlplane.identity.RecoveryPhrase;
@@ -20,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A laptop, and the places that it visits. Its mesh has an exit on the internet, which relays by default, and a server
@@ -104,6 +107,8 @@ final class Journey implements AutoCloseable {
 
     private final Set<Place> built = EnumSet.noneOf(Place.class);
     private Place place = Place.HOME;
+    private @Nullable Resolved resolved;
+    private String nameServer = "";
     private boolean usesExit;
     private boolean prefersNas;
     private boolean declinesHome;
@@ -132,10 +137,24 @@ final class Journey implements AutoCloseable {
         sites.plug(SERVER, Place.HOME.router(), "192.168.1.2/24");
         sites.sh(SERVER, "ip route add default via 192.168.1.1");
         network.install(SERVER, EXIT, false);
-        network.install(LAPTOP, EXIT, false);
+        network.install(LAPTOP, EXIT, false, "acceptDomains = [\".\"]");
         routing.offer(EXIT, Offer.EXIT_KEY, true);
         routing.offer(SERVER, HOME_RANGE, true);
         network.settle(MEMBERS);
+    }
+
+    /**
+     * Gives the laptop systemd-resolved, and the network its own domain, a Pi-hole on the server, and the NAS as the
+     * name server of one domain.
+     */
+    void useNetworkDns() {
+        resolved = new Resolved(network, LAPTOP);
+        resolved.useServer(place.device(), nameServer);
+        new Dnsmasq(network, SERVER, "--server=198.18.0.4", "--address=/ads.test/" + Dnsmasq.BLOCKED);
+        new Dnsmasq(network, Place.HOME.router(), "--listen-address=" + NAS, "--address=/nas.internal/" + NAS);
+        network.agent(EXIT).post("/v1/domain", new DomainJson.Request("home.example.org"), DomainJson.class);
+        network.agent(EXIT).post("/v1/dns", new DnsJson.Request("nas.internal", List.of(NAS)), DnsJson.class);
+        network.agent(EXIT).post("/v1/dns", new DnsJson.Request(".", List.of("node" + SERVER)), DnsJson.class);
     }
 
     private Lease leaseAt(Place there) {
@@ -194,7 +213,12 @@ final class Journey implements AutoCloseable {
         ip address add %2$s/%3$d dev %1$s metric %5$d
         ip route add default via %4$s dev %1$s metric %5$d
         """.formatted(device, lease.address(), lease.prefixLength(), lease.gateway(), metric));
-        useNameServer(LAPTOP, there == Place.TRAIN ? "fe80::1%" + device : lease.gateway());
+        nameServer = there == Place.TRAIN ? "fe80::1%" + device : lease.gateway();
+        if (resolved == null) {
+            useNameServer(LAPTOP, nameServer);
+        } else {
+            resolved.useServer(device, nameServer);
+        }
         place = there;
     }
 
@@ -237,7 +261,10 @@ final class Journey implements AutoCloseable {
     List<String> lacking() {
         Map<String, String> checks = new TreeMap<>();
         checks.put("the internet", page("203.0.113.9", "site sees 198.18.0." + (usesExit ? EXIT : place.router())));
-        checks.put("its names", "getent ahostsv4 site.test");
+        checks.put("its names", "RES_OPTIONS='timeout:1 attempts:1' getent ahostsv4 q$$.site.test");
+        if (resolved != null) {
+            checks.putAll(networkDnsChecks());
+        }
         checks.put(
                 "its own network",
                 page(leaseAt(place).gateway(), place + " sees " + leaseAt(place).address()));
@@ -255,6 +282,25 @@ final class Journey implements AutoCloseable {
             checks.put("its choice of the route", (declinesHome ? "! " : "") + page(NAS, "HOME sees 192.168.1.2"));
         }
         return failing(checks, EXIT, SERVER);
+    }
+
+    private Map<String, String> networkDnsChecks() {
+        Map<String, String> checks = new TreeMap<>();
+        checks.put("names for programs that bypass systemd-resolved", answer("site.test @" + nameServer, "203.0.113.9"));
+        checks.put("the network's domain", answer("node2.home.example.org AAAA", network.identity(SERVER).meshIp6()));
+        if (place != Place.AIRPORT) {
+            checks.put("the Pi-hole", answer("ads.test", Dnsmasq.BLOCKED));
+            // Where the local network has the NAS's address, the laptop's strict rp_filter drops the answers.
+            if (prefersNas || (!declinesHome && place != Place.HOME && place != Place.HOTEL)) {
+                checks.put("the NAS's domain", answer("nas.internal", NAS));
+            }
+        }
+        return checks;
+    }
+
+    /** Asks for a new name in the domain, which is in no cache or hosts file. */
+    private static String answer(String query, String address) {
+        return "dig -r +short +tries=1 +time=1 q$$.%s | grep -Fx %s".formatted(query, address);
     }
 
     private List<String> failing(Map<String, String> checks, int... callers) {

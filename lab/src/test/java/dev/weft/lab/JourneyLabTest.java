@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A seeded walk of one laptop from place to place. Soon after each move it has its internet, its names and the mesh,
- * and nothing ever leaves beside an exit.
+ * A seeded walk of one laptop from place to place. Soon after each move it has its internet, its names, the mesh
+ * and the network's DNS servers, and nothing ever leaves beside an exit.
  */
 @Tag("lab")
 @Tag("timing")
@@ -39,6 +39,7 @@ class JourneyLabTest {
         List<String> slow = new ArrayList<>();
         try (Journey journey = new Journey("journey", scratch)) {
             journey.begin();
+            journey.useNetworkDns();
             for (int move = 1; move <= MOVES; move++) {
                 String choice = List.of("reset", "prefer", "decline").get(random.nextInt(3));
                 journey.useExit(random.nextBoolean());

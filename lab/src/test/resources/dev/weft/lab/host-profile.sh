@@ -2,6 +2,7 @@
 # Runs a distribution's programs inside a lab node. Usage: host-profile.sh PROFILE ACTION TREE
 #   provide  on the host that stands for the internet: what the profile needs there
 #   start    on the machine under test, before its agent
+#   install  the same, for a test that starts and kills the program itself
 #   reload   what a reboot or a reload of the program does to the kernel's state
 #   reset    back to the program's configuration as shipped
 #   unpack   only makes the programs available, and the cgroups that containers need
@@ -132,10 +133,14 @@ END
 is_configured() { grep -q ADMIN_STATE=configured /run/systemd/netif/links/*; }
 networkd_reload() { networkctl reload && networkctl reconfigure eth0 && await is_configured; }
 
-resolved_start() {
+resolved_install() {
     unpack && add_user systemd-resolve 4203 && bus
-    printf '[Resolve]\nDNS=198.18.0.4\nFallbackDNS=\nLLMNR=no\n' >/etc/systemd/resolved.conf
+    printf '[Resolve]\nFallbackDNS=\nLLMNR=no\n' >/etc/systemd/resolved.conf
     ln -sf /run/systemd/resolve/stub-resolv.conf /etc/resolv.conf
+}
+resolved_start() {
+    resolved_install
+    echo DNS=198.18.0.4 >>/etc/systemd/resolved.conf
     daemon /lib/systemd/systemd-resolved
     await grep -q 127.0.0.53 /etc/resolv.conf
 }
