@@ -78,7 +78,7 @@ final class ExplainCommand extends WeftCommand {
         } else if (exitCode) {
             throw new ParameterException(commandLine(), "--exit-code needs --to");
         }
-        NamedThing.find(this, node).ifPresentOrElse(this::explain, this::explainMember);
+        NamedThing.dispatch(this, node, this::explain, this::explainMember);
     }
 
     private void explain(LookupJson found) {
@@ -93,8 +93,8 @@ final class ExplainCommand extends WeftCommand {
         }
     }
 
-    private void explainMember() {
-        String path = "/v1/members/" + piece(node, "member") + "/explain";
+    private void explainMember(String idOrName) {
+        String path = "/v1/members/" + piece(idOrName, "member") + "/explain";
         ExplanationJson explanation = ask(agent -> agent.get(path, ExplanationJson.class));
         if (output.isJson()) {
             printJson(explanation);

@@ -1,22 +1,26 @@
 package dev.weft.agent.cli;
 
-import dev.weft.agent.cli.command.DryRunOptions;
 import dev.weft.agent.cli.command.OutputOptions;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.Table;
 import dev.weft.agent.hosts.HostNames;
+import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.NamesJson;
+import dev.weft.controlplane.identity.NodeName;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
-/** Lists, gives and removes the names of hosts that run no agent. */
+/** Lists, gives and removes the names of hosts that run no agent, and the aliases of members. */
 @Command(
         name = "name",
-        description = "List, give or remove the network's names for hosts behind routers.",
+        description = "List, give or remove names for hosts behind routers, and aliases of members.",
         subcommands = {NameCommand.Add.class, NameCommand.Remove.class},
         footer = {
             "",
@@ -49,24 +53,28 @@ final class NameCommand extends WeftCommand {
         }
         Table table = new Table("NAME", "ADDRESSES", "GIVEN BY", "STATE").leavingOut("GIVEN BY");
         for (NamesJson.NameJson name : names.names()) {
+            NamedNodeJson member = name.member();
             table.add(
                     Table.Cell.of(name.name() + "." + HostNames.DOMAIN),
-                    Table.Cell.of(String.join(" ", name.addresses())),
+                    Table.Cell.of(member == null ? String.join(" ", name.addresses()) : "those of " + member.name()),
                     Table.Cell.of(name.givenBy().name()),
                     name.hidden()
                             ? new Table.Cell("taken by a member or guest", Style.YELLOW)
-                            : new Table.Cell("in use", Style.GREEN));
+                            : name.addresses().isEmpty()
+ ? new Table.Cell("its member is gone", Style.RED)
+ : new Table.Cell("in use", Style.GREEN));
         }
         table.print(output.screen(command));
         if (names.tooOld() != null) {
             command.out().println("These members are too old to know these names: " + names.tooOld());
         }
+        FactChange.printNotes(names.notes(), command);
     }
 
     /** Gives a name. */
     @Command(
             name = "add",
-            description = "Give a host a name in .weft, or give that name other addresses.",
+            description = "Give a name to a host or an alias to a member, or move that name.",
             footer = {
                 "",
                 "Only an owner can do that. A name opens nothing: members need a route to the address.",
@@ -74,32 +82,30 @@ final class NameCommand extends WeftCommand {
                 "Examples:",
                 "  weft name add nas 192.168.1.20",
                 "  weft name add printer 192.168.1.30 fd00:1::30",
+                "  weft name add photos --to node2",
             })
-    static final class Add extends WeftCommand {
+    static final class Add extends FactChange {
         @Parameters(index = "0", paramLabel = "NAME", description = "Letters, digits and '-'.")
         private String name;
 
         @Parameters(
                 index = "1..*",
-                arity = "1..*",
+                arity = "0..*",
                 paramLabel = "ADDRESS",
                 description = "Up to 4 IPv4 or IPv6 addresses, as the members reach the host.")
-        private List<String> addresses;
+        private List<String> addresses = new ArrayList<>();
 
-        @Mixin
-        private OutputOptions output;
-
-        @Mixin
-        private DryRunOptions dryRun;
+        @Option(names = "--to", paramLabel = "MEMBER", description = "Instead of addresses: a member, and any machine that replaces it.")
+        private @Nullable String member;
 
         @Override
         protected void run() {
-            NamesJson.Request request = new NamesJson.Request(name, new ArrayList<>(addresses));
-            if (dryRun.isGiven()) {
-                dryRun.show(this, "Give the name " + name + "?", output.isJson(), PATH, request);
-            } else {
-                print(ask(agent -> agent.post(PATH, request, NamesJson.class)), output, this);
+            if (addresses.isEmpty() == (member == null) || addresses.stream().anyMatch(NodeName::isValid)) {
+                throw new ParameterException(commandLine(), "give either the IP ADDRESS of a host, or --to MEMBER");
             }
+            NamesJson.Request request = new NamesJson.Request(name, new ArrayList<>(addresses), member);
+            decide("Give the name " + name + "?", PATH, request, NamesJson.class)
+                    .ifPresent(names -> print(names, output, this));
         }
     }
 
@@ -108,24 +114,14 @@ final class NameCommand extends WeftCommand {
             name = "remove",
             description = "Remove a name that an owner has given.",
             footer = {"", "Only an owner can do that.", "", "Example:", "  weft name remove nas"})
-    static final class Remove extends WeftCommand {
+    static final class Remove extends FactChange {
         @Parameters(paramLabel = "NAME", description = "As 'weft name' lists it.")
         private String name;
 
-        @Mixin
-        private OutputOptions output;
-
-        @Mixin
-        private DryRunOptions dryRun;
-
         @Override
         protected void run() {
-            String path = PATH + "/" + piece(name, "name");
-            if (dryRun.isGiven()) {
-                dryRun.show(this, "Remove the name " + name + "?", output.isJson(), path, null);
-            } else {
-                print(ask(agent -> agent.delete(path, NamesJson.class)), output, this);
-            }
+            decide("Remove the name " + name + "?", PATH + "/" + piece(name, "name"), null, NamesJson.class)
+                    .ifPresent(names -> print(names, output, this));
         }
     }
 }

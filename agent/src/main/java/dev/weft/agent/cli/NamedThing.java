@@ -10,6 +10,7 @@ import dev.weft.agent.http.json.LookupJson;
 import java.util.LinkedHashMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Looks up and describes what has a name without being a member: a guest, or a host that an owner has named. */
@@ -19,13 +20,20 @@ final class NamedThing {
     private NamedThing() {}
 
     /**
-     * Empty for a member. Also for an unknown name and an older agent, which the request about a member then reports.
+     * @param member is given a member's id, also for an alias; or what was typed, if the name is unknown or the agent
+     *     is older, so that the request about a member reports that
      */
+    static void dispatch(WeftCommand command, String typed, Consumer<LookupJson> other, Consumer<String> member) {
+        Optional<LookupJson> found = find(command, typed);
+        found.filter(named -> !named.kind().equals(LookupJson.MEMBER))
+                .ifPresentOrElse(other, () -> member.accept(found.map(LookupJson::id).orElse(typed)));
+    }
+
+    /** Empty for an unknown name and an older agent. */
     static Optional<LookupJson> find(WeftCommand command, String typed) {
         String path = "/v1/lookup/" + command.piece(typed, "member");
         try {
-            return Optional.of(command.ask(agent -> agent.get(path, LookupJson.class)))
-                    .filter(found -> !found.kind().equals(LookupJson.MEMBER));
+            return Optional.of(command.ask(agent -> agent.get(path, LookupJson.class)));
         } catch (RefusedException e) {
             if (e.status() != NOT_FOUND) {
                 throw e;

@@ -79,7 +79,7 @@ final class PingCommand extends WeftCommand {
 
     @Override
     protected void run() {
-        NamedThing.find(this, node).ifPresentOrElse(this::ping, this::pingMember);
+        NamedThing.dispatch(this, node, this::ping, this::pingMember);
     }
 
     private void ping(LookupJson target) {
@@ -112,8 +112,8 @@ final class PingCommand extends WeftCommand {
         }
     }
 
-    private void pingMember() {
-        MemberJson member = member(piece(node, "member"));
+    private void pingMember(String idOrName) {
+        MemberJson member = member(piece(idOrName, "member"));
         if (member.self()) {
             throw new CliException(member.name() + " is this machine; name another member");
         }

@@ -78,7 +78,7 @@ final class MemberFindings {
                         member,
                         "the member " + member.id().shortText() + " calls itself '" + member.name()
                                 + "', a name that an owner has given to a "
-                                + (reserved.hosts().contains(member.name()) ? "host" : "guest")
+                                + (reserved.hosts().contains(member.name()) ? "host or as an alias" : "guest")
                                 + ", so it is reached as "
                                 + HostNames.byId(view).get(member.id().toString())
                                 + ": change its setting 'name', or revoke it"));

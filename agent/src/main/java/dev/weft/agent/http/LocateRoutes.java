@@ -13,6 +13,7 @@ import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.ledger.plan.RequestException;
+import dev.weft.controlplane.rules.KnownNames;
 import dev.weft.program.http.Problem;
 import dev.weft.program.http.RequestBody;
 import io.javalin.config.RoutesConfig;
@@ -58,7 +59,7 @@ final class LocateRoutes {
         if (snapshot.standing() == Snapshot.Standing.REVOKED || snapshot.standing() == Snapshot.Standing.LEFT) {
             throw new Problem(409, "this machine is no longer a member: it needs a new invite");
         }
-        Member member = Views.find(snapshot, node);
+        Member member = Views.find(snapshot, KnownNames.in(snapshot.view()).unaliased(node));
         if (member.id().equals(snapshot.self())) {
             throw new Problem(409, member.name() + " is this machine: name the member that it should look for");
         }

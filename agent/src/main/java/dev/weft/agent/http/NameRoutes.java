@@ -3,25 +3,28 @@ package dev.weft.agent.http;
 import dev.weft.agent.hosts.GivenNames;
 import dev.weft.agent.hosts.NamePlan;
 import dev.weft.agent.hosts.NamedHost;
-import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.NamesJson;
 import dev.weft.agent.http.view.AgentNode;
+import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.ledger.plan.OldMembers;
 import dev.weft.controlplane.ledger.plan.RequestException;
+import dev.weft.controlplane.naming.Alias;
 import dev.weft.program.http.Problem;
 import dev.weft.program.http.RequestBody;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Lists, gives and removes the names of hosts that run no agent. */
+/** Lists, gives and removes the names of hosts that run no agent, and the aliases of members. */
 final class NameRoutes {
     private final AgentNode agent;
 
@@ -30,54 +33,68 @@ final class NameRoutes {
     }
 
     void register(RoutesConfig routes) {
-        Answers.read(routes, "/v1/names", context -> Answers.json(context, list(view())));
-        routes.post("/v1/names", context -> state(context, add(context)));
-        routes.delete("/v1/names/{name}", context -> state(context, remove(context)));
-        routes.post(DryRun.PATH + "/names", context -> Answers.json(context, DryRun.of(agent, List.of(add(context)))));
-        routes.delete(
-                DryRun.PATH + "/names/{name}",
-                context -> Answers.json(context, DryRun.of(agent, List.of(remove(context)))));
+        new FactRoutes(agent, routes, NameRoutes::list)
+                .get("/names")
+                .post("/names", this::add)
+                .delete("/names/{name}", this::remove);
     }
 
     private View view() {
         return agent.controlPlane().snapshot().view();
     }
 
-    private TrustChange.State<NamedHost> add(Context context) throws IOException {
+    private FactRoutes.Decision add(Context context) throws IOException {
         NamesJson.Request request = RequestBody.read(context, NamesJson.Request.class, AgentServer.MAX_BODY_BYTES);
-        String name = RequestException.checked(
-                "name", () -> GivenNames.label(Objects.requireNonNullElse(request.name(), "")));
-        List<@Nullable String> given = request.addresses();
-        List<String> texts =
-                given == null ? List.of() : given.stream().map(String::valueOf).toList();
+        NamePlan plan = new NamePlan(view());
+        String name = RequestException.checked("name", () -> plan.label(Objects.requireNonNullElse(request.name(), "")));
+        List<String> texts = FactRoutes.texts("addresses", request.addresses());
+        String member = request.to();
+        if (member != null) {
+            if (!texts.isEmpty()) {
+                throw new Problem(400, "a name stands either for addresses or for a member");
+            }
+            return new FactRoutes.Decision(plan.alias(name, member), aliasNotes(plan.view()));
+        }
         List<InetAddress> addresses = RequestException.checked("addresses", () -> GivenNames.addresses(texts));
-        return new NamePlan(view()).give(name, addresses);
+        return new FactRoutes.Decision(plan.give(name, addresses), List.of());
     }
 
     private TrustChange.State<NamedHost> remove(Context context) {
-        String name = RequestException.checked("name", () -> GivenNames.label(context.pathParam("name")));
+        String name = RequestException.checked("name", () -> new NamePlan(view()).label(context.pathParam("name")));
         return new NamePlan(view())
                 .remove(name)
                 .orElseThrow(() -> new Problem(
                         404, "no owner has given the name '" + name + "'; 'weft name' lists those that were given"));
     }
 
-    private void state(Context context, TrustChange.State<NamedHost> fact) throws IOException {
-        Answers.json(
-                context, list(Routes.await(agent.controlPlane().governance().sign(fact))));
+    private static List<String> aliasNotes(View view) {
+        return OldMembers.namingNote(view, "aliases").stream().toList();
     }
 
-    private NamesJson list(View view) {
+    private static NamesJson list(View view) {
+        Stream<NamesJson.NameJson> hosts = view.facts().of(GivenNames.TOPIC).stream()
+                .map(fact -> json(fact, fact.value().addresses().stream(), null, view));
+        Stream<NamesJson.NameJson> aliases = view.facts().of(Alias.TOPIC).stream()
+                .map(fact -> json(
+                        fact,
+                        fact.value().memberIn(view).stream()
+                                .flatMap(member -> Stream.<InetAddress>concat(
+                                        Stream.ofNullable(member.meshIp4()), Stream.of(member.meshIp6()))),
+                        NamedNodeJson.of(view.inPlaceOf(fact.value().member()), view),
+                        view));
         return new NamesJson(
-                view.facts().of(GivenNames.TOPIC).stream()
-                        .map(fact -> new NamesJson.NameJson(
-                                fact.key(),
-                                fact.value().addresses().stream()
-                                        .map(InetAddress::getHostAddress)
-                                        .toList(),
-                                false,
-                                NamedNodeJson.of(fact.author(), view)))
-                        .toList(),
-                OldMembers.among(view, member -> true).orElse(null));
+                Stream.concat(hosts, aliases).sorted(Comparator.comparing(NamesJson.NameJson::name)).toList(),
+                OldMembers.among(view, member -> true).orElse(null),
+                Alias.in(view).isEmpty() ? List.of() : aliasNotes(view));
+    }
+
+    private static NamesJson.NameJson json(
+            Fact<?> fact, Stream<InetAddress> addresses, @Nullable NamedNodeJson member, View view) {
+        return new NamesJson.NameJson(
+                fact.key(),
+                addresses.map(InetAddress::getHostAddress).toList(),
+                false,
+                NamedNodeJson.of(fact.author(), view),
+                member);
     }
 }

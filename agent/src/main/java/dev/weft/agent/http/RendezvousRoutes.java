@@ -1,6 +1,5 @@
 package dev.weft.agent.http;
 
-import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.RendezvousJson;
 import dev.weft.agent.http.view.AgentNode;
@@ -16,16 +15,13 @@ import dev.weft.controlplane.invite.NamedEndpoint;
 import dev.weft.controlplane.invite.Rendezvous;
 import dev.weft.controlplane.invite.TcpUrl;
 import dev.weft.controlplane.ledger.plan.RendezvousPlan;
-import dev.weft.controlplane.ledger.plan.RequestException;
 import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.program.http.RequestBody;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** Shows the rendezvous, and switches it on and off. */
 final class RendezvousRoutes {
@@ -36,15 +32,10 @@ final class RendezvousRoutes {
     }
 
     void register(RoutesConfig routes) {
-        Answers.read(routes, "/v1/rendezvous", context -> Answers.json(context, show(plan().view())));
-        routes.post("/v1/rendezvous", context -> sign(context, on(context)));
-        routes.delete("/v1/rendezvous", context -> sign(context, RendezvousPlan.OFF));
-        routes.post(
-                DryRun.PATH + "/rendezvous",
-                context -> Answers.json(context, DryRun.of(agent, List.of(on(context)), plan().notes())));
-        routes.delete(
-                DryRun.PATH + "/rendezvous",
-                context -> Answers.json(context, DryRun.of(agent, List.of(RendezvousPlan.OFF))));
+        new FactRoutes(agent, routes, this::show)
+                .get("/rendezvous")
+                .post("/rendezvous", context -> new FactRoutes.Decision(on(context), plan().notes()))
+                .delete("/rendezvous", context -> RendezvousPlan.OFF);
     }
 
     private RendezvousPlan plan() {
@@ -55,25 +46,12 @@ final class RendezvousRoutes {
     private TrustChange on(Context context) throws IOException {
         RendezvousJson.Request request =
                 RequestBody.read(context, RendezvousJson.Request.class, AgentServer.MAX_BODY_BYTES);
-        List<String> anchors = Objects.requireNonNullElse(texts("anchors", request.anchors()), List.of());
+        List<String> anchors = FactRoutes.texts("anchors", request.anchors());
         return plan().on(
                         anchors.stream()
                                 .map(name -> Views.find(agent.controlPlane().snapshot(), name))
                                 .toList(),
-                        texts("bootstrap", request.bootstrap()));
-    }
-
-    private static @Nullable List<String> texts(String field, @Nullable List<@Nullable String> given) {
-        return given == null
-                ? null
-                : given.stream()
-                        .map(text -> RequestException.required(field, text))
-                        .toList();
-    }
-
-    private void sign(Context context, TrustChange change) throws IOException {
-        Answers.json(
-                context, show(Routes.await(agent.controlPlane().governance().sign(change))));
+                        request.bootstrap() == null ? null : FactRoutes.texts("bootstrap", request.bootstrap()));
     }
 
     private RendezvousJson show(View view) {

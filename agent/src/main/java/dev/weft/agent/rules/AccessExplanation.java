@@ -48,14 +48,15 @@ final class AccessExplanation {
         this.snapshot = snapshot;
         this.rulebook = rulebook;
         this.names = new MemberNames(snapshot.view());
-        if (KnownNames.in(snapshot.view()).host(from).isPresent()) {
+        KnownNames known = KnownNames.in(snapshot.view());
+        if (known.host(from).isPresent()) {
             throw new IllegalArgumentException(
                     "'" + from + "' is a given name, and a host behind a router sends with that"
                             + " router's rights: ask about the router, which 'weft explain " + from + "' names");
         }
-        this.sender = finder.find(from);
+        this.sender = finder.find(known.unaliased(from));
         this.destination = Destination.of(
-                to.toLowerCase(Locale.ROOT),
+                known.unaliased(to).toLowerCase(Locale.ROOT),
                 sender,
                 snapshot.view(),
                 rulebook,

@@ -8,6 +8,8 @@ import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.naming.Alias;
+import dev.weft.controlplane.naming.OwnDomain;
 import dev.weft.controlplane.routing.Guest;
 import java.util.List;
 import java.util.Locale;
@@ -22,6 +24,9 @@ import java.util.stream.Stream;
 /**
  * Looks up what a user typed among the members, the guests and the given names: in any case, with or without the
  * domain. A full id goes first, and a name that an owner has given goes before what a member calls itself.
+ *
+ * <p>An alias counts only where a caller asks for it. Whoever revokes {@code photos}, or writes a rule about it, may
+ * think of one service and not of the whole machine.
  */
 public final class KnownNames {
     /** What a name stands for. */
@@ -65,12 +70,17 @@ public final class KnownNames {
     /** A host that an owner has named. */
     public record Host(String name, List<IpPrefix> addresses, NodeId givenBy) implements Named {}
 
+    private final View view;
     private final Pattern domain;
+    private final Map<String, Alias> aliases = new TreeMap<>();
     private final Map<String, Host> hosts = new TreeMap<>();
     private final List<Identified> nodes;
 
     private KnownNames(View view) {
-        this.domain = Pattern.compile("(\\." + Pattern.quote(view.networkName()) + ")?\\.weft\\.?$");
+        this.view = view;
+        this.domain = Pattern.compile("\\.((" + Pattern.quote(view.networkName()) + "\\.)?weft"
+                + OwnDomain.in(view).map(own -> "|" + Pattern.quote(own.text())).orElse("") + ")\\.?$");
+        Alias.in(view).forEach(alias -> aliases.put(alias.name(), alias));
         this.nodes = Stream.<Identified>concat(
                         Guest.in(view).stream().map(GuestName::new),
                         view.members().stream().map(Node::new))
@@ -101,8 +111,8 @@ public final class KnownNames {
         }
     }
 
-    /** What a user typed, in lower case and without {@code .weft} or {@code .NETWORK.weft}. */
-    String label(String typed) {
+    /** What a user typed, in lower case and without {@code .weft}, {@code .NETWORK.weft} or the own domain. */
+    public String label(String typed) {
         return domain.matcher(typed.strip().toLowerCase(Locale.ROOT)).replaceFirst("");
     }
 
@@ -134,6 +144,37 @@ public final class KnownNames {
         return found.stream().findFirst().orElseThrow(() -> new NameException(whyNoMember(word), false));
     }
 
+    /** The id of the member for which an alias stands; any other word comes back as it is. */
+    public String unaliased(String typed) {
+        return alias(typed)
+                .flatMap(alias -> alias.memberIn(view))
+                .map(member -> member.id().toString())
+                .orElse(typed);
+    }
+
+    Optional<Alias> alias(String typed) {
+        String word = label(typed);
+        return Optional.ofNullable(aliases.get(word))
+                .filter(alias -> nodes.stream().noneMatch(node -> node.id().toString().equals(word)));
+    }
+
+    /**
+     * The current member that a name or an alias stands for.
+     *
+     * @throws NameException if the name stands for anything else
+     */
+    public Member currentMember(String typed) {
+        if (find(unaliased(typed), KnownNames::isCurrent) instanceof Node node) {
+            return node.member();
+        }
+        throw new NameException(whyNoMember(label(typed)), false);
+    }
+
+    /** Whether a current member or a guest goes by this word, as its name or by its id. */
+    public boolean isTaken(String word) {
+        return nodes.stream().anyMatch(node -> isCurrent(node) && couldMean(word, node.name(), node.id()));
+    }
+
     /** The host that the name stands for, if it stands for one. */
     public Optional<Host> host(String typed) {
         String word = label(typed);
@@ -149,6 +190,9 @@ public final class KnownNames {
     }
 
     private List<? extends Named> best(String word, Predicate<Named> wanted) {
+        if (alias(word).isPresent()) {
+            return List.of();
+        }
         List<Stream<? extends Named>> ranks = List.of(
                 nodes.stream().filter(node -> node.id().toString().equals(word)),
                 Stream.ofNullable(hosts.get(word)),
@@ -185,7 +229,16 @@ public final class KnownNames {
     String whyNoMember(String word) {
         Named other = best(word, named -> true).stream().findFirst().orElse(null);
         String none = "no member is called '" + word + "'";
-        if (other instanceof Host) {
+        Alias alias = aliases.get(word);
+        if (alias != null) {
+            return "'" + word + "' is an alias of "
+                    + alias.memberIn(view)
+                            .map(member -> new MemberNames(view).of(member.id())
+                                    + ": write that name if you mean the whole machine")
+                            .orElse("a member that has left or was revoked: 'weft name add " + word
+                                    + " --to MEMBER' moves it")
+                    + "; 'weft name remove " + word + "' removes the alias";
+        } else if (other instanceof Host) {
             return "'" + word + "' is the name that an owner has given to a host, which is no member; 'weft explain "
                     + word + "' describes it, and 'weft name remove " + word + "' removes the name";
         } else if (other instanceof GuestName guest) {
@@ -195,7 +248,7 @@ public final class KnownNames {
             return none + " any more: it " + (node.member().status() == MemberStatus.LEFT ? "has left" : "was revoked");
         }
         Stream<String> names = Stream.concat(
-                hosts.keySet().stream(),
+                Stream.concat(hosts.keySet().stream(), aliases.keySet().stream()),
                 nodes.stream().filter(KnownNames::isCurrent).map(Named::name));
         return none
                 + NearestName.to(word, names)

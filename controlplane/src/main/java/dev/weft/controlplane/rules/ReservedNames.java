@@ -9,7 +9,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The names that owners have given, to hosts and to guests. They prevail over what a member calls itself. */
+/**
+ * The names that owners have given. They prevail over what a member calls itself.
+ *
+ * @param hosts includes the aliases
+ */
 public record ReservedNames(Set<String> hosts, Set<String> guests) {
     /** The topic of the facts whose keys are the names of hosts. */
     public static final String TOPIC = "name";

@@ -1,8 +1,13 @@
 package dev.weft.controlplane.ledger.event;
 
 import dev.weft.controlplane.Topic;
+import dev.weft.controlplane.identity.NodeName;
 import dev.weft.controlplane.invite.Rendezvous;
 import dev.weft.controlplane.ledger.event.Event.Stated;
+import dev.weft.controlplane.naming.Alias;
+import dev.weft.controlplane.naming.DnsServers;
+import dev.weft.controlplane.naming.DomainName;
+import dev.weft.controlplane.naming.OwnDomain;
 import dev.weft.controlplane.routing.Gateway;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
@@ -13,13 +18,35 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** The facts that {@link FactText} has words for. The topics that the agent defines are known here by name only. */
+/**
+ * The facts that this version has words for, in a {@link FactDescription} or else in {@link FactText}. The topics that
+ * the agent defines are known here by name only.
+ */
 public enum FactKind {
     GUEST(Guest.TOPIC.name(), true, EntryTopic.PHONES),
     OFFER(Offer.OFFERED.name(), false, EntryTopic.ROUTES),
     APPROVAL(Offer.APPROVED.name(), true, EntryTopic.ROUTES),
     NAME(ReservedNames.TOPIC, true, EntryTopic.NAMES),
+    ALIAS(EntryTopic.NAMES, new FactDescription<>(
+            Alias.TOPIC,
+            key -> "the alias " + NodeName.check(key),
+            (alias, names) -> names.apply(alias.member()),
+            (one, other) -> Optional.empty(),
+            key -> "weft name add " + key + " --to MEMBER")),
+    DOMAIN(EntryTopic.NAMES, new FactDescription<>(
+            OwnDomain.TOPIC,
+            key -> "the network's domain",
+            (domain, names) -> domain.text(),
+            (one, other) -> Optional.empty(),
+            key -> "weft domain set DOMAIN")),
+    DNS(EntryTopic.NAMES, new FactDescription<>(
+            DnsServers.TOPIC,
+            key -> "the list of DNS servers for " + (new DomainName(key).isRoot() ? "everything" : key),
+            DnsServers::text,
+            DnsServers::stricter,
+            key -> "weft dns add " + key + " SERVER")),
     RENDEZVOUS(Rendezvous.TOPIC.name(), true, EntryTopic.MACHINES),
     HOST_KEY("ssh-host-key", false, EntryTopic.MACHINES),
     FORWARDING("forwarding", false, EntryTopic.ROUTES),
@@ -34,7 +61,18 @@ public enum FactKind {
     private final boolean byOwners;
     private final EntryTopic topic;
 
+    @SuppressWarnings("ImmutableEnumChecker") // its functions have no state
+    private final @Nullable FactDescription<?> description;
+
+    FactKind(EntryTopic topic, FactDescription<?> description) {
+        this.stated = description.topic().name();
+        this.byOwners = description.topic().byOwners();
+        this.topic = topic;
+        this.description = description;
+    }
+
     FactKind(String stated, boolean byOwners, EntryTopic topic) {
+        this.description = null;
         this.stated = stated;
         this.byOwners = byOwners;
         this.topic = topic;
@@ -45,7 +83,18 @@ public enum FactKind {
         return Stream.of(values())
                 .filter(kind -> kind.stated.equals(fact.topic()) && kind.byOwners == fact.byOwners())
                 .findFirst()
+                .map(kind -> kind == NAME && fact.fields().containsKey(Alias.MEMBER) ? ALIAS : kind)
                 .orElse(UNKNOWN);
+    }
+
+    /** Empty for the facts that need more than a description can say. */
+    public Optional<FactDescription<?>> description() {
+        return Optional.ofNullable(description);
+    }
+
+    /** Whether the key is a name that an owner has given. */
+    public boolean givesName() {
+        return this == GUEST || this == NAME || this == ALIAS;
     }
 
     /** What users find it under. */
@@ -66,11 +115,11 @@ public enum FactKind {
         return switch (this) {
             case GUEST -> stricter(Guest.TOPIC, Guest::stricter, key, one, other);
             case RENDEZVOUS -> stricter(Rendezvous.TOPIC, Rendezvous::stricter, key, one, other);
-            default -> Map.of();
+            default -> description == null ? Map.of() : description.merge(key, one, other);
         };
     }
 
-    private static <T> Map<String, String> stricter(
+    static <T> Map<String, String> stricter(
             Topic<T> topic,
             BiFunction<T, T, Optional<T>> rule,
             String key,

@@ -75,7 +75,7 @@ public final class FactText {
                 yield "asked for standing tunnels with "
                         + (with.equals("all") ? "all members" : each(with, id -> names.apply(NodeId.parse(id))));
             }
-            case UNKNOWN -> unreadable(fact);
+            default -> described(fact);
         };
     }
 
@@ -93,8 +93,15 @@ public final class FactText {
             case PORT_MAPPING -> "withdrew its report about the port for guests";
             case SEALED_KEY -> "removed the encrypted copy of its key for guests";
             case TUNNELS -> "stopped asking for standing tunnels";
-            case UNKNOWN -> unreadable(fact);
+            default -> described(fact);
         };
+    }
+
+    private String described(Stated fact) {
+        return FactKind.of(fact)
+                .description()
+                .map(description -> description.statement(fact, names))
+                .orElseGet(() -> unreadable(fact));
     }
 
     private static String unreadable(Stated fact) {

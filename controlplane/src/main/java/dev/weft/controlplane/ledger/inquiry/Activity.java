@@ -12,11 +12,11 @@ import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.FactKind;
 import dev.weft.controlplane.ledger.event.FactText;
 import dev.weft.controlplane.routing.Guest;
+import dev.weft.controlplane.rules.KnownNames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -62,8 +62,7 @@ final class Activity {
         /** The name of the guest or of the host that it is about. */
         @Nullable
         String givenName() {
-            FactKind kind = fact == null ? FactKind.UNKNOWN : FactKind.of(fact);
-            return fact != null && (kind == FactKind.GUEST || kind == FactKind.NAME) ? fact.key() : null;
+            return fact != null && FactKind.of(fact).givesName() ? fact.key() : null;
         }
     }
 
@@ -108,7 +107,7 @@ final class Activity {
      * @throws LedgerPage.NotHeldException if the ledger does not know the name
      */
     Predicate<Line> about(String typed) {
-        String word = typed.strip().toLowerCase(Locale.ROOT).replaceFirst("\\.(.*\\.)?weft\\.?$", "");
+        String word = KnownNames.in(ledger.view()).label(typed).replaceFirst("\\..*", "");
         Set<NodeId> nodes = new HashSet<>(called.getOrDefault(word, Set.of()));
         names.forEach((node, name) -> {
             if (List.of(node.toString(), node.shortText(), name + "-" + node.shortText())

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -57,6 +58,14 @@ public final class Conflicts {
         return names.apply(entry.author()) + " " + new EntryText(names).of(EventCodec.decode(entry));
     }
 
+    private static Optional<String> described(FactKind kind, String key) {
+        try {
+            return kind.description().map(description -> description.subject().apply(key));
+        } catch (IllegalArgumentException invalidKey) {
+            return Optional.empty();
+        }
+    }
+
     private static String describe(FactHistory history) {
         Stated newest = history.heads().get(0).stated();
         String key = history.key();
@@ -66,17 +75,17 @@ public final class Conflicts {
             case NAME -> "the name " + key;
             case RENDEZVOUS -> "the rendezvous";
             case APPROVAL -> "the approval of " + key.substring(key.indexOf(' ') + 1);
-            default -> "the fact " + newest.topic() + " " + key;
+            default -> described(kind, key).orElse("the fact " + newest.topic() + " " + key);
         };
         String outcome = history.fields().isEmpty()
                 ? (kind == FactKind.RENDEZVOUS ? "it is switched off" : "it is removed")
                 : "0".equals(history.fields().get("expires"))
                         ? "its tags differed, so it is expired until you run: weft guest set " + key
                                 + " --tag TAG --expires TIME"
-                        : "the stricter of each setting holds";
+                        : kind.description().isPresent() ? "what both have in common holds" : "the stricter of each setting holds";
         return subject + " was changed twice, each time without knowledge of the other change: " + outcome
                 + ". See who did what: weft ledger "
-                + (kind == FactKind.GUEST || kind == FactKind.NAME
+                + (kind.givesName()
                         ? "--about " + key
                         : "--topic " + kind.topic().word());
     }

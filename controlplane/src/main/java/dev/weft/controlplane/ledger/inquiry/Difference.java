@@ -1,5 +1,6 @@
 package dev.weft.controlplane.ledger.inquiry;
 
+import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.Facts;
 import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.LedgerCopy;
@@ -10,6 +11,8 @@ import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.Hashes;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.invite.Rendezvous;
+import dev.weft.controlplane.ledger.event.FactDescription;
+import dev.weft.controlplane.ledger.event.FactKind;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.GuestState;
 import dev.weft.controlplane.routing.Offer;
@@ -54,6 +57,8 @@ public final class Difference {
         ROUTE("none"),
         GUEST("none"),
         NAME("none"),
+        DOMAIN("none"),
+        DNS("none"),
         DHT("off"),
         EXPECT("");
 
@@ -82,6 +87,8 @@ public final class Difference {
     /** @param ifLost the remedy if the item is gone afterwards */
     private record Item(String subject, String state, String remedy, String ifLost) {}
 
+    private static final String GONE = "a member that is gone";
+
     private final View view;
     private final MemberNames names;
     private final Rulebook rulebook;
@@ -109,6 +116,9 @@ public final class Difference {
                         name.key(),
                         name.key(),
                         String.join(",", name.value().values())));
+        for (FactKind kind : FactKind.values()) {
+            kind.description().ifPresent(this::addDescribed);
+        }
     }
 
     /** The changes, by kind and subject. */
@@ -235,6 +245,17 @@ public final class Difference {
                         isAnchored ? rendezvous.text(names::label) : "without an anchor",
                         isAnchored ? "" : "weft rendezvous on MEMBER",
                         ""));
+    }
+
+    /** The kind of the change is the name of the topic. */
+    private <T> void addDescribed(FactDescription<T> description) {
+        Kind kind = Kind.valueOf(description.topic().name().toUpperCase(Locale.ROOT));
+        for (Fact<T> fact : view.facts().of(description.topic())) {
+            String state = description.words().apply(
+                    fact.value(), id -> view.holderOf(id).map(member -> names.label(member.id())).orElse(GONE));
+            String remedy = state.contains(GONE) ? description.command().apply(fact.key()) : "";
+            items.put(new Key(kind, fact.key()), new Item(description.subject().apply(fact.key()), state, remedy, ""));
+        }
     }
 
     private void addRoutes() {

@@ -51,7 +51,7 @@ public record GuestPlan(View view, NodeId self, long epochSeconds) {
         String name = NodeName.check(RequestException.required("name", typed).toLowerCase(Locale.ROOT));
         if (ReservedNames.in(view).hosts().contains(name)) {
             throw new ControlPlaneException("an owner has given the name '" + name
-                    + "' to a host: choose another, or first run: weft name remove " + name);
+                    + "' to a host or as an alias: choose another, or first run: weft name remove " + name);
         } else if (Guest.withMembers(view).stream()
                 .anyMatch(other -> MemberNames.isCurrent(other) && other.name().equals(name))) {
             throw new ControlPlaneException("a member or a guest is called '" + name

@@ -43,6 +43,13 @@ public final class OldMembers {
         return FeatureLevel.of(member) < FeatureLevel.OWNERS;
     }
 
+    /** Says who ignores {@code what}, which is the own domain, aliases or DNS servers; empty if nobody does. */
+    public static Optional<String> namingNote(View view, String what) {
+        return new MemberNames(view)
+                .list(member -> member.incarnation() > 1 && FeatureLevel.of(member) < FeatureLevel.NAMING)
+                .map(names -> "these members are too old, so they and their guests ignore " + what + ": " + names);
+    }
+
     /** Says who ignores routes, exits and guests; empty if nobody does. */
     public static Optional<String> routingNote(View view) {
         return new MemberNames(view)

@@ -1,0 +1,125 @@
+package dev.weft.agent.http;
+
+import dev.weft.agent.http.json.DnsJson;
+import dev.weft.agent.http.json.DomainJson;
+import dev.weft.agent.http.json.NamedNodeJson;
+import dev.weft.agent.http.view.AgentNode;
+import dev.weft.controlplane.TrustChange;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.ledger.plan.DomainPlan;
+import dev.weft.controlplane.ledger.plan.OldMembers;
+import dev.weft.controlplane.ledger.plan.RequestException;
+import dev.weft.controlplane.naming.DnsServers;
+import dev.weft.controlplane.naming.DomainName;
+import dev.weft.controlplane.naming.OwnDomain;
+import dev.weft.controlplane.rules.Rulebook;
+import dev.weft.program.http.Problem;
+import dev.weft.program.http.RequestBody;
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Shows and changes the network's own domain and its DNS servers. */
+final class DomainRoutes {
+    private final AgentNode agent;
+
+    DomainRoutes(AgentNode agent) {
+        this.agent = agent;
+    }
+
+    void register(RoutesConfig routes) {
+        new FactRoutes(agent, routes, this::showDomain)
+                .get("/domain")
+                .post("/domain", this::setDomain)
+                .delete("/domain", context -> DomainPlan.NO_DOMAIN);
+        // The domain is a parameter, because clients drop the segment "." from a path.
+        new FactRoutes(agent, routes, this::showServers)
+                .get("/dns")
+                .post("/dns", this::addServers)
+                .delete("/dns", this::removeServers);
+    }
+
+    private DomainPlan plan() {
+        return new DomainPlan(agent.controlPlane().snapshot().view());
+    }
+
+    private static DomainName domain(@Nullable String typed) {
+        return RequestException.checked("domain", () -> DomainName.parse(RequestException.required("domain", typed)));
+    }
+
+    private FactRoutes.Decision setDomain(Context context) throws IOException {
+        DomainName domain = domain(RequestBody.read(context, DomainJson.Request.class, AgentServer.MAX_BODY_BYTES)
+                .domain());
+        return new FactRoutes.Decision(plan().own(domain), notes(List.of(domain)));
+    }
+
+    private FactRoutes.Decision addServers(Context context) throws IOException {
+        DnsJson.Request request = RequestBody.read(context, DnsJson.Request.class, AgentServer.MAX_BODY_BYTES);
+        DnsServers servers = plan().servers(domain(request.domain()), FactRoutes.texts("servers", request.servers()));
+        return new FactRoutes.Decision(
+                new TrustChange.State<>(DnsServers.TOPIC, servers.domain().text(), servers),
+                serverNotes(List.of(servers)));
+    }
+
+    private TrustChange removeServers(Context context) {
+        DomainName domain = domain(context.queryParam("domain"));
+        return plan().removal(domain)
+                .orElseThrow(
+                        () -> new Problem(404, "'" + domain + "' has no DNS servers; 'weft dns' lists those that have"));
+    }
+
+    private DomainJson showDomain(View view) {
+        return OwnDomain.in(view)
+                .map(domain -> new DomainJson(domain.text(), agent.consent().accepts(domain), notes(List.of(domain))))
+                .orElse(new DomainJson(null, false, List.of()));
+    }
+
+    private DnsJson showServers(View view) {
+        List<DnsServers> all = DnsServers.in(view);
+        return new DnsJson(
+                all.stream()
+                        .map(stated -> new DnsJson.ZoneJson(
+                                stated.domain().text(),
+                                stated.servers().stream().map(server -> json(server, view)).toList(),
+                                agent.consent().accepts(stated.domain())))
+                        .toList(),
+                all.isEmpty() ? List.of() : serverNotes(all));
+    }
+
+    private static DnsJson.ServerJson json(DnsServers.Server server, View view) {
+        return new DnsJson.ServerJson(
+                server instanceof DnsServers.OnMember on ? NamedNodeJson.of(on.member(), view) : null,
+                server.addressIn(view).map(InetAddress::getHostAddress).orElse(null));
+    }
+
+    private List<String> serverNotes(List<DnsServers> all) {
+        Rulebook rulebook = agent.rules().rulebook(agent.controlPlane().snapshot());
+        return Stream.concat(
+                        all.stream().flatMap(stated -> plan().obstacles(stated, rulebook)).distinct(),
+                        notes(all.stream().map(DnsServers::domain).toList()).stream())
+                .toList();
+    }
+
+    /** Who does not follow a decision about these domains. */
+    private List<String> notes(List<DomainName> domains) {
+        List<String> notes = new ArrayList<>();
+        String needConsent = domains.stream()
+                .filter(domain -> !domain.isPrivate())
+                .map(domain -> "\"" + domain + "\"")
+                .collect(Collectors.joining(", "));
+        if (!needConsent.isEmpty()) {
+            notes.add("each member follows only with acceptDomains = [" + needConsent
+                    + "] in its settings, after a restart of its agent; this machine "
+                    + (domains.stream().allMatch(agent.consent()::accepts) ? "has that" : "does not have that yet")
+                    + ", and guests need nothing");
+        }
+        OldMembers.namingNote(plan().view(), "this").ifPresent(notes::add);
+        return notes;
+    }
+}

@@ -1,0 +1,126 @@
+package dev.weft.controlplane.ledger.plan;
+
+import dev.weft.controlplane.ControlPlaneException;
+import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.TrustChange;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.naming.DnsServers;
+import dev.weft.controlplane.naming.DomainName;
+import dev.weft.controlplane.naming.OwnDomain;
+import dev.weft.controlplane.routing.OfferedRoute;
+import dev.weft.controlplane.routing.Ranges;
+import dev.weft.controlplane.rules.AccessGraph;
+import dev.weft.controlplane.rules.KnownNames;
+import dev.weft.controlplane.rules.MemberNames;
+import dev.weft.controlplane.rules.Party;
+import dev.weft.controlplane.rules.PortSet;
+import dev.weft.controlplane.rules.Rulebook;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Works out what an owner signs for the network's own domain and its DNS servers, and what is in their way. */
+public record DomainPlan(View view) {
+    public static final TrustChange NO_DOMAIN = new TrustChange.State<>(OwnDomain.TOPIC, OwnDomain.KEY, null);
+
+    private static final PortSet DNS_PORT = PortSet.of(DnsServers.PORT, DnsServers.PORT);
+
+    /** Gives the network this domain, in place of any other. */
+    public TrustChange own(DomainName domain) {
+        DnsServers.in(view).forEach(stated -> requireOutside(domain, stated.domain()));
+        return new TrustChange.State<>(
+                OwnDomain.TOPIC, OwnDomain.KEY, RequestException.checked("domain", () -> OwnDomain.check(domain)));
+    }
+
+    /** @param typed members, aliases, given names or addresses */
+    public DnsServers servers(DomainName domain, List<String> typed) {
+        OwnDomain.in(view).ifPresent(own -> requireOutside(own, domain));
+        if (removal(domain).isEmpty() && DnsServers.in(view).size() == DnsServers.MAX_DOMAINS) {
+            throw new ControlPlaneException(
+                    "at most " + DnsServers.MAX_DOMAINS + " domains can have servers: first run 'weft dns remove'");
+        }
+        return RequestException.checked(
+                "servers",
+                () -> new DnsServers(
+                        domain,
+                        typed.stream().map(String::strip).flatMap(this::read).toList()));
+    }
+
+    /** Empty if the domain has no servers. */
+    public Optional<TrustChange> removal(DomainName domain) {
+        return view.facts().of(DnsServers.TOPIC).stream()
+                .filter(fact -> fact.key().equals(domain.text()))
+                .findFirst()
+                .map(fact -> new TrustChange.State<>(DnsServers.TOPIC, fact.key(), null));
+    }
+
+    private static void requireOutside(DomainName own, DomainName forwarded) {
+        if (own.contains(forwarded)) {
+            throw new ControlPlaneException("the members answer for all of the network's domain " + own
+                    + " themselves, so no DNS server would be asked for " + forwarded + ": choose another domain");
+        }
+    }
+
+    private Stream<DnsServers.Server> read(String word) {
+        if (word.matches("[^:]*:[0-9]+|.*[#@/\\[].*")) {
+            throw new IllegalArgumentException("write a member or a plain address instead of '" + word
+                    + "': servers are asked in ordinary DNS, always on port " + DnsServers.PORT);
+        } else if (word.matches("[0-9.]+\\.[0-9]+|.*:.*")) {
+            return Stream.of(at(Endpoint.parseAddress(word)));
+        }
+        KnownNames known = KnownNames.in(view);
+        return known.host(word)
+                .map(host -> host.addresses().stream().map(address -> at(address.address())))
+                .orElseGet(() -> Stream.of(new DnsServers.OnMember(known.currentMember(word).id())));
+    }
+
+    /** A member's address can pass to another machine, so the member is signed instead. */
+    private DnsServers.Server at(InetAddress address) {
+        if (Stream.concat(Ranges.mesh(view).stream(), Ranges.guests(view).stream())
+                .noneMatch(range -> range.contains(address))) {
+            return new DnsServers.AtAddress(address);
+        }
+        return view.members().stream()
+                .filter(member -> MemberNames.isCurrent(member)
+                        && (address.equals(member.meshIp4()) || address.equals(member.meshIp6())))
+                .findFirst()
+                .map(member -> new DnsServers.OnMember(member.id()))
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "no member has the address " + address.getHostAddress() + "; 'weft members' lists them"));
+    }
+
+    /** What keeps members from these servers, as far as the ledger tells. Guests ask through their gateways. */
+    public Stream<String> obstacles(DnsServers stated, Rulebook rulebook) {
+        return stated.servers().stream().flatMap(server -> obstacle(stated.domain(), server, rulebook).stream());
+    }
+
+    private Optional<String> obstacle(DomainName domain, DnsServers.Server server, Rulebook rulebook) {
+        MemberNames names = new MemberNames(view);
+        String name = server.text(names::label);
+        IpPrefix host = server.addressIn(view).map(IpPrefix::host).orElse(null);
+        if (host == null) {
+            return Optional.of(name + " is no longer a member: run 'weft dns add " + domain + " SERVER'");
+        } else if (server instanceof DnsServers.AtAddress && !isRouted(host)) {
+            return Optional.of("no approved route leads to " + name + ", so each member asks whichever host has that"
+                            + " address where it is: run 'weft route add' on a member beside the server")
+                    .filter(note -> Ranges.isPrivate(host));
+        }
+        Party receiver = server instanceof DnsServers.OnMember on ? new Party.One(on.member()) : new Party.Range(host);
+        AccessGraph graph = new AccessGraph(view, rulebook);
+        return names.list(member -> view.member(member.id()).isPresent()
+                        && !graph.isLocal(member.id(), receiver)
+                        && !DNS_PORT.minus(graph.ports(member.id(), receiver)).isEmpty())
+                .map(blocked -> "the rules keep " + blocked + " from port " + DnsServers.PORT + " of " + name
+                        + ": they need a line such as 'allow all to " + server.text(names::of) + " port "
+                        + DnsServers.PORT + "', and none that denies it");
+    }
+
+    private boolean isRouted(IpPrefix host) {
+        return OfferedRoute.in(view).stream()
+                .anyMatch(route -> route.isApproved()
+                        && !route.offer().isExit()
+                        && route.offer().range().contains(host));
+    }
+}
