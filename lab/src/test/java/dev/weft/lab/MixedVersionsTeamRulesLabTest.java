@@ -257,6 +257,24 @@ class MixedVersionsTeamRulesLabTest {
     }
 
     @Test
+    void version04IgnoresTheDomainAliasesAndDnsServersAndIsNamed() {
+        for (String line :
+                List.of("domain set home.internal", "name add photos --to node3", "dns add office.internal node2")) {
+            assertThat(office.type(OWNER, "weft " + line)).containsPattern("too old.*: node3\\.");
+        }
+        office.settle();
+
+        assertThat(office.type(SECOND, "weft ping photos.home.internal && weft explain node2 --to photos --exit-code"))
+                .contains(server);
+        assertThat(office.get(SERVER, "/v1/ledger?kind=stated").toString())
+                .contains("cannot read (domain)", "cannot read (name)", "cannot read (dns)");
+        assertThat(office.list(SERVER, "names")).isEmpty();
+        assertThat(office.type(SERVER, "cat /etc/hosts")).contains("node1.weft").doesNotContain("photos", "home.internal");
+        sign("deny node2 to node3");
+        office.awaitClosed(SECOND, server);
+    }
+
+    @Test
     void theCommandsInTheManualOfVersion04StillSucceedInAScript() {
         String file = office.network.file(RULES + "tag servers =\ntag backup =\n" + UNRELATED);
 

@@ -13,6 +13,10 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.invite.Rendezvous;
 import dev.weft.controlplane.ledger.event.EntryText;
 import dev.weft.controlplane.ledger.event.Event;
+import dev.weft.controlplane.naming.Alias;
+import dev.weft.controlplane.naming.DnsServers;
+import dev.weft.controlplane.naming.DomainName;
+import dev.weft.controlplane.naming.OwnDomain;
 import dev.weft.controlplane.routing.Gateway;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
@@ -59,6 +63,10 @@ class FactSentencesTest {
                     Rendezvous.KEY,
                     new Rendezvous(List.of(NAS), List.of()),
                     "switched on the rendezvous in the public DHT, anchored at nas"),
+            new Sample("alias", "photos", new Alias("photos", NAS), "set the alias photos to nas"),
+            new Sample("domain", OwnDomain.KEY, new DomainName("a.internal"), "set the network's domain to a.internal"),
+            new Sample("dns", ".", new DnsServers(DomainName.ROOT, List.of(new DnsServers.OnMember(NAS))),
+                    "set the list of DNS servers for everything to nas"),
             new Sample("ssh-host-key", "ssh-ed25519", "AAAA", "published its SSH host key"),
             new Sample(
                     "forwarding",
@@ -95,7 +103,7 @@ class FactSentencesTest {
     void everyTopicHasASentenceForItsStatementAndItsRemoval() throws Exception {
         Map<String, Topic<Object>> topics = topicsInTheSources();
         assertThat(SAMPLES.stream().map(Sample::topic))
-                .as("a new topic needs a FactKind, a sentence in FactText and a sample here")
+                .as("a new topic needs a FactKind with a FactDescription, and a sample here")
                 .containsExactlyInAnyOrderElementsOf(topics.keySet());
         for (Sample sample : SAMPLES) {
             Topic<Object> topic = Objects.requireNonNull(topics.get(sample.topic()));
@@ -118,7 +126,7 @@ class FactSentencesTest {
                 if (field.getType() == Topic.class && Modifier.isStatic(field.getModifiers())) {
                     field.setAccessible(true);
                     Topic<Object> topic = (Topic<Object>) field.get(null);
-                    topics.put(topic.name(), topic);
+                    topics.put(field.getDeclaringClass() == Alias.class ? "alias" : topic.name(), topic);
                 }
             }
         }

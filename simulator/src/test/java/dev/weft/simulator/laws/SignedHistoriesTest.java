@@ -15,6 +15,10 @@ import dev.weft.controlplane.ledger.Verdict;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.inquiry.Conflicts;
 import dev.weft.controlplane.ledger.trust.Limits;
+import dev.weft.controlplane.naming.Alias;
+import dev.weft.controlplane.naming.DnsServers;
+import dev.weft.controlplane.naming.DomainName;
+import dev.weft.controlplane.naming.OwnDomain;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +51,34 @@ class SignedHistoriesTest {
         stage.heal();
         assertThat(Stage.roles(founder)).containsEntry(boris.id, Role.OWNER);
         assertThat(Conflicts.of(founder.ledger, world.now())).isEmpty();
+    }
+
+    @Test
+    void namingDecidedApartKeepsOnlyWhatBothOwnersChose() {
+        decideNaming(founder, "one.internal", List.of(founder, boris));
+        decideNaming(anna, "other.internal", List.of(boris, anna));
+        stage.heal();
+        for (Machine each : List.of(founder, anna, boris)) {
+            assertThat(OwnDomain.in(each.ledger.view())).isEmpty();
+            assertThat(Alias.in(each.ledger.view())).isEmpty();
+            assertThat(DnsServers.in(each.ledger.view())).containsExactly(servers(List.of(boris)));
+        }
+        assertThat(String.join("\n", Conflicts.of(anna.ledger, world.now())))
+                .containsPattern("the network's domain was changed twice.*it is removed")
+                .containsPattern("photos was changed twice.*--about photos")
+                .containsPattern("DNS servers for everything was changed twice.*in common");
+    }
+
+    private void decideNaming(Machine owner, String domain, List<Machine> servers) {
+        stage.sign(owner, new TrustChange.State<>(OwnDomain.TOPIC, OwnDomain.KEY, new DomainName(domain)));
+        stage.sign(owner, new TrustChange.State<>(Alias.TOPIC, "photos", new Alias("photos", owner.id)));
+        stage.sign(owner, new TrustChange.State<>(DnsServers.TOPIC, ".", servers(servers)));
+    }
+
+    private static DnsServers servers(List<Machine> machines) {
+        return new DnsServers(
+                DomainName.ROOT,
+                machines.stream().<DnsServers.Server>map(each -> new DnsServers.OnMember(each.id)).toList());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.weft.agent.http.json;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -24,5 +25,7 @@ public record NamesJson(List<NameJson> names, @Nullable String tooOld, List<Stri
     public record NameJson(String name, List<String> addresses, boolean hidden, NamedNodeJson givenBy, @Nullable NamedNodeJson member) {}
 
     /** The request to give a name, either to addresses or to a member. */
-    public record Request(@Nullable String name, @Nullable List<@Nullable String> addresses, @Nullable String to) {}
+    public record Request(@Nullable String name, @Nullable List<@Nullable String> addresses, 
+ // An older agent refuses fields that it does not know.
+ @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String to) {}
 }
