@@ -30,6 +30,7 @@ class GrammarTest {
             "whoami",
             "whois",
             "rendezvous",
+            "domain",
             "rules check",
             "rules log",
             "rules diff",

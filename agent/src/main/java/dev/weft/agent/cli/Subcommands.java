@@ -74,6 +74,8 @@ record Subcommands(List<Subcommand> list) {
                     new Subcommand(Task.BEYOND, "exit", ExitCommand.class),
                     new Subcommand(Task.BEYOND, "guest", GuestCommand.class),
                     new Subcommand(Task.BEYOND, "name", NameCommand.class),
+                    new Subcommand(Task.BEYOND, "domain", DomainCommand.class),
+                    new Subcommand(Task.BEYOND, "dns", DnsCommand.class),
                     new Subcommand(Task.MACHINE, "up", UpCommand.class),
                     new Subcommand(Task.MACHINE, "down", DownCommand.class),
                     new Subcommand(Task.MACHINE, "agent", AgentCommand.class),

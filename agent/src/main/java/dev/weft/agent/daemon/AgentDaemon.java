@@ -14,6 +14,7 @@ import dev.weft.agent.endpoint.ManualSource;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.finding.Health;
+import dev.weft.agent.hosts.DomainConsent;
 import dev.weft.agent.http.AgentServer;
 import dev.weft.agent.http.connection.ListenAddresses;
 import dev.weft.agent.http.json.ExplanationJson;
@@ -312,6 +313,11 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     @Override
     public Optional<RendezvousControl> rendezvous() {
         return parts.rendezvous();
+    }
+
+    @Override
+    public DomainConsent consent() {
+        return parts.names().consent();
     }
 
     @Override

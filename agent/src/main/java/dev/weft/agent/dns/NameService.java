@@ -3,6 +3,7 @@ package dev.weft.agent.dns;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.finding.Health;
+import dev.weft.agent.hosts.DomainConsent;
 import dev.weft.agent.hosts.HostKeyPublisher;
 import dev.weft.agent.hosts.HostsKeeper;
 import dev.weft.agent.hosts.MachineNames;
@@ -132,6 +133,10 @@ public final class NameService implements AutoCloseable {
         return (machine == null ? "hostsFile is \"off\"" : "systemd-resolved does not run")
                 + ", so Weft cannot send this machine's queries to the network's DNS servers for "
                 + domains.stream().map(domain -> "'" + domain + "'").collect(Collectors.joining(", "));
+    }
+
+    public DomainConsent consent() {
+        return settings.consent();
     }
 
     /** Why the names are not in the hosts file, and the remedy; empty if they are there or are disabled. */

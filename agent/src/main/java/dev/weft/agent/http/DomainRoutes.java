@@ -114,8 +114,8 @@ final class DomainRoutes {
                 .map(domain -> "\"" + domain + "\"")
                 .collect(Collectors.joining(", "));
         if (!needConsent.isEmpty()) {
-            notes.add("each member follows only with acceptDomains = [" + needConsent
-                    + "] in its settings, after a restart of its agent; this machine "
+            notes.add("each member needs acceptDomains = [" + needConsent
+                    + "] in its settings, and then a restart of its agent; this machine "
                     + (domains.stream().allMatch(agent.consent()::accepts) ? "has that" : "does not have that yet")
                     + ", and guests need nothing");
         }

@@ -70,6 +70,7 @@ final class Routes {
         new ServiceRoutes(agent).register(routes);
         new LocateRoutes(agent).register(routes);
         new NameRoutes(agent).register(routes);
+        new DomainRoutes(agent).register(routes);
         new InviteRoutes(agent, Clock.system()).register(routes);
         new RevocationRoutes(agent, Clock.system()).register(routes);
         new OwnerRoutes(agent).register(routes);

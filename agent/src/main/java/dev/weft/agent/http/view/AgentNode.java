@@ -3,6 +3,7 @@ package dev.weft.agent.http.view;
 import dev.weft.agent.config.PublicEndpoint;
 import dev.weft.agent.endpoint.ManualSource;
 import dev.weft.agent.finding.Health;
+import dev.weft.agent.hosts.DomainConsent;
 import dev.weft.agent.hosts.NameDuties;
 import dev.weft.agent.http.json.ExplanationJson;
 import dev.weft.agent.http.json.PlanJson;
@@ -47,6 +48,11 @@ public interface AgentNode {
     /** Empty for an agent that cannot take part in the rendezvous. */
     default Optional<RendezvousControl> rendezvous() {
         return Optional.empty();
+    }
+
+    /** The domains that this machine's settings let the network answer for. */
+    default DomainConsent consent() {
+        return DomainConsent.NONE;
     }
 
     /** What guests and exits mean for the names on this machine. */
