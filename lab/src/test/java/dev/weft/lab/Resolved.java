@@ -17,9 +17,10 @@ final class Resolved {
             }
             """;
 
+    /** The signal takes the place of the line that starts weft-hosts@.service. */
     private static final String AFTER_STOP = """
-            systemctl() { : >/run/weft/weft/names-changed; }
-            eval "$(sed -n 's/%i/weft/g; s/[$][$]/$/g; s/^ExecStopPost=[-+]*//p' "$unit")" || true
+            sed -n '/systemctl/d; s/%i/weft/g; s/^ExecStopPost=-//p' "$unit" | sh -e
+            : >/run/weft/weft/names-changed
             """;
 
     final NodeDaemon daemon;
