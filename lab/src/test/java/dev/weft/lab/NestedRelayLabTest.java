@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.EarlierVersion;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,6 +58,8 @@ class NestedRelayLabTest {
 
         assertThat(watch.arrivingInTheNameOf(nat.address(BEHIND_A), nat.address(BEHIND_B)))
                 .isPositive();
+        assertThat(nat.lab.attempt(BEHIND_A, List.of("weft", "whois", nat.address(BEHIND_B))).errors())
+                .contains("readable relay");
     }
 
     @Test

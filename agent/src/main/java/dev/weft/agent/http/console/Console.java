@@ -37,6 +37,7 @@ public final class Console {
     private static final Pattern ALLOWED =
             Pattern.compile("POST /v1/(previews|invites|revocations|roles|rules/(check|merge)|console/(session|qr))"
                     + "|POST /v1/(previews/)?(routes/(approve|remove)|guests(/[^/]+(/renew)?)?|names|removals|rules(/keep)?)"
+                    + "|(POST|DELETE) /v1/(previews/)?(domain|dns)"
                     + "|PUT /v1/members/[^/]+/tags"
                     + "|DELETE /v1/(console|invites/[^/]+|(previews/)?(guests|names)/[^/]+)");
 
