@@ -147,7 +147,7 @@ class ResolverLabTest {
         String consent = "acceptDomains = [\"home.example.org\"]";
         await("the remedy", () -> output(1, "weft status").replaceAll("\\s+", " ").contains(consent));
         assertThat(run(1, "cat /etc/hosts")).doesNotContain("example.org");
-        await("health", () -> attempt(1, "curl -sf http://127.0.0.1:51822/v1/health").exitCode() == 0);
+        await("health", () -> attempt(1, "curl -sf http://127.0.0.1:51822/readyz").exitCode() == 0);
 
         Files.writeString(lab.folder().node("node1").config().resolve("weft.toml"), consent + "\nshortNames = [\"photos\"]\n");
         lab.end(List.of(1), false);
