@@ -103,9 +103,9 @@ public final class ResolvedKeeper {
         if (link.isRegistered(bus)) {
             tries = 0;
             problem = "";
-            nextMillis = clock.monotonicMillis() + RECHECK_MILLIS;
-            // The unit applies the file whenever it runs, so a wish that is met must not stay there.
-            Files.deleteIfExists(file);
+            // The unit applies the file whenever it runs, so a wish that is met must not stay there. It may have read an
+            // earlier wish already, and be about to apply that.
+            nextMillis = clock.monotonicMillis() + (Files.deleteIfExists(file) ? RETRY_MILLIS : RECHECK_MILLIS);
             return;
         }
         if (tries == MAX_QUICK_TRIES + 1) {

@@ -112,6 +112,11 @@ class ResolvedKeeperTest {
 
         keeper.update(OWN, null, false);
         assertThat(ResolvedLink.apply(file, DomainConsent.NONE, bus)).isEmpty();
+
+        servers = "a(iayqs) 1 2 4 10 86 0 18 61053 \"\"";
+        clock.nowMillis += ResolvedKeeper.RETRY_MILLIS;
+        keeper.update(OWN, null, false);
+        assertThat(file).as("the unit had read it already").exists();
     }
 
     @ParameterizedTest
