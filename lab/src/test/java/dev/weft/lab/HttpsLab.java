@@ -38,6 +38,9 @@ final class HttpsLab implements AutoCloseable {
     }
 
     void start() {
+        // This comes first, because it empties /run.
+        network.enrol(SERVER, LAPTOP, false, "name = \"server\"");
+        network.enrol(CLOUD, LAPTOP, false, "name = \"cloud\"");
         for (int node = LAPTOP; node <= INTERNET; node++) {
             LabTool.run(network.lab.inNode(node, List.of("bash", SCRIPT.toString(), "machine", PROGRAMS.toString())), "");
             write(node, "/run/profile", PROFILE);
@@ -48,8 +51,8 @@ final class HttpsLab implements AutoCloseable {
             write(node, PUBLIC_ROOT, run(INTERNET, "cat /run/internet/root.crt"));
         }
         network.configure(LAPTOP, "name = \"laptop\"");
-        network.install(SERVER, LAPTOP, false, "name = \"server\"");
-        network.install(CLOUD, LAPTOP, false, "name = \"cloud\"");
+        network.start(SERVER);
+        network.start(CLOUD);
         settle();
         run(SERVER, "https-host.sh service");
         run(LAPTOP, "weft guest add phone --via cloud --output phone.conf");

@@ -80,7 +80,7 @@ class HttpsLabTest {
 
     private void withoutADomain() {
         type(SERVER, "sudo sh");
-        save(SERVER, CADDYFILE, block("{"));
+        save(SERVER, CADDYFILE, block("{\n    skip_install_trust"));
         type(SERVER, RELOAD);
         assertThat(lab.run(SERVER, "ss -Hltne 'sport = 443'"))
                 .contains("uid:" + lab.run(SERVER, "id -u caddy").strip());
@@ -112,7 +112,7 @@ class HttpsLabTest {
         type(LAPTOP, "weft domain set");
         assertThat(block("sudo systemctl restart")).isEqualTo("sudo systemctl restart weft@weft\n");
         lab.network.configure(LAPTOP, block("acceptDomains"), "name = \"laptop\"");
-        save(SERVER, CADDYFILE, block("photos.home.example.org"));
+        save(SERVER, CADDYFILE, block("{\n    servers"));
         type(SERVER, "sudo apt install lego");
         save(SERVER, JOB, block("#!/bin/sh").replace("YOUR-SECRET", HttpsLab.DNS_SECRET));
         type(SERVER, "sudo " + JOB);
@@ -148,6 +148,7 @@ class HttpsLabTest {
     }
 
     private void knowsItsCallers() {
+        assertThat(lab.run(SERVER, "ss -Hlun 'sport = 443'")).as("HTTP/3").isEmpty();
         for (String family : List.of(" -4", " -6")) {
             assertThat(identity(fetch(LAPTOP, OWN + family)))
                     .containsExactly(
