@@ -125,6 +125,11 @@ class NamesHelperTest {
             Files.deleteIfExists(sshConfig);
             Files.deleteIfExists(calls);
             outcomes.add(outcome(isHelper ? helper() : command()));
+            if (Files.exists(sshConfig)) {
+                // ssh refuses to run if a user cannot read this file, or others can write it.
+                assertThat(Files.getPosixFilePermissions(sshConfig))
+                        .isEqualTo(PosixFilePermissions.fromString("rw-r--r--"));
+            }
         }
         assertThat(outcomes.get(1)).as(before).isEqualTo(outcomes.get(0));
         return Integer.parseInt(outcomes.get(0).get(0));
