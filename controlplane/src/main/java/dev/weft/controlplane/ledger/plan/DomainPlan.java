@@ -29,9 +29,9 @@ public record DomainPlan(View view) {
 
     /** Gives the network this domain, in place of any other. */
     public TrustChange own(DomainName domain) {
-        DnsServers.in(view).forEach(stated -> requireOutside(domain, stated.domain()));
-        return new TrustChange.State<>(
-                OwnDomain.TOPIC, OwnDomain.KEY, RequestException.checked("domain", () -> OwnDomain.check(domain)));
+        DomainName own = RequestException.checked("domain", () -> OwnDomain.check(domain));
+        DnsServers.in(view).forEach(stated -> requireOutside(own, stated.domain()));
+        return new TrustChange.State<>(OwnDomain.TOPIC, OwnDomain.KEY, own);
     }
 
     /** @param typed members, aliases, given names or addresses */
