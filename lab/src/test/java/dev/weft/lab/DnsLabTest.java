@@ -242,12 +242,12 @@ class DnsLabTest {
     @LongForm
     void twoServersDoNotPassQueriesInCircles() {
         Dnsmasq second = new Dnsmasq(network, LAPTOP, "--server=127.0.0.53", "--address=/own.lab.internal/" + WIKI);
-        useServer("lab.internal", network.identity(LAPTOP).meshIp6());
+        useServer("lab.internal", "node" + LAPTOP);
         List.of(PI, HUB).forEach(asker -> await(asker, "own.lab.internal", WIKI));
 
         String name = ask(HUB, "lab.internal", PUBLIC);
 
-        assertThat(second.askersOf(name)).containsExactly(network.identity(HUB).meshIp6());
+        assertThat(second.askersOf(name)).containsExactly(meshAddress(HUB));
         assertThat(piHole.askersOf(name)).isEmpty();
         second.daemon.kill();
     }
@@ -295,6 +295,35 @@ class DnsLabTest {
     @Test
     @Order(14)
     @LongForm
+    void serverIsReachedOverIpv6() {
+        sites.address(OFFICE, "lan0", "fd00:1::53/64");
+        sites.address(HUB, "lan0", "fd00:1::1/64");
+        sites.sh(HUB, "sysctl -w net.ipv6.conf.all.forwarding=1");
+        routing.offer(HUB, "fd00:1::/64", true);
+        String domain = "six." + INTRANET;
+        useServer(domain, "fd00:1::53");
+
+        Eventually.holds(() -> assertThat(office.askersOf(ask(LAPTOP, domain, WIKI))).containsExactly("fd00:1::1"));
+        assertThat(dig(LAPTOP, overTcp(domain))).isEqualTo(WIKI);
+    }
+
+    @Test
+    @Order(15)
+    @LongForm
+    void localHostWithTheAddressOfTheServerIsNotAsked() {
+        sites.address(INTERNET, "eth0", "192.168.1.53/24");
+        sites.address(LAPTOP, "eth0", "192.168.1.77/24");
+        sites.sh(LAPTOP, "sysctl -w net.ipv4.conf.all.rp_filter=2");
+        network.settle(MEMBERS);
+        Eventually.holds(() -> assertThat(dig(LAPTOP, "@192.168.1.53 " + SITE)).isEqualTo(PUBLIC));
+
+        await(LAPTOP, INTRANET, WIKI);
+        assertIntranetStaysPrivate();
+    }
+
+    @Test
+    @Order(16)
+    @LongForm
     void deadRouterTakesOnlyItsDomainAlong() {
         network.powerOff(HUB);
         ask(LAPTOP, INTRANET, "");
@@ -304,7 +333,7 @@ class DnsLabTest {
     }
 
     @Test
-    @Order(15)
+    @Order(17)
     void removedServerIsNoLongerAsked() {
         assertThat(howTo.run(HUB, "weft dns")).contains(INTRANET, "192.168.1.53", "pi");
         howTo.run(HUB, "weft dns remove .");
