@@ -139,7 +139,7 @@ class HttpsLabTest {
         String first = servedSerial();
         assertThat(lab.run(SERVER, "run-parts --exit-on-error --regex '^certificate$' /etc/cron.daily"))
                 .contains("no renewal");
-        assertThat(lab.run(SERVER, "DUE=yes " + JOB)).contains("Trying to solve DNS-01");
+        assertThat(lab.run(SERVER, "DUE=yes " + JOB)).contains("Server responded with a certificate");
         Eventually.holds(() -> assertThat(servedSerial()).isNotEqualTo(first));
     }
 
