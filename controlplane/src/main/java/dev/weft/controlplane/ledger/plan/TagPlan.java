@@ -71,7 +71,7 @@ public record TagPlan(View view, Rulebook rulebook) {
         Set<String> used = Tags.used(rulebook);
         tags.stream()
                 .filter(tag -> !used.contains(tag))
-                .forEach(tag -> notes.add("no rule uses tag:" + tag + " yet, so it grants and restricts nothing"));
+                .forEach(tag -> notes.add("no rule uses tag:" + tag + " yet, so it opens and closes no port"));
         if (changes.stream().anyMatch(TrustChange.SignRules.class::isInstance)) {
             notes.add(
                     "this edits the tag lines of the network's rules, so applying an older copy of them would undo it");
