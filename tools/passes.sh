@@ -5,7 +5,7 @@ reports=target/test-reports
 
 # The lab tests that take longest, in the order in which they start. A class that is not named here starts after them.
 longest=(ProductWalkLabTest HostMatrixLabTest MixedVersionsUpgradeLabTest DecisionsLabTest MixedVersionsOwnersApartLabTest MovedExitLabTest MixedVersionsLedgerLabTest MixedVersionsTeamRulesLabTest LostMachineLabTest ConsoleLabTest TeamConsoleLabTest AccessWalkLabTest HomeRouterLabTest OrdinaryHostsLabTest RoutesLabTest RoutePathsLabTest
-    ContainerMatrixLabTest SecondVpnLabTest FailClosedLabTest NestedRelayLabTest PortMappingLabTest PublicEndpointLabTest ChatLabTest
+    HttpsLabTest ContainerMatrixLabTest SecondVpnLabTest FailClosedLabTest NestedRelayLabTest PortMappingLabTest PublicEndpointLabTest ChatLabTest
     ManualInBrowserTest SmokeLabTest RulesLabTest ChatFailuresLabTest ExitLabTest LaptopLabTest GuestsLabTest BrokenFeatureLabTest RenamedInterfaceLabTest TcpLabTest NatLabTest
     ChatDayLabTest AlertsLabTest PlaneSwapLabTest ChatPageLabTest AgentDownLabTest PacketSizeLabTest FullDiskLabTest RelayedPairLabTest
     MixedVersionsLabTest MixedVersionsCheckpointLabTest MixedTrustLabTest ResolverLabTest PrometheusLabTest LabPageLabTest AgentPageTest FloatingAddressLabTest
