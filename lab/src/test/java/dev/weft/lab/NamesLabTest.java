@@ -94,9 +94,11 @@ class NamesLabTest {
                 .isTrue();
         assertThat(exits(2, "sed", "-i", "/weft/d", "/var/lib/weft/hosts")).isTrue();
         assertThat(exits(2, "umount", "/etc/hosts")).isTrue();
+        // Once the file is mounted, the agent may restore the names at any moment.
+        assertThat(lab.attempt(2, List.of("cat", "/var/lib/weft/hosts")).output())
+                .doesNotContain("weft");
         assertThat(exits(2, "mount", "--bind", "/var/lib/weft/hosts", "/etc/hosts"))
                 .isTrue();
-        assertThat(hosts(2)).doesNotContain("weft");
 
         awaitTrue("the names come back", () -> hosts(2).contains(" node1.weft "));
         assertThat(exits(2, "mountpoint", "-q", "/etc/hosts")).isTrue();
