@@ -69,7 +69,7 @@ final class ConsoleUser implements AutoCloseable {
     }
 
     void assertFits() {
-        assertThat(browser.run("return [...document.querySelectorAll('#main, #sheet')]"
+        assertThat(browser.run("return [...document.querySelectorAll('#tabs, #main, #sheet')]"
                                 + ".filter(box => box.scrollWidth > box.clientWidth).map(box => box.innerText).join()")
                         .asText())
                 .as("wider than the window")

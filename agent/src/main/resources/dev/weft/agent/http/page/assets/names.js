@@ -55,7 +55,8 @@ function setAlias(members, alias) {
 
 /** @param {Zone} [zone] */
 function setServers(zone) {
-  const servers = zone?.servers.map(({ member, address }) => member?.name ?? address).join(', ');
+  // Another machine may have taken the name of a member that is gone.
+  const servers = zone?.servers.filter(({ address }) => address !== null).map(({ member, address }) => member?.name ?? address).join(', ');
   propose('Set DNS servers', 'Set the servers', '/v1/dns',
     required('domain', 'Domain', 'Such as office.internal. A single dot stands for all names.', zone?.domain),
     required('servers', 'Servers', 'Members or addresses, in the order in which to try them.', servers));

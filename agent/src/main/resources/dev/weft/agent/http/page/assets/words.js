@@ -125,7 +125,7 @@ export function span(seconds) {
 
 /** A clause from the agent as a sentence. A first word that may be a name keeps its case. */
 export function sentence(clause) {
-  const text = clause.replace(/^(an?|the|this|that|these|no|not|nothing|another|only|it|its|all|what|there) /, (word) => word[0].toUpperCase() + word.slice(1));
+  const text = clause.replace(/^(an?|the|this|that|these|no|not|nothing|another|only|it|its|all|each|what|there) /, (word) => word[0].toUpperCase() + word.slice(1));
   return /[.?]$/.test(text) ? text : `${text}.`;
 }
 
