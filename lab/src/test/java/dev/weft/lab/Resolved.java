@@ -17,10 +17,10 @@ final class Resolved {
             }
             """;
 
-    /** The signal takes the place of the line that starts weft-hosts@.service. */
+    /** The second line stands for the one that starts weft-hosts@.service. */
     private static final String AFTER_STOP = """
-            sed -n '/systemctl/d; s/%i/weft/g; s/^ExecStopPost=-//p' "$unit" | sh -e
-            : >/run/weft/weft/names-changed
+            sed -n '/systemctl/d; s/%i/weft/g; s/^ExecStopPost=-//p' "$dist/systemd/weft@.service" | sh -e
+            perl "$dist/names" /run/weft/weft /etc/weft/weft.toml
             """;
 
     final NodeDaemon daemon;
@@ -52,6 +52,6 @@ final class Resolved {
     /** Sends the agent SIGTERM or SIGKILL, and then does what its unit does. */
     void endAgent(boolean forcibly) {
         network.lab.end(List.of(node), forcibly);
-        sites.sh(node, "unit='" + DIST.resolve("systemd/weft@.service") + "'\n" + AFTER_STOP);
+        sites.sh(node, "dist='" + DIST + "'\n" + AFTER_STOP);
     }
 }
