@@ -229,6 +229,7 @@ public final class AgentLauncher {
         PlaneKeeper keeper = new PlaneKeeper(
                 plane, config.planes(), paths.stateFolder(), uplink, () -> Instant.ofEpochSecond(clock.epochSeconds()));
         NatTraversal nat = new NatTraversal(config, uplink, keeper.planes()::snapshot);
+        nat.onLimitLifted(reconciler::retryHandshakesAt);
         nat.prepare(plane.snapshot());
         RendezvousSource rendezvous = new RendezvousSource(plane, paths.stateFolder(), nat, uplink, health, clock);
         return new AgentDaemon.Parts(

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -64,6 +65,8 @@ public final class NatTraversal implements AutoCloseable {
     private final Map<Flow, Long> openedMillis = new HashMap<>();
     private volatile OuterEndpoints outer = OuterEndpoints.UNKNOWN;
     private volatile boolean hasArrived;
+    private Consumer<List<Endpoint>> liftListener = endpoints -> {};
+    private List<Endpoint> heldBack = List.of();
     private DataPath path = DataPath.NONE;
     private @Nullable Holder holder;
     private @Nullable StandInSockets sockets;
@@ -106,6 +109,11 @@ public final class NatTraversal implements AutoCloseable {
     /** Names the endpoints of the next {@link #expect} whose routers are known to be open for this machine. */
     public synchronized void setOpened(List<Endpoint> endpoints) {
         punching.setOpened(endpoints);
+    }
+
+    /** Sets the listener for endpoints that WireGuard's packets can reach from now on; it must not block. */
+    public synchronized void onLimitLifted(Consumer<List<Endpoint>> listener) {
+        liftListener = listener;
     }
 
     public OuterEndpoints outer() {
@@ -186,11 +194,13 @@ public final class NatTraversal implements AutoCloseable {
                 .removeIf(opened -> now - opened.getValue() >= REOPEN_MILLIS || !ranges.containsKey(opened.getKey()));
         if (holder == null && ranges.isEmpty()) {
             clear();
+            reportLifted(ranges);
             return wait;
         }
         StandInSockets open = sockets == null ? new StandInSockets(underlay) : sockets;
         sockets = open;
         write(PunchTable.text(names.punchTable(), ports, open.ports(), UnderlayUser.id(), ranges));
+        reportLifted(ranges);
         ranges.forEach((flow, range) -> {
             if (range != Range.NOWHERE && openedMillis.putIfAbsent(flow, now) == null) {
                 open.send(flow, new byte[0]);
@@ -204,6 +214,18 @@ public final class NatTraversal implements AutoCloseable {
         survey.step(holder.nodes().get(), now).forEach(open::send);
         report(survey.result(), now);
         return Math.min(wait, survey.dueMillis() - now);
+    }
+
+    private void reportLifted(Map<Flow, Range> ranges) {
+        List<Endpoint> before = heldBack;
+        heldBack = ranges.keySet().stream()
+                .filter(flow -> flow.port() == Flow.Port.WIREGUARD && ranges.get(flow) != Range.PEER)
+                .map(Flow::to)
+                .toList();
+        List<Endpoint> lifted = before.stream().filter(to -> !heldBack.contains(to)).toList();
+        if (!lifted.isEmpty()) {
+            liftListener.accept(lifted);
+        }
     }
 
     private void report(OuterEndpoints found, long now) {

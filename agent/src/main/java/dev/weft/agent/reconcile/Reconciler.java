@@ -13,10 +13,12 @@ import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.MeshSize;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.time.Backoff;
 import java.net.InetAddress;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -187,6 +189,11 @@ public final class Reconciler implements AutoCloseable {
         } catch (MachineException e) {
             reconcilePass.log().failed(e, pollMillis);
         }
+    }
+
+    /** Repeats the first handshakes that could not reach these endpoints until now. It does not block. */
+    public void retryHandshakesAt(List<Endpoint> endpoints) {
+        reconcilePass.tunnels().retryHandshakesAt(endpoints);
     }
 
     public LocalSettings settings() {

@@ -53,6 +53,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -84,6 +85,7 @@ final class TunnelKeeper {
     private final PathMover mover;
     private final AgentlessTunnels agentless = new AgentlessTunnels();
     private final EndpointTries tries = new EndpointTries();
+    private final AtomicReference<List<Endpoint>> toRetry = new AtomicReference<>(List.of());
     private final PathReports reports = new PathReports();
     private final QuietWatch quiet = new QuietWatch();
     private final StandingTunnels standing = new StandingTunnels();
@@ -494,6 +496,11 @@ final class TunnelKeeper {
         reports.observe(view, desired, peers, quiet.quiet(peers, seconds, millis), idle, seconds, millis);
     }
 
+    /** Takes effect at the next look at the handshakes; safe to call from any thread. */
+    void retryHandshakesAt(List<Endpoint> endpoints) {
+        toRetry.set(endpoints);
+    }
+
     /** Monitors the first handshakes of new peers; called often while any are pending. */
     void watchHandshakes(View view, DesiredInterface desired) {
         if (watch.isEmpty()) {
@@ -507,7 +514,9 @@ final class TunnelKeeper {
                 .filter(member -> !member.status().isUndoubted())
                 .map(Member::wireguardKey)
                 .collect(Collectors.toSet());
-        List<DesiredPeer> again = watch.due(peers, clock.monotonicMillis()).stream()
+        Map<PublicKey32, Endpoint> retried = EndpointTries.unansweredAt(toRetry.getAndSet(List.of()), desired.peers(), peers);
+        List<DesiredPeer> again = Stream.concat(watch.due(peers, clock.monotonicMillis()).stream(), retried.keySet().stream())
+                .distinct()
                 .filter(key -> !idle.idle().contains(key) && !(idle.isOnDemand(key) && doubted.contains(key)))
                 .map(key -> desired.peers().get(key))
                 .filter(Objects::nonNull)
@@ -521,7 +530,7 @@ final class TunnelKeeper {
                                     new Step.RemovePeer(peer.key(), peer.label()),
                                     new Step.AddPeer(
                                             peer,
-                                            endpointAgain(peer, Objects.requireNonNull(peers.get(peer.key())), view))))
+                                            endpointAgain(peer, Objects.requireNonNull(peers.get(peer.key())), retried, view))))
                             .toList()));
             again.forEach(peer -> tries.addedAgain(peer.key(), clock.monotonicMillis()));
             send(again.stream());
@@ -530,9 +539,10 @@ final class TunnelKeeper {
     }
 
     /** A handshake through a relay is repeated there, since the other end may not have been ready for it. */
-    private Optional<Endpoint> endpointAgain(DesiredPeer wanted, PeerState present, View view) {
+    private Optional<Endpoint> endpointAgain(DesiredPeer wanted, PeerState present, Map<PublicKey32, Endpoint> retried, View view) {
         return TcpTunnels.connectionOf(wanted)
                 .or(() -> RelayPorts.isNested(present, view) ? NestedTunnels.relayOf(wanted, view) : Optional.empty())
+                .or(() -> Optional.ofNullable(retried.get(wanted.key())))
                 .or(() -> tries.again(wanted, present));
     }
 

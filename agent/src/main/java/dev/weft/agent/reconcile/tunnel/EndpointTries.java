@@ -74,6 +74,21 @@ public final class EndpointTries {
                 .toList();
     }
 
+    /** The peers from which nothing has arrived yet and that have one of these endpoints, each with that endpoint. */
+    public static Map<PublicKey32, Endpoint> unansweredAt(
+            List<Endpoint> endpoints, Map<PublicKey32, DesiredPeer> wanted, Map<PublicKey32, PeerState> present) {
+        Map<PublicKey32, Endpoint> unanswered = new HashMap<>();
+        for (Endpoint endpoint : endpoints) {
+            for (DesiredPeer peer : wanted.values()) {
+                PeerState state = present.get(peer.key());
+                if (state != null && state.receivedBytes() == 0 && peer.endpoints().contains(endpoint)) {
+                    unanswered.put(peer.key(), endpoint);
+                }
+            }
+        }
+        return unanswered;
+    }
+
     /** The endpoint for a peer that never had a session and is added again. */
     public Optional<Endpoint> again(DesiredPeer wanted, PeerState present) {
         Try last = tries.get(wanted.key());

@@ -1,5 +1,6 @@
 package dev.weft.agent.reconcile.tunnel;
 
+import java.util.Map;
 import static dev.weft.agent.reconcile.Worlds.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -50,6 +51,17 @@ class EndpointTriesTest {
     @Test
     void roamedEndpointStaysAmongTheCandidates() {
         assertThat(walk(wanted(25, A, B), ROAMED, 60_000, new ArrayList<>())).startsWith(A, B, ROAMED, A);
+    }
+
+    @Test
+    void handshakeThatWasHeldBackIsRepeatedWhereItWasMeantToGo() {
+        DesiredPeer wanted = wanted(25, A, B);
+        List<Endpoint> lifted = List.of(Endpoint.parse(A), Endpoint.parse(C));
+        PeerState answering = new PeerState(key(1), wanted.endpoint(), new TreeSet<>(), 0, 148, 92, 25);
+
+        assertThat(EndpointTries.unansweredAt(lifted, peers(wanted), Map.of(key(1), present(B, 0))))
+                .isEqualTo(Map.of(key(1), Endpoint.parse(A)));
+        assertThat(EndpointTries.unansweredAt(lifted, peers(wanted), Map.of(key(1), answering))).isEmpty();
     }
 
     @Test
