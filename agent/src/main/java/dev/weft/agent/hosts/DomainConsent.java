@@ -37,9 +37,9 @@ public record DomainConsent(Set<DomainName> listed, Set<DomainName> declined) {
         return !declines(domain) && (domain.isPrivate() || listed.stream().anyMatch(each -> each.contains(domain)));
     }
 
-    /** Whoever lets the network answer every query has not agreed that it vouches for every SSH server. */
+    /** Only where root names the domain. Elsewhere, ssh's warning is what gives a redirected name away. */
     boolean acceptsHostKey(DomainName host) {
-        return !declines(host) && (host.isPrivate() || isNamedIn(listed, host));
+        return !declines(host) && isNamedIn(listed, host);
     }
 
     private boolean declines(DomainName domain) {

@@ -209,7 +209,8 @@ class NamesHelperTest {
             home.example.org   | "."                | "example.org"   | false | false
             myhome.example.org | "home.example.org" |                 | false | false
             example.org        | "home.example.org" |                 | false | false
-            home.internal      |                    |                 | true  | true
+            home.internal      |                    |                 | true  | false
+            home.internal      | "home.internal"    |                 | true  | true
             home.internal      |                    | "home.internal" | false | false
             google.internal    |                    |                 | false | false
             internal           |                    |                 | false | false
@@ -229,7 +230,8 @@ class NamesHelperTest {
 
     @Test
     void nameInASharedDomainStaysWithTheFirstNetwork() throws Exception {
-        String other = "10.87.0.1 a.home.internal # weft " + "a".repeat(26) + "\n";
+        settle("acceptDomains = [\"home.internal\"]");
+String other = "10.87.0.1 a.home.internal # weft " + "a".repeat(26) + "\n";
         leave("hosts", ID + " home.internal\n10.86.0.1 a.weft\n" + NAS);
         leave("known_hosts", ID + "\n" + KEY + KEY.replace("a.", "nas."));
 

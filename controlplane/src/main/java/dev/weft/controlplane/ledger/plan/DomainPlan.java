@@ -103,8 +103,7 @@ public record DomainPlan(View view) {
         if (host == null) {
             return Optional.of(name + " is no longer a member: run 'weft dns add " + domain + " SERVER'");
         } else if (server instanceof DnsServers.AtAddress && !isRouted(host)) {
-            return Optional.of("no approved route leads to " + name + ", so each member asks whichever host has that"
-                            + " address where it is: run 'weft route add' on a member beside the server")
+            return Optional.of("no approved route leads to " + name + ", so the members do not ask it:" + " run 'weft route add' on a member beside the server")
                     .filter(note -> Ranges.isPrivate(host));
         }
         Party receiver = server instanceof DnsServers.OnMember on ? new Party.One(on.member()) : new Party.Range(host);
