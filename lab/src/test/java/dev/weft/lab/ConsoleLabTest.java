@@ -170,11 +170,17 @@ class ConsoleLabTest {
     /** The answers follow the kernel's peers and routes. */
     private void identifyCallers() {
         assertThat(sites.refused(1, "weft whois 192.168.1.20")).contains("behind node2");
-        for (String phone : network.agent(1).get("/v1/guests", GuestsJson.class).guests().get(0).addresses()) {
+        for (String phone : network.agent(1)
+                .get("/v1/guests", GuestsJson.class)
+                .guests()
+                .get(0)
+                .addresses()) {
             lookUp(phone, "Guest of node1");
             assertThat(network.agent(ROUTER).text("/v1/whois?address=" + phone)).contains("phone");
         }
-        for (String router : List.of(String.valueOf(network.identity(ROUTER).meshIp4()), network.identity(ROUTER).meshIp6())) {
+        for (String router : List.of(
+                String.valueOf(network.identity(ROUTER).meshIp4()),
+                network.identity(ROUTER).meshIp6())) {
             String ip = router.contains(":") ? "ip -6" : "ip";
             String rule = " to " + router + " lookup 77 priority 77";
             sites.sh(1, ip + " route add " + router + " dev eth0 table 77; " + ip + " rule add" + rule);

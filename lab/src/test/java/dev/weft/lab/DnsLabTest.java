@@ -28,8 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The commands of docs/3-how-to/dns.md, with dnsmasq as the provider's server, the office's server and a Pi-hole, and
- * systemd-resolved on every member. Each query has a name of its own, so no cache answers it, and the servers' logs show
- * where it went.
+ * systemd-resolved on every member. Each query has a name of its own, so no cache answers it, and the servers' logs
+ * show where it went.
  */
 @Tag("lab")
 @Timeout(300)
@@ -97,7 +97,8 @@ class DnsLabTest {
 
         howTo.run(HUB, "weft dns add office.internal 192.168.1.53");
         howTo.run(HUB, "weft dns add . pi");
-        MEMBERS.forEach(member -> Eventually.holds(() -> assertThat(resolved(member).domains()).contains("~" + INTRANET)));
+        MEMBERS.forEach(member ->
+                Eventually.holds(() -> assertThat(resolved(member).domains()).contains("~" + INTRANET)));
         await(LAPTOP, ADS, BLOCKED);
         await(PHONE, ADS, BLOCKED);
     }
@@ -137,7 +138,8 @@ class DnsLabTest {
 
         // No hosts file has a name below a member's.
         List.of(LAPTOP, PI, PHONE).forEach(asker -> await(asker, "pi.home.example.org", meshAddress(PI)));
-        assertThat(provider.askersOf(ask(LAPTOP, "nobody.home.example.org", ""))).isEmpty();
+        assertThat(provider.askersOf(ask(LAPTOP, "nobody.home.example.org", "")))
+                .isEmpty();
         ask(HUB, "pi.home.example.org", PUBLIC);
         assertThat(dig(HUB, "pi.home.example.org")).isEqualTo(PUBLIC);
         ask(HUB, "pi.weft", meshAddress(PI));
@@ -259,7 +261,8 @@ class DnsLabTest {
         network.configure(HUB, ACCEPT_ALL);
         await(HUB, ADS, BLOCKED);
         useExit(PI);
-        Eventually.holds(() -> assertThat(provider.askersOf(ask(PI, SITE, PUBLIC))).containsExactly(uplink(HUB)));
+        Eventually.holds(
+                () -> assertThat(provider.askersOf(ask(PI, SITE, PUBLIC))).containsExactly(uplink(HUB)));
 
         List.of(HUB, LAPTOP, PHONE).forEach(asker -> assertOneQueryEach(asker, HUB));
         piHole.daemon.kill();
@@ -303,7 +306,8 @@ class DnsLabTest {
         String domain = "six." + INTRANET;
         useServer(domain, "fd00:1::53");
 
-        Eventually.holds(() -> assertThat(office.askersOf(ask(LAPTOP, domain, WIKI))).containsExactly("fd00:1::1"));
+        Eventually.holds(
+                () -> assertThat(office.askersOf(ask(LAPTOP, domain, WIKI))).containsExactly("fd00:1::1"));
         assertThat(dig(LAPTOP, overTcp(domain))).isEqualTo(WIKI);
     }
 
@@ -397,7 +401,8 @@ class DnsLabTest {
 
     /** Waits as long as the C library would. */
     private static String dig(int asker, String arguments) {
-        return sites.sh(asker, "dig -r +short +tries=1 +time=5 " + arguments + " | sed '/^;/d'").strip();
+        return sites.sh(asker, "dig -r +short +tries=1 +time=5 " + arguments + " | sed '/^;/d'")
+                .strip();
     }
 
     /** Goes straight to the laptop's agent, since systemd-resolved would pass the query on by UDP. */
@@ -406,7 +411,8 @@ class DnsLabTest {
     }
 
     private static String story(int member) {
-        return "\n" + LogTail.of(network.folder(member).hostLog()) + "\n" + LogTail.of(network.folder(member).agentLog());
+        return "\n" + LogTail.of(network.folder(member).hostLog()) + "\n"
+                + LogTail.of(network.folder(member).agentLog());
     }
 
     private static String ending(boolean forcibly) {

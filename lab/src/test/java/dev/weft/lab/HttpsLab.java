@@ -14,7 +14,8 @@ final class HttpsLab implements AutoCloseable {
     static final int PHONE = 4;
     static final int INTERNET = 5;
 
-    static final Path PROGRAMS = Path.of("../target/https-programs").toAbsolutePath().normalize();
+    static final Path PROGRAMS =
+            Path.of("../target/https-programs").toAbsolutePath().normalize();
     static final String DNS_SECRET = "b25seS1mb3ItdGhlLWxhYg==";
 
     /** Pebble's root, on every machine. */
@@ -42,7 +43,8 @@ final class HttpsLab implements AutoCloseable {
         network.enrol(SERVER, LAPTOP, false, "name = \"server\"");
         network.enrol(CLOUD, LAPTOP, false, "name = \"cloud\"");
         for (int node = LAPTOP; node <= INTERNET; node++) {
-            LabTool.run(network.lab.inNode(node, List.of("bash", SCRIPT.toString(), "machine", PROGRAMS.toString())), "");
+            LabTool.run(
+                    network.lab.inNode(node, List.of("bash", SCRIPT.toString(), "machine", PROGRAMS.toString())), "");
             write(node, "/run/profile", PROFILE);
         }
         run(INTERNET, "https-host.sh internet " + DNS_SECRET);

@@ -121,10 +121,14 @@ class HttpsLabTest {
     }
 
     private void opensOnlyWithRoot(String url, String root) {
-        assertThat(browse(LAPTOP, url, root)).contains("X-Weft-Name: laptop", "X-Weft-Kind: member", "X-Weft-Tags: family");
-        assertThat(browse(PHONE, url, root)).contains("X-Weft-Name: phone", "X-Weft-Kind: guest", "X-Weft-Tags: family");
+        assertThat(browse(LAPTOP, url, root))
+                .contains("X-Weft-Name: laptop", "X-Weft-Kind: member", "X-Weft-Tags: family");
+        assertThat(browse(PHONE, url, root))
+                .contains("X-Weft-Name: phone", "X-Weft-Kind: guest", "X-Weft-Tags: family");
         for (int node : List.of(LAPTOP, PHONE)) {
-            assertThat(browse(node, url, "")).contains("ERR_CERT_AUTHORITY_INVALID").doesNotContain("X-Weft");
+            assertThat(browse(node, url, ""))
+                    .contains("ERR_CERT_AUTHORITY_INVALID")
+                    .doesNotContain("X-Weft");
         }
     }
 
@@ -144,7 +148,8 @@ class HttpsLabTest {
     }
 
     private String servedSerial() {
-        return lab.run(LAPTOP, "openssl s_client photos.home.example.org:443 2>/dev/null | openssl x509 -noout -serial");
+        return lab.run(
+                LAPTOP, "openssl s_client photos.home.example.org:443 2>/dev/null | openssl x509 -noout -serial");
     }
 
     private void knowsItsCallers() {
@@ -162,7 +167,9 @@ class HttpsLabTest {
         for (String more : List.of(" --http2", " --http1.1 -H 'Connection: X-Weft-Tags, x-weft-address'")) {
             assertThat(identity(fetch(PHONE, OWN + claims() + more))).as(more).isEqualTo(phone);
         }
-        assertThat(fetch(PHONE, OWN + "/albums?year=1 -d caption=beach -H 'Origin: " + OWN + "' -b c=" + "x".repeat(4_000)))
+        assertThat(fetch(
+                        PHONE,
+                        OWN + "/albums?year=1 -d caption=beach -H 'Origin: " + OWN + "' -b c=" + "x".repeat(4_000)))
                 .contains("POST /albums?year=1 ", "caption=beach", "Cookie: c=x", "X-Weft-Name: phone");
         assertThat(fetch(PHONE, OWN + " --http1.1 -H 'Connection: Upgrade' -H 'Upgrade: websocket'"))
                 .contains("status 101");
@@ -184,7 +191,8 @@ class HttpsLabTest {
             assertThat(seen).contains("status 200", "X-Forwarded-For: 198.18.0.5\n", "X-Forwarded-Proto: https");
             assertThat(identity(seen)).isEmpty();
         }
-        assertThat(fetch(INTERNET, PUBLIC + " -H 'Host: photos.home.example.org'")).doesNotContain("GET /");
+        assertThat(fetch(INTERNET, PUBLIC + " -H 'Host: photos.home.example.org'"))
+                .doesNotContain("GET /");
         assertThat(fetch(INTERNET, "http://198.18.0.2:8081")).contains("status 403");
         assertThat(fetch(CLOUD, throughMesh())).contains("status 403");
     }
@@ -237,11 +245,15 @@ class HttpsLabTest {
     }
 
     private static List<String> identity(String request) {
-        return request.lines().filter(line -> line.matches("(?i)x.weft.*")).sorted().toList();
+        return request.lines()
+                .filter(line -> line.matches("(?i)x.weft.*"))
+                .sorted()
+                .toList();
     }
 
     private String fetch(int node, String arguments) {
-        return lab.attempt(node, "curl -sS -m 8 -w 'status %{http_code}' " + arguments).output();
+        return lab.attempt(node, "curl -sS -m 8 -w 'status %{http_code}' " + arguments)
+                .output();
     }
 
     private void awaitPage(int node, String arguments) {
@@ -258,7 +270,8 @@ class HttpsLabTest {
     }
 
     private String block(String beginning) {
-        List<String> found = blocks().stream().filter(block -> block.startsWith(beginning)).toList();
+        List<String> found =
+                blocks().stream().filter(block -> block.startsWith(beginning)).toList();
         assertThat(found).as(beginning).hasSize(1);
         used.addAll(found);
         return found.get(0);

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A seeded walk of one laptop from place to place. Soon after each move it has its internet, its names, the mesh
- * and the network's DNS servers, and nothing ever leaves beside an exit.
+ * A seeded walk of one laptop from place to place. Soon after each move it has its internet, its names, the mesh and
+ * the network's DNS servers, and nothing ever leaves beside an exit.
  */
 @Tag("lab")
 @Tag("timing")

@@ -269,7 +269,9 @@ class MixedVersionsTeamRulesLabTest {
         assertThat(office.get(SERVER, "/v1/ledger?kind=stated").toString())
                 .contains("cannot read (domain)", "cannot read (name)", "cannot read (dns)");
         assertThat(office.list(SERVER, "names")).isEmpty();
-        assertThat(office.type(SERVER, "cat /etc/hosts")).contains("node1.weft").doesNotContain("photos", "home.internal");
+        assertThat(office.type(SERVER, "cat /etc/hosts"))
+                .contains("node1.weft")
+                .doesNotContain("photos", "home.internal");
         sign("deny node2 to node3");
         office.awaitClosed(SECOND, server);
     }

@@ -58,7 +58,9 @@ class NestedRelayLabTest {
 
         assertThat(watch.arrivingInTheNameOf(nat.address(BEHIND_A), nat.address(BEHIND_B)))
                 .isPositive();
-        assertThat(nat.lab.attempt(BEHIND_A, List.of("weft", "whois", nat.address(BEHIND_B))).errors())
+        assertThat(nat.lab
+                        .attempt(BEHIND_A, List.of("weft", "whois", nat.address(BEHIND_B)))
+                        .errors())
                 .contains("readable relay");
     }
 

@@ -25,12 +25,15 @@ final class NodeDaemon {
 
     void start() {
         process = LabTool.background(
-                lab.inNode(node, command), lab.environment(), lab.folder().node("node" + node).hostLog());
+                lab.inNode(node, command),
+                lab.environment(),
+                lab.folder().node("node" + node).hostLog());
     }
 
     void kill() {
         ProcessTable.end(process, true);
-        assertThat(Deadline.of(LabWait.SOON).until(() -> !ProcessTable.runs(process))).isTrue();
+        assertThat(Deadline.of(LabWait.SOON).until(() -> !ProcessTable.runs(process)))
+                .isTrue();
     }
 
     void signal(String name) {

@@ -8,7 +8,8 @@ import java.util.List;
  * Weft's units when systemd would.
  */
 final class Resolved {
-    private static final Path DIST = Path.of("../agent/src/main/dist").toAbsolutePath().normalize();
+    private static final Path DIST =
+            Path.of("../agent/src/main/dist").toAbsolutePath().normalize();
 
     private static final String PATH_UNIT = """
             while (1) {
@@ -36,7 +37,10 @@ final class Resolved {
         sites.sh(node, "bash '%s' resolved install '%s'".formatted(HostLab.SCRIPT, HostLab.programs()));
         sites.sh(node, "echo 'hosts: files dns' >/etc/nsswitch.conf");
         daemon = new NodeDaemon(network.lab, node, List.of("/lib/systemd/systemd-resolved"));
-        new NodeDaemon(network.lab, node, List.of("perl", "-e", PATH_UNIT, DIST.resolve("names").toString()));
+        new NodeDaemon(
+                network.lab,
+                node,
+                List.of("perl", "-e", PATH_UNIT, DIST.resolve("names").toString()));
     }
 
     /** Gives an uplink its server, as a network manager would. */
@@ -46,7 +50,8 @@ final class Resolved {
 
     /** The domains that lead to the mesh interface, such as {@code ~weft}. */
     List<String> domains() {
-        return List.of(sites.sh(node, "resolvectl domain wg0 | sed 's/.*://'").strip().split("\\s+", -1));
+        return List.of(
+                sites.sh(node, "resolvectl domain wg0 | sed 's/.*://'").strip().split("\\s+", -1));
     }
 
     /** Sends the agent SIGTERM or SIGKILL, and then does what its unit does. */

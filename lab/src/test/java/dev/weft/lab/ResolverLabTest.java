@@ -145,11 +145,16 @@ class ResolverLabTest {
 
         await("the alias", () -> attempt(1, ssh.formatted("photos.weft")).exitCode() == 0);
         String consent = "acceptDomains = [\"home.example.org\"]";
-        await("the remedy", () -> output(1, "weft status").replaceAll("\\s+", " ").contains(consent));
+        await(
+                "the remedy",
+                () -> output(1, "weft status").replaceAll("\\s+", " ").contains(consent));
         assertThat(run(1, "cat /etc/hosts")).doesNotContain("example.org");
-        await("health", () -> attempt(1, "curl -sf http://127.0.0.1:51822/readyz").exitCode() == 0);
+        await(
+                "health",
+                () -> attempt(1, "curl -sf http://127.0.0.1:51822/readyz").exitCode() == 0);
 
-        Files.writeString(lab.folder().node("node1").config().resolve("weft.toml"), consent + "\nshortNames = [\"photos\"]\n");
+        Files.writeString(
+                lab.folder().node("node1").config().resolve("weft.toml"), consent + "\nshortNames = [\"photos\"]\n");
         lab.end(List.of(1), false);
         lab.start(List.of(1));
         for (String name : List.of("node2.home.example.org", "Photos.Home.example.org")) {
@@ -162,12 +167,16 @@ class ResolverLabTest {
         assertThat(output(1, SSH + "ann@photos.home.example.org true")).contains("HOST IDENTIFICATION HAS CHANGED");
         assertThat(run(1, "ssh -G -T other.home.example.org")).doesNotContain("weft");
         assertThat(run(2, "cat /etc/hosts")).contains("photos.weft").doesNotContain("example.org");
-        await("its resolver", () -> output(1, DIG + "+short a.photos.home.example.org").equals(ipv4));
+        await(
+                "its resolver",
+                () -> output(1, DIG + "+short a.photos.home.example.org").equals(ipv4));
 
         run(1, "weft domain set home.internal");
         await("another domain", () -> run(1, "cat /etc/hosts").contains("photos.home.internal"));
-await("the end of the first", () -> !output(1, "cat /etc/hosts /etc/ssh/weft_config").contains("example.org"));
-assertThat(output(1, ssh.formatted("photos.home.internal"))).contains("Host key verification failed");
+        await(
+                "the end of the first",
+                () -> !output(1, "cat /etc/hosts /etc/ssh/weft_config").contains("example.org"));
+        assertThat(output(1, ssh.formatted("photos.home.internal"))).contains("Host key verification failed");
     }
 
     @Test

@@ -43,7 +43,8 @@ final class DnsCommand extends WeftCommand {
             for (DnsJson.ZoneJson zone : state.domains()) {
                 table.add(
                         Table.Cell.of(zone.domain()),
-                        Table.Cell.of(zone.servers().stream().map(DnsCommand::text).collect(Collectors.joining(", "))),
+                        Table.Cell.of(
+                                zone.servers().stream().map(DnsCommand::text).collect(Collectors.joining(", "))),
                         zone.accepted()
                                 ? new Table.Cell("accepted", Style.GREEN)
                                 : new Table.Cell("not accepted", Style.YELLOW));

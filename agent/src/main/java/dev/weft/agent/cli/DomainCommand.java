@@ -29,10 +29,12 @@ final class DomainCommand extends WeftCommand {
         if (output.isJson()) {
             command.printJson(state);
         } else if (state.domain() == null) {
-            command.out().println("The network has no domain beside .weft: " + command.command() + " domain set DOMAIN");
+            command.out()
+                    .println("The network has no domain beside .weft: " + command.command() + " domain set DOMAIN");
         } else {
-            command.out().println("The network's domain is " + state.domain() + ", beside .weft. This machine "
-                    + (state.accepted() ? "accepts it." : "does not accept it."));
+            command.out()
+                    .println("The network's domain is " + state.domain() + ", beside .weft. This machine "
+                            + (state.accepted() ? "accepts it." : "does not accept it."));
             FactChange.printNotes(state.notes(), command);
         }
     }

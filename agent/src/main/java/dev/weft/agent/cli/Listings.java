@@ -10,7 +10,8 @@ import picocli.CommandLine.Model.OptionSpec;
 final class Listings {
     private static final String LIST = "list";
     private static final Set<String> NOUNS = Set.of(
-            "members", "role", "tag", "rules", "route", "exit", "guest", "name", "dns", "hosts", "plan", "ledger", "plane");
+            "members", "role", "tag", "rules", "route", "exit", "guest", "name", "dns", "hosts", "plan", "ledger",
+            "plane");
 
     private Listings() {}
 

@@ -61,8 +61,8 @@ final class NameCommand extends WeftCommand {
                     name.hidden()
                             ? new Table.Cell("taken by a member or guest", Style.YELLOW)
                             : name.addresses().isEmpty()
- ? new Table.Cell("its member is gone", Style.RED)
- : new Table.Cell("in use", Style.GREEN));
+                                    ? new Table.Cell("its member is gone", Style.RED)
+                                    : new Table.Cell("in use", Style.GREEN));
         }
         table.print(output.screen(command));
         if (names.tooOld() != null) {
@@ -95,7 +95,10 @@ final class NameCommand extends WeftCommand {
                 description = "Up to 4 IPv4 or IPv6 addresses, as the members reach the host.")
         private List<String> addresses = new ArrayList<>();
 
-        @Option(names = "--to", paramLabel = "MEMBER", description = "Instead of addresses: a member, and any machine that replaces it.")
+        @Option(
+                names = "--to",
+                paramLabel = "MEMBER",
+                description = "Instead of addresses: a member, and any machine that replaces it.")
         private @Nullable String member;
 
         @Override

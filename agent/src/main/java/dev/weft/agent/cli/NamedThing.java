@@ -26,7 +26,8 @@ final class NamedThing {
     static void dispatch(WeftCommand command, String typed, Consumer<LookupJson> other, Consumer<String> member) {
         Optional<LookupJson> found = find(command, typed);
         found.filter(named -> !named.kind().equals(LookupJson.MEMBER))
-                .ifPresentOrElse(other, () -> member.accept(found.map(LookupJson::id).orElse(typed)));
+                .ifPresentOrElse(
+                        other, () -> member.accept(found.map(LookupJson::id).orElse(typed)));
     }
 
     /** Empty for an unknown name and an older agent. */

@@ -46,8 +46,7 @@ public enum ConfigKey {
             "declineDomains",
             "the network's domains that this machine neither uses nor reports: a list such as [\"office.internal\", \".\"]"),
     STRICT_DNS(
-            "strictDns",
-            "whether queries fail while the network's DNS servers for \".\" do not answer: true or false"),
+            "strictDns", "whether queries fail while the network's DNS servers for \".\" do not answer: true or false"),
     SSH_HOST_KEY(
             "sshHostKey",
             "the public Ed25519 key of this machine's SSH server, which the members are told: an absolute path, or \"off\""),

@@ -221,7 +221,9 @@ final class TomlTable {
 
     Set<DomainName> domains(ConfigKey key) {
         try {
-            return Set.copyOf(texts(key, text -> !text.isBlank()).stream().map(DomainName::parse).toList());
+            return Set.copyOf(texts(key, text -> !text.isBlank()).stream()
+                    .map(DomainName::parse)
+                    .toList());
         } catch (IllegalArgumentException e) {
             return wrong(key, String.valueOf(e.getMessage()), Set.of());
         }

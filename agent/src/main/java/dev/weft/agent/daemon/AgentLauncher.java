@@ -184,7 +184,8 @@ public final class AgentLauncher {
                 () -> settings.exit().get() != null);
     }
 
-    private static NameService names(AgentPaths paths, AgentConfig config, DnsSettings dns, ControlPlane plane, Health health) {
+    private static NameService names(
+            AgentPaths paths, AgentConfig config, DnsSettings dns, ControlPlane plane, Health health) {
         // Another unit may write the names, and a machine on which this start was slow is slow to run that too.
         long startMillis = ProcessAge.millis();
         Path hosts = config.hostsFile();

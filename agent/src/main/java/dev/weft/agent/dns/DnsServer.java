@@ -159,7 +159,8 @@ final class DnsServer implements AutoCloseable {
         reply(query, client.getAddress(), false).ifPresent(reply -> {
             if (!reply.tryUpstream()) {
                 send(udp, reply.bytes(), client);
-            } else if (!workersFor(reply.handling()).start(client.getAddress(), () -> send(udp, forward(query, reply, false), client))) {
+            } else if (!workersFor(reply.handling())
+                    .start(client.getAddress(), () -> send(udp, forward(query, reply, false), client))) {
                 // A client repeats a question that gets no answer, but would believe a failure.
                 LOG.debug("too many DNS queries are pending to accept one from {}", client);
             }

@@ -39,7 +39,11 @@ final class ExitForwarder implements AutoCloseable {
         Stream<InetAddress> loopback =
                 duties.exit() instanceof Inet6Address ? Stream.of(NameDuties.LOOPBACK) : Stream.empty();
         server.serve(
-                new Directory(snapshot, new NameDuties(duties.guests(), own, null), List.of(), new Directory.PassingOn(own, upstream)),
+                new Directory(
+                        snapshot,
+                        new NameDuties(duties.guests(), own, null),
+                        List.of(),
+                        new Directory.PassingOn(own, upstream)),
                 Stream.concat(loopback, linkLocalAddresses(links).stream())
                         .map(address -> new InetSocketAddress(address, NameDuties.DNS_PORT))
                         .toList());

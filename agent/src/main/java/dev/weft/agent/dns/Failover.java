@@ -72,7 +72,9 @@ final class Failover {
     }
 
     private List<Attempt> attempts(Handling handling) {
-        List<Server> servers = handling.servers().stream().filter(server -> server.via() != Handling.Via.NO_ROUTE).toList();
+        List<Server> servers = handling.servers().stream()
+                .filter(server -> server.via() != Handling.Via.NO_ROUTE)
+                .toList();
         List<Attempt> attempts = new ArrayList<>();
         List<Attempt> late = new ArrayList<>();
         long now = clock.monotonicMillis();
@@ -84,7 +86,8 @@ final class Failover {
                             && failures.replace(server, failure, new Failure(now, failure.reason())))) {
                 attempts.add(new Attempt(server, waitMillis));
             } else {
-                late.add(new Attempt(server, handling.otherwise() == Handling.Action.FAIL ? waitMillis : SHORT_WAIT_MILLIS));
+                late.add(new Attempt(
+                        server, handling.otherwise() == Handling.Action.FAIL ? waitMillis : SHORT_WAIT_MILLIS));
             }
         }
         attempts.addAll(late);

@@ -60,7 +60,8 @@ record Forwarder(
             return new Usual(servers, Upstream.PORT);
         }
         // The kernel does not confine the agent's user to the exit.
-        List<InetAddress> inside = servers.stream().filter(server -> !choice.isOutside(server)).toList();
+        List<InetAddress> inside =
+                servers.stream().filter(server -> !choice.isOutside(server)).toList();
         return inside.isEmpty()
                 ? new Usual(Stream.ofNullable(exit).toList(), NameDuties.DNS_PORT)
                 : new Usual(inside, Upstream.PORT);
@@ -76,7 +77,9 @@ record Forwarder(
             return Upstream.checked(
                     query,
                     isTcp
-                            ? socket.receiveAll(Short.toUnsignedInt(socket.receiveAll(Short.BYTES).getShort())).array()
+                            ? socket.receiveAll(Short.toUnsignedInt(
+                                            socket.receiveAll(Short.BYTES).getShort()))
+                                    .array()
                             : socket.receive(Upstream.MAX_UDP_BYTES));
         }
     }

@@ -90,18 +90,27 @@ public final class NameService implements AutoCloseable {
     }
 
     private void serve(Snapshot snapshot, NameDuties duties, List<Link> all) {
-        Link link = all.stream().filter(each -> each.name().equals(meshInterface)).findFirst().orElse(null);
+        Link link = all.stream()
+                .filter(each -> each.name().equals(meshInterface))
+                .findFirst()
+                .orElse(null);
         List<InetAddress> own = snapshot.view().member(snapshot.self()).stream()
                 .<InetAddress>flatMap(self -> Stream.of(self.meshIp4(), self.meshIp6()))
                 .filter(address -> link != null
                         && link.addresses().stream().map(IpPrefix::address).anyMatch(held -> held.equals(address)))
                 .toList();
         List<IpPrefix> containers = ContainerNetworks.ranges(all);
-        Stream<IpPrefix> addresses = all.stream().flatMap(each -> each.addresses().stream()).map(held -> IpPrefix.host(held.address()));
-        ServerChoice choice = new ServerChoice(snapshot, duties, settings, Stream.concat(addresses, containers.stream()).toList());
+        Stream<IpPrefix> addresses =
+                all.stream().flatMap(each -> each.addresses().stream()).map(held -> IpPrefix.host(held.address()));
+        ServerChoice choice = new ServerChoice(
+                snapshot,
+                duties,
+                settings,
+                Stream.concat(addresses, containers.stream()).toList());
         int index = link == null ? 0 : link.index();
         Uplink uplink = new Uplink(settings, () -> snapshot, Clock.system());
-        Forwarder forwarder = new Forwarder(choice, failover, index, settings.usesExit(), duties.exit(), uplink, Clock.system());
+        Forwarder forwarder =
+                new Forwarder(choice, failover, index, settings.usesExit(), duties.exit(), uplink, Clock.system());
         boolean isMember = snapshot.standing() == Snapshot.Standing.MEMBER;
         server.serve(
                 new Directory(snapshot, duties, containers, forwarder),
@@ -113,11 +122,16 @@ public final class NameService implements AutoCloseable {
         if (machine != null) {
             // A resolver that cannot listen must not take the machine's DNS with it.
             List<DomainName> domains = choice.domains().stream()
-                    .filter(domain -> isMember && (settings.isStrict() || server.problem().isEmpty() || (!domain.isRoot() && duties.exit() == null)))
+                    .filter(domain -> isMember
+                            && (settings.isStrict()
+                                    || server.problem().isEmpty()
+                                    || (!domain.isRoot() && duties.exit() == null)))
                     .toList();
             machine.resolved()
                     .update(
-                            own.isEmpty() || network.isEmpty() ? null : new ResolvedLink(index, own.get(0), network, false, domains),
+                            own.isEmpty() || network.isEmpty()
+                                    ? null
+                                    : new ResolvedLink(index, own.get(0), network, false, domains),
                             duties.exit(),
                             settings.isStrict());
         }

@@ -92,7 +92,8 @@ final class Responder {
         if (header.getFlag(Flags.QR)) {
             return Optional.empty();
         }
-        Responder responder = new Responder(zone, header, others.apply(List.of()).isForwarded());
+        Responder responder =
+                new Responder(zone, header, others.apply(List.of()).isForwarded());
         int maxBytes = PLAIN_UDP_BYTES;
         int code;
         try {
@@ -178,7 +179,8 @@ final class Responder {
         for (Zone.Target target :
                 found.orElse(List.of()).stream().limit(MAX_TARGETS).toList()) {
             if (target.port() != 0) {
-                records.add(new SRVRecord(name, DClass.IN, TTL_SECONDS, 0, 1, target.port(), nameOf(target.host(), apex)));
+                records.add(
+                        new SRVRecord(name, DClass.IN, TTL_SECONDS, 0, 1, target.port(), nameOf(target.host(), apex)));
             }
             for (InetAddress address : target.host().addresses()) {
                 records.add(

@@ -69,9 +69,14 @@ final class ServerChoice {
         boolean isRedirected = domains().stream().anyMatch(domain -> covers(domain, name));
         boolean isServed = isIn(duties.forwardsFor(), source);
         if (isOnMachine(source)) {
-            boolean isDeclined = settings.consent().declined().stream().anyMatch(domain -> !domain.isRoot() && covers(domain, name));
-            Action usual = isRedirected || isServed || settings.usesExit().getAsBoolean() ? Action.ASK_PAST_STUB : Action.REFUSE;
-            return isDeclined ? Handling.of(usual) : choose(name, settings.consent()::accepts, usedHere::contains, usual);
+            boolean isDeclined =
+                    settings.consent().declined().stream().anyMatch(domain -> !domain.isRoot() && covers(domain, name));
+            Action usual = isRedirected || isServed || settings.usesExit().getAsBoolean()
+                    ? Action.ASK_PAST_STUB
+                    : Action.REFUSE;
+            return isDeclined
+                    ? Handling.of(usual)
+                    : choose(name, settings.consent()::accepts, usedHere::contains, usual);
         } else if (!isServed) {
             return choose(name, domain -> true, fact -> false, Action.REFUSE);
         }
@@ -84,7 +89,8 @@ final class ServerChoice {
     }
 
     /** A server's own query does not go to the servers of a shorter domain either, which would send it back. */
-    private Handling choose(List<String> name, Predicate<DomainName> applies, Predicate<DnsServers> mayAsk, Action usual) {
+    private Handling choose(
+            List<String> name, Predicate<DomainName> applies, Predicate<DnsServers> mayAsk, Action usual) {
         Optional<DnsServers> longest = facts.stream()
                 .filter(fact -> covers(fact.domain(), name) && applies.test(fact.domain()))
                 .max(Comparator.comparingInt(fact -> fact.domain().labels().size()));
@@ -95,7 +101,8 @@ final class ServerChoice {
             return Handling.of(Action.ANSWER_FROM_ZONE);
         }
         return longest.filter(mayAsk)
-                .map(fact -> new Handling(servers(fact), fact.domain().isRoot() && !settings.isStrict() ? usual : Action.FAIL))
+                .map(fact -> new Handling(
+                        servers(fact), fact.domain().isRoot() && !settings.isStrict() ? usual : Action.FAIL))
                 .orElse(Handling.of(usual));
     }
 
@@ -113,14 +120,19 @@ final class ServerChoice {
     List<Server> servers(DnsServers fact) {
         return fact.servers().stream()
                 .flatMap(server -> server instanceof DnsServers.OnMember on
-                        ? view.holderOf(on.member()).map(member -> LostAddresses.reaching(member, snapshot.self(), view)).stream()
+                        ? view
+                                .holderOf(on.member())
+                                .map(member -> LostAddresses.reaching(member, snapshot.self(), view))
+                                .stream()
                         : server.addressIn(view).stream())
                 .map(this::server)
                 .toList();
     }
 
     private Server server(InetAddress address) {
-        List<OfferedRoute> leading = routes.stream().filter(route -> route.offer().range().contains(address)).toList();
+        List<OfferedRoute> leading = routes.stream()
+                .filter(route -> route.offer().range().contains(address))
+                .toList();
         for (OfferedRoute route : leading) {
             if (route.router().equals(snapshot.self())) {
                 // The mapping between a route's range and its real addresses is its own inverse.

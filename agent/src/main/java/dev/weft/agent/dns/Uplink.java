@@ -65,9 +65,12 @@ public final class Uplink implements Underlay {
         if (settings.consent().listed().isEmpty()) {
             return false;
         }
-        List<String> name = List.of(host.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "").split("\\.", -1));
+        List<String> name =
+                List.of(host.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "").split("\\.", -1));
         List<DomainName> domains = new ServerChoice(snapshot.get(), NameDuties.NONE, settings, List.of())
-                .domains().stream().filter(domain -> ServerChoice.covers(domain, name)).toList();
+                .domains().stream()
+                        .filter(domain -> ServerChoice.covers(domain, name))
+                        .toList();
         return !domains.isEmpty() && domains.stream().noneMatch(DomainName::isPrivate);
     }
 

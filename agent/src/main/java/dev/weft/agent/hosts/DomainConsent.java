@@ -53,7 +53,8 @@ public record DomainConsent(Set<DomainName> listed, Set<DomainName> declined) {
     /** Names the network's domains that root has neither accepted nor declined; without evidence if there are none. */
     Finding undecided(View view) {
         List<DomainName> open = Stream.concat(
-                        OwnDomain.in(view).stream(), DnsServers.in(view).stream().map(DnsServers::domain))
+                        OwnDomain.in(view).stream(),
+                        DnsServers.in(view).stream().map(DnsServers::domain))
                 .filter(domain -> !accepts(domain) && !declines(domain))
                 .distinct()
                 .toList();

@@ -35,7 +35,8 @@ final class HostsFile {
     static final int MAX_BYTES = 16 * 1024 * 1024;
     private static final long ABANDONED_SECONDS = 10;
 
-    private record Block(NetworkId network, List<String> lines, @Nullable DomainName domain) {}
+    private record Block(
+            NetworkId network, List<String> lines, @Nullable DomainName domain) {}
 
     /** The file's content, and the block that it should hold. */
     private record Comparison(ByteBuffer content, Block block) {}

@@ -69,7 +69,13 @@ public final class HostsKeeper {
      *
      * @param takenWithinMillis how long a privileged process may take to pick up the names
      */
-    public HostsKeeper(@Nullable Path hosts, ShortNames shortNames, DomainConsent consent, Path wanted, Clock clock, long takenWithinMillis) {
+    public HostsKeeper(
+            @Nullable Path hosts,
+            ShortNames shortNames,
+            DomainConsent consent,
+            Path wanted,
+            Clock clock,
+            long takenWithinMillis) {
         this.consent = consent;
         this.handOver = new HandOver(Math.max(HAND_OVER_TIMEOUT_MILLIS, takenWithinMillis));
         this.hosts = hosts == null ? null : new HostsFile(hosts, BlockKind.HOSTS, shortNames, clock);

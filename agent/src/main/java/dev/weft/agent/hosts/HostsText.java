@@ -161,6 +161,7 @@ final class HostsText {
         Map<Boolean, String> inDomain = block.stream()
                 .map(line -> line + "\n")
                 .collect(Collectors.partitioningBy(line -> DomainLines.isOf(network, line), Collectors.joining()));
-        return start + begin(network, unended) + "\n" + inDomain.get(false) + end(network) + "\n" + inDomain.get(true) + after;
+        return start + begin(network, unended) + "\n" + inDomain.get(false) + end(network) + "\n" + inDomain.get(true)
+                + after;
     }
 }

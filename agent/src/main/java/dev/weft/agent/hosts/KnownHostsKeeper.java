@@ -35,7 +35,8 @@ public final class KnownHostsKeeper {
         this.consent = consent;
         this.file = beside(hosts);
         this.knownHosts = new HostsFile(file, BlockKind.KNOWN_HOSTS, ShortNames.NONE, clock);
-        this.sshConfig = new HostsFile(file.resolveSibling("weft_config"), BlockKind.SSH_CONFIG, ShortNames.NONE, clock);
+        this.sshConfig =
+                new HostsFile(file.resolveSibling("weft_config"), BlockKind.SSH_CONFIG, ShortNames.NONE, clock);
         this.wanted = wanted;
         this.clock = clock;
     }
@@ -66,7 +67,10 @@ public final class KnownHostsKeeper {
     public void update(Snapshot snapshot) {
         if (snapshot.standing() != Snapshot.Standing.JOINING) {
             boolean isMember = snapshot.standing() == Snapshot.Standing.MEMBER;
-            set(snapshot.view().network(), isMember ? HostKeys.lines(snapshot.view()) : List.of(), OwnDomain.in(snapshot.view()).isPresent());
+            set(
+                    snapshot.view().network(),
+                    isMember ? HostKeys.lines(snapshot.view()) : List.of(),
+                    OwnDomain.in(snapshot.view()).isPresent());
         }
     }
 
@@ -88,7 +92,8 @@ public final class KnownHostsKeeper {
         if (keys != HostsFile.Outcome.WRITTEN && keys != HostsFile.Outcome.UNCHANGED) {
             return keys;
         }
-        List<String> names = mayHaveDomain ? HostsText.parse(HostsFile.read(hosts), network).block() : List.of();
+        List<String> names =
+                mayHaveDomain ? HostsText.parse(HostsFile.read(hosts), network).block() : List.of();
         HostsFile.Outcome config = sshConfig.setBlock(network, DomainLines.forSsh(names, lines, consent));
         if (config == HostsFile.Outcome.IMMUTABLE) {
             throw new IOException(sshConfig.path() + " is immutable");

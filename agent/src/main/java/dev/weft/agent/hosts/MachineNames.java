@@ -30,7 +30,12 @@ public record MachineNames(KnownHostsKeeper knownHosts, ResolvedKeeper resolved)
      * not hold back the others.
      */
     public static void apply(
-            Path wantedNames, Path hosts, ShortNames shortNames, DomainConsent consent, CommandRunner runner, Consumer<String> report) {
+            Path wantedNames,
+            Path hosts,
+            ShortNames shortNames,
+            DomainConsent consent,
+            CommandRunner runner,
+            Consumer<String> report) {
         List<String> failures = new ArrayList<>();
         for (Supplier<String> step : List.<Supplier<String>>of(
                 () -> WantedNames.apply(wantedNames, hosts, shortNames, consent),

@@ -52,7 +52,9 @@ final class NameCauses {
             return String.join(",", causes);
         }
         // If no line changed, another program must have modified the file.
-        return sameLines && OwnDomain.in(before).equals(OwnDomain.in(now)) ? "drift" : before.facts().equals(now.facts()) ? "local" : "facts";
+        return sameLines && OwnDomain.in(before).equals(OwnDomain.in(now))
+                ? "drift"
+                : before.facts().equals(now.facts()) ? "local" : "facts";
     }
 
     /** The data in a member's lines; empty when it has none. */

@@ -37,12 +37,15 @@ public record NamePlan(View view) {
     public TrustChange.State<Alias> alias(String name, String member) {
         requireFree(name);
         return new TrustChange.State<>(
-                Alias.TOPIC, name, new Alias(name, KnownNames.in(view).currentMember(member).id()));
+                Alias.TOPIC,
+                name,
+                new Alias(name, KnownNames.in(view).currentMember(member).id()));
     }
 
     private void requireFree(String name) {
         if (!isGiven(name)
-                && (KnownNames.in(view).isTaken(name) || HostNames.of(view).taken().contains(name))) {
+                && (KnownNames.in(view).isTaken(name)
+                        || HostNames.of(view).taken().contains(name))) {
             throw new ControlPlaneException(
                     "a member or a guest is called '" + name + "', and keeps that name: choose another");
         }
@@ -54,8 +57,6 @@ public record NamePlan(View view) {
 
     /** Empty if no owner has given the name. */
     public Optional<TrustChange.State<NamedHost>> remove(String name) {
-        return isGiven(name)
-                ? Optional.of(new TrustChange.State<>(GivenNames.TOPIC, name, null))
-                : Optional.empty();
+        return isGiven(name) ? Optional.of(new TrustChange.State<>(GivenNames.TOPIC, name, null)) : Optional.empty();
     }
 }

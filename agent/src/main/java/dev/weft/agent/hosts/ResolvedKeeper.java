@@ -103,7 +103,8 @@ public final class ResolvedKeeper {
         if (link.isRegistered(bus)) {
             tries = 0;
             problem = "";
-            // The unit applies the file whenever it runs, so a wish that is met must not stay there. It may have read an
+            // The unit applies the file whenever it runs, so a wish that is met must not stay there. It may have read
+            // an
             // earlier wish already, and be about to apply that.
             nextMillis = clock.monotonicMillis() + (Files.deleteIfExists(file) ? RETRY_MILLIS : RECHECK_MILLIS);
             return;

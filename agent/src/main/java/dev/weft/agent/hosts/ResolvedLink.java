@@ -54,12 +54,18 @@ public record ResolvedLink(int index, InetAddress server, String network, boolea
     }
 
     ResolvedLink withoutRoot() {
-        return new ResolvedLink(index, server, network, usesExit, domains.stream().filter(domain -> !domain.isRoot()).toList());
+        return new ResolvedLink(
+                index,
+                server,
+                network,
+                usesExit,
+                domains.stream().filter(domain -> !domain.isRoot()).toList());
     }
 
     void write(Path file) throws IOException {
         String more = domains.stream().map(domain -> " " + domain).collect(Collectors.joining());
-        WantedNames.write(file, index + " " + server.getHostAddress() + " " + network + " " + usesExit + more, List.of());
+        WantedNames.write(
+                file, index + " " + server.getHostAddress() + " " + network + " " + usesExit + more, List.of());
     }
 
     /**
@@ -86,7 +92,11 @@ public record ResolvedLink(int index, InetAddress server, String network, boolea
                             Endpoint.parseAddress(words[1]),
                             words[2],
                             Boolean.parseBoolean(words[3]),
-                            Stream.of(words).skip(4).map(DomainName::new).filter(consent::accepts).toList())
+                            Stream.of(words)
+                                    .skip(4)
+                                    .map(DomainName::new)
+                                    .filter(consent::accepts)
+                                    .toList())
                     .register(new ResolvedBus(runner));
         } catch (IOException | IllegalArgumentException | MachineException e) {
             throw new HostsException("cannot give " + file + " to systemd-resolved: " + e.getMessage(), e);
@@ -107,7 +117,12 @@ public record ResolvedLink(int index, InetAddress server, String network, boolea
         bus.set(index, "SetLinkDNSOverTLS", "is", List.of("no"));
         List<String> unsigned = new ArrayList<>(List.of(HostNames.DOMAIN));
         withoutRoot().domains.forEach(domain -> unsigned.add(domain.text()));
-        bus.set(index, "SetLinkDNSSECNegativeTrustAnchors", "ias", Stream.concat(Stream.of(Integer.toString(unsigned.size())), unsigned.stream()).toList());
+        bus.set(
+                index,
+                "SetLinkDNSSECNegativeTrustAnchors",
+                "ias",
+                Stream.concat(Stream.of(Integer.toString(unsigned.size())), unsigned.stream())
+                        .toList());
         bus.set(index, "SetLinkDNSSEC", "is", List.of(dnssec));
         bus.set(index, "SetLinkDNSEx", "ia(iayqs)", serverWords(""));
         return "systemd-resolved asks " + new Endpoint(server, NameDuties.DNS_PORT) + " about "

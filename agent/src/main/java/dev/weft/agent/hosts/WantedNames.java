@@ -69,7 +69,11 @@ public final class WantedNames {
      */
     public static String apply(Path file, Path hosts, ShortNames shortNames, DomainConsent consent) {
         HostsFile target = new HostsFile(hosts, BlockKind.HOSTS, shortNames, Clock.system());
-        return apply(file, hosts, (network, lines, domain) -> target.setBlock(network, lines, domain.filter(consent::accepts).orElse(null)));
+        return apply(
+                file,
+                hosts,
+                (network, lines, domain) -> target.setBlock(
+                        network, lines, domain.filter(consent::accepts).orElse(null)));
     }
 
     /** Validates and writes what an agent has left. */

@@ -98,10 +98,14 @@ final class CallerRoutes {
         if (values.size() != 1) {
             throw Problem.ofField(field, "send " + field + " exactly once, with the caller's IP address");
         }
-        InetAddress address = RequestException.checked(field, () -> parse(values.get(0).strip()));
+        InetAddress address =
+                RequestException.checked(field, () -> parse(values.get(0).strip()));
         Snapshot snapshot = agent.controlPlane().snapshot();
         Caller caller = Caller.at(
-                address, agent.routing().peerFor(address), snapshot, agent.routing().epochSeconds());
+                address,
+                agent.routing().peerFor(address),
+                snapshot,
+                agent.routing().epochSeconds());
         NodeId gateway = caller.gateway();
         return new CallerJson(
                 address.getHostAddress(),

@@ -70,8 +70,8 @@ final class DomainRoutes {
     private TrustChange removeServers(Context context) {
         DomainName domain = domain(context.queryParam("domain"));
         return plan().removal(domain)
-                .orElseThrow(
-                        () -> new Problem(404, "'" + domain + "' has no DNS servers; 'weft dns' lists those that have"));
+                .orElseThrow(() ->
+                        new Problem(404, "'" + domain + "' has no DNS servers; 'weft dns' lists those that have"));
     }
 
     private DomainJson showDomain(View view) {
@@ -86,7 +86,9 @@ final class DomainRoutes {
                 all.stream()
                         .map(stated -> new DnsJson.ZoneJson(
                                 stated.domain().text(),
-                                stated.servers().stream().map(server -> json(server, view)).toList(),
+                                stated.servers().stream()
+                                        .map(server -> json(server, view))
+                                        .toList(),
                                 agent.consent().accepts(stated.domain())))
                         .toList(),
                 all.isEmpty() ? List.of() : serverNotes(all));
@@ -101,7 +103,9 @@ final class DomainRoutes {
     private List<String> serverNotes(List<DnsServers> all) {
         Rulebook rulebook = agent.rules().rulebook(agent.controlPlane().snapshot());
         return Stream.concat(
-                        all.stream().flatMap(stated -> plan().obstacles(stated, rulebook)).distinct(),
+                        all.stream()
+                                .flatMap(stated -> plan().obstacles(stated, rulebook))
+                                .distinct(),
                         notes(all.stream().map(DnsServers::domain).toList()).stream())
                 .toList();
     }

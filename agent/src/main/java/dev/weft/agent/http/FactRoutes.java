@@ -29,7 +29,8 @@ record FactRoutes(AgentNode agent, RoutesConfig routes, Function<View, Object> s
         Answers.read(
                 routes,
                 "/v1" + path,
-                context -> Answers.json(context, show.apply(agent.controlPlane().snapshot().view())));
+                context -> Answers.json(
+                        context, show.apply(agent.controlPlane().snapshot().view())));
         return this;
     }
 
@@ -45,17 +46,22 @@ record FactRoutes(AgentNode agent, RoutesConfig routes, Function<View, Object> s
     void delete(String path, Function<Context, TrustChange> removal) {
         routes.delete("/v1" + path, context -> sign(context, removal.apply(context)));
         routes.delete(
-                DryRun.PATH + path, context -> Answers.json(context, DryRun.of(agent, List.of(removal.apply(context)))));
+                DryRun.PATH + path,
+                context -> Answers.json(context, DryRun.of(agent, List.of(removal.apply(context)))));
     }
 
     private void sign(Context context, TrustChange change) throws IOException {
-        Answers.json(context, show.apply(Routes.await(agent.controlPlane().governance().sign(change))));
+        Answers.json(
+                context,
+                show.apply(Routes.await(agent.controlPlane().governance().sign(change))));
     }
 
     /** A list in a request; empty if it was left out. */
     static List<String> texts(String field, @Nullable List<@Nullable String> given) {
         return given == null
                 ? List.of()
-                : given.stream().map(text -> RequestException.required(field, text)).toList();
+                : given.stream()
+                        .map(text -> RequestException.required(field, text))
+                        .toList();
     }
 }

@@ -46,7 +46,8 @@ final class NameRoutes {
     private FactRoutes.Decision add(Context context) throws IOException {
         NamesJson.Request request = RequestBody.read(context, NamesJson.Request.class, AgentServer.MAX_BODY_BYTES);
         NamePlan plan = new NamePlan(view());
-        String name = RequestException.checked("name", () -> plan.label(Objects.requireNonNullElse(request.name(), "")));
+        String name =
+                RequestException.checked("name", () -> plan.label(Objects.requireNonNullElse(request.name(), "")));
         List<String> texts = FactRoutes.texts("addresses", request.addresses());
         String member = request.to();
         if (member != null) {
@@ -83,7 +84,9 @@ final class NameRoutes {
                         NamedNodeJson.of(view.inPlaceOf(fact.value().member()), view),
                         view));
         return new NamesJson(
-                Stream.concat(hosts, aliases).sorted(Comparator.comparing(NamesJson.NameJson::name)).toList(),
+                Stream.concat(hosts, aliases)
+                        .sorted(Comparator.comparing(NamesJson.NameJson::name))
+                        .toList(),
                 OldMembers.among(view, member -> true).orElse(null),
                 Alias.in(view).isEmpty() ? List.of() : aliasNotes(view));
     }

@@ -222,7 +222,8 @@ public final class NatTraversal implements AutoCloseable {
                 .filter(flow -> flow.port() == Flow.Port.WIREGUARD && ranges.get(flow) != Range.PEER)
                 .map(Flow::to)
                 .toList();
-        List<Endpoint> lifted = before.stream().filter(to -> !heldBack.contains(to)).toList();
+        List<Endpoint> lifted =
+                before.stream().filter(to -> !heldBack.contains(to)).toList();
         if (!lifted.isEmpty()) {
             liftListener.accept(lifted);
         }

@@ -64,7 +64,8 @@ public final class InterfaceSocket implements Closeable {
     /** Sends a message that fits into the socket's buffer. */
     public void send(byte[] message) throws IOException {
         await(POLLOUT);
-        NativeLong sent = LibC.sendto(descriptor, message, new NativeLong(message.length), LibC.MSG_NOSIGNAL, peer, peer.length);
+        NativeLong sent =
+                LibC.sendto(descriptor, message, new NativeLong(message.length), LibC.MSG_NOSIGNAL, peer, peer.length);
         if (check(sent.intValue()) < message.length) {
             throw new IOException("the message is too long");
         }
@@ -74,7 +75,8 @@ public final class InterfaceSocket implements Closeable {
     public byte[] receive(int maxBytes) throws IOException {
         await(LibC.POLLIN);
         try (Memory buffer = new Memory(maxBytes)) {
-            int length = check(LibC.recv(descriptor, buffer, new NativeLong(maxBytes), 0).intValue());
+            int length = check(
+                    LibC.recv(descriptor, buffer, new NativeLong(maxBytes), 0).intValue());
             if (length == 0) {
                 throw new EOFException("the connection was closed");
             }

@@ -514,8 +514,10 @@ final class TunnelKeeper {
                 .filter(member -> !member.status().isUndoubted())
                 .map(Member::wireguardKey)
                 .collect(Collectors.toSet());
-        Map<PublicKey32, Endpoint> retried = EndpointTries.unansweredAt(toRetry.getAndSet(List.of()), desired.peers(), peers);
-        List<DesiredPeer> again = Stream.concat(watch.due(peers, clock.monotonicMillis()).stream(), retried.keySet().stream())
+        Map<PublicKey32, Endpoint> retried =
+                EndpointTries.unansweredAt(toRetry.getAndSet(List.of()), desired.peers(), peers);
+        List<DesiredPeer> again = Stream.concat(
+                        watch.due(peers, clock.monotonicMillis()).stream(), retried.keySet().stream())
                 .distinct()
                 .filter(key -> !idle.idle().contains(key) && !(idle.isOnDemand(key) && doubted.contains(key)))
                 .map(key -> desired.peers().get(key))
@@ -530,7 +532,11 @@ final class TunnelKeeper {
                                     new Step.RemovePeer(peer.key(), peer.label()),
                                     new Step.AddPeer(
                                             peer,
-                                            endpointAgain(peer, Objects.requireNonNull(peers.get(peer.key())), retried, view))))
+                                            endpointAgain(
+                                                    peer,
+                                                    Objects.requireNonNull(peers.get(peer.key())),
+                                                    retried,
+                                                    view))))
                             .toList()));
             again.forEach(peer -> tries.addedAgain(peer.key(), clock.monotonicMillis()));
             send(again.stream());
@@ -539,7 +545,8 @@ final class TunnelKeeper {
     }
 
     /** A handshake through a relay is repeated there, since the other end may not have been ready for it. */
-    private Optional<Endpoint> endpointAgain(DesiredPeer wanted, PeerState present, Map<PublicKey32, Endpoint> retried, View view) {
+    private Optional<Endpoint> endpointAgain(
+            DesiredPeer wanted, PeerState present, Map<PublicKey32, Endpoint> retried, View view) {
         return TcpTunnels.connectionOf(wanted)
                 .or(() -> RelayPorts.isNested(present, view) ? NestedTunnels.relayOf(wanted, view) : Optional.empty())
                 .or(() -> Optional.ofNullable(retried.get(wanted.key())))

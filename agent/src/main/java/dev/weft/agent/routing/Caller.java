@@ -81,7 +81,8 @@ public record Caller(NodeId id, String name, @Nullable NodeId gateway) {
         Guest guest = fact.value();
         // A gateway that has heard only of another claimant still lets that one in.
         List<String> rivals = view.facts().of(Guest.TOPIC).stream()
-                .filter(other -> other.value().number() == guest.number() && !other.key().equals(fact.key()))
+                .filter(other ->
+                        other.value().number() == guest.number() && !other.key().equals(fact.key()))
                 .map(Fact::key)
                 .toList();
         GuestState state = GuestState.of(fact, view, epochSeconds);

@@ -86,8 +86,17 @@ class NamingCommandsTest {
         assertThat(print("domain set home.example.org"))
                 .contains("does not accept it", "acceptDomains = [\"home.example.org\"]");
         for (String domain : List.of(
-                ".", "org", "internal", "ec2.internal", "host.docker.internal", "c.project.internal", "lan", "nas.lan",
-                "home.arpa", "corp.local", "1.168.192.in-addr.arpa")) {
+                ".",
+                "org",
+                "internal",
+                "ec2.internal",
+                "host.docker.internal",
+                "c.project.internal",
+                "lan",
+                "nas.lan",
+                "home.arpa",
+                "corp.local",
+                "1.168.192.in-addr.arpa")) {
             assertThat(print("dns add " + domain + " nas --dry-run")).contains("acceptDomains = [\"" + domain + "\"]");
         }
     }
@@ -139,12 +148,14 @@ class NamingCommandsTest {
                 .lines()
                 .map(row -> row.split(" +\\| ", 2))
                 .forEach(row -> assertThat(refusal(1, row[0])).as(row[0]).contains(row[1]));
-        assertThat(refusal(1, "name add " + mesh.id(old).shortText() + " --to nas")).contains("keeps that name");
+        assertThat(refusal(1, "name add " + mesh.id(old).shortText() + " --to nas"))
+                .contains("keeps that name");
     }
 
     @Test
     void aliasAndServerEndWithTheirMemberAndPassOnlyToItsSuccessor() {
-        String address = mesh.view().member(mesh.id(nas)).orElseThrow().meshIp6().getHostAddress();
+        String address =
+                mesh.view().member(mesh.id(nas)).orElseThrow().meshIp6().getHostAddress();
         assertThat(print("name add photos --to nas")).contains("those of nas");
         assertThat(print("dns add . " + address)).contains(". nas (");
         assertThat(print("revoke nas --dry-run"))
@@ -156,9 +167,12 @@ class NamingCommandsTest {
         assertThat(print("dns")).contains("nas (gone)", "no longer a member");
         assertThat(refusal(1, "ping photos")).contains("an alias of a member that has left or was revoked");
 
-        String successor = mesh.id(mesh.join("new", JoinTerms.replacing(mesh.id(nas), List.of()))).toString();
+        String successor = mesh.id(mesh.join("new", JoinTerms.replacing(mesh.id(nas), List.of())))
+                .toString();
         for (String line : List.of("name --json", "dns --json", "explain photos --json")) {
-            assertThat(print(line)).contains(successor).doesNotContain(mesh.id(claimant).toString());
+            assertThat(print(line))
+                    .contains(successor)
+                    .doesNotContain(mesh.id(claimant).toString());
         }
     }
 
@@ -171,7 +185,9 @@ class NamingCommandsTest {
             assertThat(refusal(1, line + " --yes")).contains("is an alias of nas");
         }
         assertThatThrownBy(() -> mesh.applyRules("allow all to photos")).hasMessageContaining("is an alias of nas");
-        assertThat(print("revoke " + claimant + " --dry-run")).contains("-> out").doesNotContain("alias");
+        assertThat(print("revoke " + claimant + " --dry-run"))
+                .contains("-> out")
+                .doesNotContain("alias");
     }
 
     @Test
@@ -180,7 +196,8 @@ class NamingCommandsTest {
         mesh.route(nas, new Offer(Ranges.parse("192.168.1.0/24"), Ranges.parse("192.168.1.0/24"), true));
         assertThat(print("dns")).doesNotContain("route", "rules");
         mesh.applyRules("allow node1 to nas");
-        assertThat(print("dns")).contains("keep old from port 53 of nas", "keep node1, old from port 53 of 192.168.1.1");
+        assertThat(print("dns"))
+                .contains("keep old from port 53 of nas", "keep node1, old from port 53 of 192.168.1.1");
         mesh.applyRules("allow all to nas port 53\nallow all to 192.168.1.1 port 53");
         assertThat(print("dns")).doesNotContain("rules");
     }
@@ -189,7 +206,11 @@ class NamingCommandsTest {
     void domainsWithServersAreLimited() {
         for (int number = 0; number < DnsServers.MAX_DOMAINS; number++) {
             DomainName domain = new DomainName(number + ".internal");
-            mesh.state(1, DnsServers.TOPIC, domain.text(), new DnsServers(domain, List.of(new DnsServers.OnMember(mesh.id(nas)))));
+            mesh.state(
+                    1,
+                    DnsServers.TOPIC,
+                    domain.text(),
+                    new DnsServers(domain, List.of(new DnsServers.OnMember(mesh.id(nas)))));
         }
         assertThat(refusal(1, "dns add . nas")).contains("at most 32");
         assertThat(print("dns add 0.internal node1")).contains("0.internal node1");

@@ -133,11 +133,21 @@ class ResponderTest {
             home.example.org          | A   | NOERROR
             """)
     void ownDomainHasTheSameNames(String name, String type, String expected) throws IOException {
-        zone = new Zone(SampleFacts.withValue(network(), OwnDomain.TOPIC, Samples.SELF, OwnDomain.KEY, new DomainName("home.example.org")), GUESTS);
-        Message response = new Message(Responder.reply(query(name, Type.value(type)).toWire(), zone, any -> Handling.of(Handling.Action.ANSWER_FROM_ZONE), false).orElseThrow().bytes());
+        zone = new Zone(
+                SampleFacts.withValue(
+                        network(), OwnDomain.TOPIC, Samples.SELF, OwnDomain.KEY, new DomainName("home.example.org")),
+                GUESTS);
+        Message response = new Message(Responder.reply(
+                        query(name, Type.value(type)).toWire(),
+                        zone,
+                        any -> Handling.of(Handling.Action.ANSWER_FROM_ZONE),
+                        false)
+                .orElseThrow()
+                .bytes());
 
         assertThat(text(response)).isEqualTo(expected);
-        assertThat(response.getSection(Section.AUTHORITY)).allMatch(soa -> soa.getName().toString().equals("home.example.org."));
+        assertThat(response.getSection(Section.AUTHORITY))
+                .allMatch(soa -> soa.getName().toString().equals("home.example.org."));
     }
 
     @Test
@@ -209,7 +219,11 @@ class ResponderTest {
     @Test
     void onlyOtherDomainsAreForwarded() {
         assertThat(List.of("other.example", "nobody.weft", "99.0.86.10.in-addr.arpa", "1.0.18.198.in-addr.arpa"))
-                .filteredOn(name -> Responder.reply(query(name, Type.PTR).toWire(), zone, any -> Handling.of(Handling.Action.ASK_SYSTEM), false)
+                .filteredOn(name -> Responder.reply(
+                                query(name, Type.PTR).toWire(),
+                                zone,
+                                any -> Handling.of(Handling.Action.ASK_SYSTEM),
+                                false)
                         .orElseThrow()
                         .tryUpstream())
                 .containsExactly("other.example", "1.0.18.198.in-addr.arpa");
@@ -224,7 +238,8 @@ class ResponderTest {
         assertThat(text(ask(message, false))).isEqualTo("NOTIMP");
         assertThat(text(ask(new Message(1), false))).isEqualTo("FORMERR");
         message.getHeader().setFlag(Flags.QR);
-        assertThat(Responder.reply(message.toWire(), zone, any -> Handling.of(Handling.Action.ASK_SYSTEM), false)).isEmpty();
+        assertThat(Responder.reply(message.toWire(), zone, any -> Handling.of(Handling.Action.ASK_SYSTEM), false))
+                .isEmpty();
     }
 
     @Test
@@ -241,7 +256,8 @@ class ResponderTest {
             }
             byte[] damaged = round % 5 == 0 ? Arrays.copyOf(bytes, random.nextInt(2 * bytes.length)) : bytes;
             for (Responder.Reply reply :
-                    Responder.reply(damaged, zone, any -> Handling.of(Handling.Action.REFUSE), false).stream().toList()) {
+                    Responder.reply(damaged, zone, any -> Handling.of(Handling.Action.REFUSE), false).stream()
+                            .toList()) {
                 assertThat(reply.tryUpstream())
                         .as("seed %d, round %d", seed, round)
                         .isFalse();

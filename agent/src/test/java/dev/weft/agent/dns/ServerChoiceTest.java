@@ -39,11 +39,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ServerChoiceTest {
     private static final Member PI = Samples.member(2, "node2", MemberStatus.ALIVE);
     private static final Map<String, String> ASKERS = Map.of(
-            "self", "10.86.0.17", "guest", "10.99.0.2", "user", "10.86.0.19", "pi", PI.meshIp6().getHostAddress());
+            "self",
+            "10.86.0.17",
+            "guest",
+            "10.99.0.2",
+            "user",
+            "10.86.0.19",
+            "pi",
+            PI.meshIp6().getHostAddress());
 
     private final FakeClock clock = new FakeClock();
     private final List<IpPrefix> machine = new ArrayList<>(List.of(IpPrefix.parse("10.86.0.17")));
-    private Snapshot snapshot = SampleFacts.withValue(Samples.snapshot(), OwnDomain.TOPIC, Samples.SELF, OwnDomain.KEY, new DomainName("home.example.org"));
+    private Snapshot snapshot = SampleFacts.withValue(
+            Samples.snapshot(), OwnDomain.TOPIC, Samples.SELF, OwnDomain.KEY, new DomainName("home.example.org"));
     private final List<IpPrefix> served = new ArrayList<>(Ranges.mesh(snapshot.view()));
     private String accepted = ".";
     private boolean isStrict;
@@ -62,11 +70,15 @@ class ServerChoiceTest {
     }
 
     private void dns(String domain, Object servers) {
-        snapshot = SampleFacts.with(snapshot, DnsServers.TOPIC, Samples.SELF, domain, Map.of("servers", servers.toString()));
+        snapshot = SampleFacts.with(
+                snapshot, DnsServers.TOPIC, Samples.SELF, domain, Map.of("servers", servers.toString()));
     }
 
     private DnsSettings settings() {
-        return new DnsSettings(new DomainConsent(Set.of(new DomainName(accepted)), Set.of(new DomainName("declined.example"))), isStrict, () -> usesExit);
+        return new DnsSettings(
+                new DomainConsent(Set.of(new DomainName(accepted)), Set.of(new DomainName("declined.example"))),
+                isStrict,
+                () -> usesExit);
     }
 
     private ServerChoice choice() {
@@ -74,12 +86,16 @@ class ServerChoiceTest {
     }
 
     private Handling handling(String asker, String name) {
-        return choice().handling(Endpoint.parseAddress(ASKERS.getOrDefault(asker, asker)), new DomainName(name).labels());
+        return choice().handling(
+                        Endpoint.parseAddress(ASKERS.getOrDefault(asker, asker)), new DomainName(name).labels());
     }
 
     private String ask(String asker, String name) {
         Handling handling = handling(asker, name);
-        return handling.servers().stream().map(server -> server.address().getHostAddress() + " " + server.via() + " ").collect(Collectors.joining()) + handling.otherwise();
+        return handling.servers().stream()
+                        .map(server -> server.address().getHostAddress() + " " + server.via() + " ")
+                        .collect(Collectors.joining())
+                + handling.otherwise();
     }
 
     @ParameterizedTest
@@ -178,8 +194,12 @@ class ServerChoiceTest {
     }
 
     private List<String> usual(Action action, @Nullable InetAddress exit, Path root) {
-        Forwarder.Usual usual = new Forwarder(choice(), new Failover(clock), 0, () -> usesExit, exit, Underlay.SYSTEM, clock).usual(action, root);
-        return usual.servers().stream().map(server -> server.getHostAddress() + ":" + usual.port()).toList();
+        Forwarder.Usual usual = new Forwarder(
+                        choice(), new Failover(clock), 0, () -> usesExit, exit, Underlay.SYSTEM, clock)
+                .usual(action, root);
+        return usual.servers().stream()
+                .map(server -> server.getHostAddress() + ":" + usual.port())
+                .toList();
     }
 
     @Test

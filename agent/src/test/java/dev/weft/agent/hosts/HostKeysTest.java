@@ -111,8 +111,8 @@ class HostKeysTest {
                 "10.86.0.18 node2.weft")) {
             WantedNames.write(wanted, Samples.NETWORK, List.of(line));
 
-            assertThatThrownBy(
-                            () -> MachineNames.apply(names, hosts, ShortNames.NONE, DomainConsent.NONE, ProcessRunner.local(), done -> {}))
+            assertThatThrownBy(() -> MachineNames.apply(
+                            names, hosts, ShortNames.NONE, DomainConsent.NONE, ProcessRunner.local(), done -> {}))
                     .hasMessageContaining("is not a line with names in .weft");
         }
         assertThat(known).doesNotExist();

@@ -185,9 +185,11 @@ class HostsKeeperTest {
         assertThat(logged()).doesNotContain("names.missing");
         assertThat(keeper.problem()).isEmpty();
 
-        assertThat(WantedNames.apply(wanted, hosts, ShortNames.NONE, DomainConsent.NONE)).contains("lines of network");
+        assertThat(WantedNames.apply(wanted, hosts, ShortNames.NONE, DomainConsent.NONE))
+                .contains("lines of network");
         assertThat(Files.readString(hosts)).startsWith(BEFORE).contains(" node2.weft ");
-        assertThat(WantedNames.apply(wanted, hosts, ShortNames.NONE, DomainConsent.NONE)).contains("already");
+        assertThat(WantedNames.apply(wanted, hosts, ShortNames.NONE, DomainConsent.NONE))
+                .contains("already");
         assertThat(WantedNames.inFile(hosts, snapshot.view().network()))
                 .isEqualTo(HostNames.of(snapshot.view()).lines());
 
@@ -198,7 +200,8 @@ class HostsKeeperTest {
         assertThat(keeper.problem()).contains(forbidden.toString(), "nobody took the names", "weft hosts --apply");
 
         keeper.remove(snapshot);
-        assertThat(WantedNames.apply(wanted, hosts, ShortNames.NONE, DomainConsent.NONE)).contains("0 lines");
+        assertThat(WantedNames.apply(wanted, hosts, ShortNames.NONE, DomainConsent.NONE))
+                .contains("0 lines");
         assertThat(hosts).hasContent(BEFORE);
     }
 
@@ -241,9 +244,11 @@ class HostsKeeperTest {
         }
         Files.delete(wanted);
         Files.createSymbolicLink(wanted, Path.of("/etc/hostname"));
-        assertThat(WantedNames.apply(wanted, hosts, ShortNames.NONE, DomainConsent.NONE)).contains("nothing to do");
+        assertThat(WantedNames.apply(wanted, hosts, ShortNames.NONE, DomainConsent.NONE))
+                .contains("nothing to do");
         Files.delete(wanted);
-        assertThat(WantedNames.apply(wanted, hosts, ShortNames.NONE, DomainConsent.NONE)).contains("nothing to do");
+        assertThat(WantedNames.apply(wanted, hosts, ShortNames.NONE, DomainConsent.NONE))
+                .contains("nothing to do");
         assertThat(hosts).hasContent(BEFORE);
     }
 }

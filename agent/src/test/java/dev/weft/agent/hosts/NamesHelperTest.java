@@ -101,7 +101,13 @@ class NamesHelperTest {
         };
         AgentConfig config = AgentConfigReader.read(settings, "host");
         try {
-            MachineNames.apply(run.resolve("hosts"), hosts, new ShortNames(config.shortNames()), new DomainConsent(config.acceptDomains(), config.declineDomains()), bus, done -> {});
+            MachineNames.apply(
+                    run.resolve("hosts"),
+                    hosts,
+                    new ShortNames(config.shortNames()),
+                    new DomainConsent(config.acceptDomains(), config.declineDomains()),
+                    bus,
+                    done -> {});
             return 0;
         } catch (HostsException e) {
             return 1;
@@ -217,27 +223,33 @@ class NamesHelperTest {
             .                  | "."                |                 | false | false
             """)
     void domainNeedsRootsConsentWhateverTheAgentAsks(
-            String domain, @Nullable String accepted, @Nullable String declined, boolean hasName, boolean hasKey) throws Exception {
-        settle("acceptDomains = [%s] # \"org\"\ndeclineDomains = [%s]".formatted(Objects.toString(accepted, ""), Objects.toString(declined, "")));
+            String domain, @Nullable String accepted, @Nullable String declined, boolean hasName, boolean hasKey)
+            throws Exception {
+        settle("acceptDomains = [%s] # \"org\"\ndeclineDomains = [%s]"
+                .formatted(Objects.toString(accepted, ""), Objects.toString(declined, "")));
         leave("hosts", ID + " " + domain + "\n10.86.0.1 a.weft a.lab.weft\n");
         leave("known_hosts", ID + "\n" + KEY);
 
         assertThat(both(BEFORE)).isZero();
         assertThat(hosts).content().contains(" a.weft ");
-        assertThat(Files.readString(hosts).contains("10.86.0.1 a." + domain + " ")).isEqualTo(hasName);
+        assertThat(Files.readString(hosts).contains("10.86.0.1 a." + domain + " "))
+                .isEqualTo(hasName);
         assertThat(Files.exists(sshConfig)).isEqualTo(hasKey);
     }
 
     @Test
     void nameInASharedDomainStaysWithTheFirstNetwork() throws Exception {
         settle("acceptDomains = [\"home.internal\"]");
-String other = "10.87.0.1 a.home.internal # weft " + "a".repeat(26) + "\n";
+        String other = "10.87.0.1 a.home.internal # weft " + "a".repeat(26) + "\n";
         leave("hosts", ID + " home.internal\n10.86.0.1 a.weft\n" + NAS);
         leave("known_hosts", ID + "\n" + KEY + KEY.replace("a.", "nas."));
 
         assertThat(both(other)).isZero();
         assertThat(hosts).content().startsWith(other).containsOnlyOnce(" a.home.internal");
-        assertThat(sshConfig).content().containsOnlyOnce("Match").contains(" nas.home.internal\n    HostKeyAlias nas.lab.weft\n");
+        assertThat(sshConfig)
+                .content()
+                .containsOnlyOnce("Match")
+                .contains(" nas.home.internal\n    HostKeyAlias nas.lab.weft\n");
 
         leave("hosts", ID + "\n");
         assertThat(helper()).isZero();
@@ -292,7 +304,8 @@ String other = "10.87.0.1 a.home.internal # weft " + "a".repeat(26) + "\n";
             example.org | false | 3 weft a.internal b.example.org | b.example.org true
             .           | true  | 3 weft a.internal b.example.org | b.example.org true . true
             """)
-    void resolverGetsOnlyTheDomainsThatRootAccepts(String accepted, boolean getsAll, String unsigned, String last) throws Exception {
+    void resolverGetsOnlyTheDomainsThatRootAccepts(String accepted, boolean getsAll, String unsigned, String last)
+            throws Exception {
         settle("acceptDomains = ['" + accepted + "']");
         leave("resolver", "12 10.86.0.1 lab false . a.internal b.example.org\n");
 

@@ -32,9 +32,11 @@ class OwnDomainNamesTest {
     }
 
     private HostsKeeper start(String settings, Snapshot snapshot) throws IOException {
-        AgentConfig config = AgentConfigReader.read(Files.writeString(hosts.resolveSibling("weft.toml"), settings), "host");
+        AgentConfig config =
+                AgentConfigReader.read(Files.writeString(hosts.resolveSibling("weft.toml"), settings), "host");
         DomainConsent consent = new DomainConsent(config.acceptDomains(), config.declineDomains());
-        HostsKeeper keeper = new HostsKeeper(hosts, ShortNames.NONE, consent, hosts.resolveSibling("wanted"), Clock.system(), 0);
+        HostsKeeper keeper =
+                new HostsKeeper(hosts, ShortNames.NONE, consent, hosts.resolveSibling("wanted"), Clock.system(), 0);
         keeper.update(snapshot);
         return keeper;
     }
@@ -56,7 +58,8 @@ class OwnDomainNamesTest {
 
     @Test
     void eitherLineOfTheNoteEndsIt() throws IOException {
-        Snapshot snapshot = SampleFacts.with(WITH_DOMAIN, DnsServers.TOPIC, Samples.node(1), ".", Map.of("servers", "192.0.2.1"));
+        Snapshot snapshot =
+                SampleFacts.with(WITH_DOMAIN, DnsServers.TOPIC, Samples.node(1), ".", Map.of("servers", "192.0.2.1"));
         String accept = "acceptDomains = [\".\", \"home.example.org\"]";
         String decline = "declineDomains = [\".\"]";
 
@@ -70,7 +73,10 @@ class OwnDomainNamesTest {
     void aliasOfARevokedMemberPassesToNobody() throws IOException {
         Snapshot members = Samples.snapshot(
                 Samples.member(1, "photos", MemberStatus.ALIVE), Samples.member(2, "server", MemberStatus.REVOKED));
-        start("", SampleFacts.withValue(members, Alias.TOPIC, Samples.node(1), "photos", new Alias("photos", Samples.node(2))));
+        start(
+                "",
+                SampleFacts.withValue(
+                        members, Alias.TOPIC, Samples.node(1), "photos", new Alias("photos", Samples.node(2))));
 
         assertThat(hosts).content().contains(" photos-").doesNotContain("photos.weft");
     }

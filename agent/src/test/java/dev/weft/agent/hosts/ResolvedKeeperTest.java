@@ -25,7 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The timing and the refusals. {@code ./run container} has the real systemd-resolved. */
 class ResolvedKeeperTest {
-    private static final ResolvedLink OWN = new ResolvedLink(12, Endpoint.parseAddress("10.86.0.217"), "office", false, List.of());
+    private static final ResolvedLink OWN =
+            new ResolvedLink(12, Endpoint.parseAddress("10.86.0.217"), "office", false, List.of());
     private static final InetAddress EXIT = Endpoint.parseAddress("10.86.0.18");
 
     private final FakeClock clock = new FakeClock();
@@ -129,7 +130,12 @@ class ResolvedKeeperTest {
             . a.internal | true  | true  |
             """)
     void dnsOutlivesTheAgentUnlessStrict(String domains, boolean usesExit, boolean isStrict, @Nullable String stopped) {
-        ResolvedLink link = new ResolvedLink(12, OWN.server(), "office", false, Stream.of(domains.split(" ", -1)).map(DomainName::new).toList());
+        ResolvedLink link = new ResolvedLink(
+                12,
+                OWN.server(),
+                "office",
+                false,
+                Stream.of(domains.split(" ", -1)).map(DomainName::new).toList());
         String running = "12 10.86.0.217 office " + usesExit + " " + domains;
         Path afterCrash = file.resolveSibling(ResolvedLink.STOPPED_FILE);
         keeper.update(link, usesExit ? EXIT : null, isStrict);
@@ -149,13 +155,15 @@ class ResolvedKeeperTest {
     void unitLeavesOtherServersAloneAndValidatesTheRequest() throws IOException {
         servers = "a(iayqs) 1 2 4 192 168 1 1 0 \"\"";
         keeper.update(OWN, null, false);
-        assertThatThrownBy(() -> ResolvedLink.apply(file, DomainConsent.NONE, bus)).hasMessageContaining("another program");
+        assertThatThrownBy(() -> ResolvedLink.apply(file, DomainConsent.NONE, bus))
+                .hasMessageContaining("another program");
 
         servers = "a(iayqs) 0";
         for (String text :
                 List.of("", "-1 10.86.0.1 a false", "2 dns.example a false", "2 10.86.0.1 a.example false")) {
             Files.writeString(file, text);
-            assertThatThrownBy(() -> ResolvedLink.apply(file, DomainConsent.NONE, bus)).isInstanceOf(HostsException.class);
+            assertThatThrownBy(() -> ResolvedLink.apply(file, DomainConsent.NONE, bus))
+                    .isInstanceOf(HostsException.class);
         }
         assertThat(commands).noneMatch(command -> command.contains(" call "));
     }

@@ -108,7 +108,8 @@ class CallerRoutesTest {
             assertThat(auth("", form))
                     .as(form)
                     .startsWith(OK)
-                    .contains("X-Weft-Id: " + mesh.id(laptop), "X-Weft-Name: laptop", "X-Weft-Kind: member", "no-store");
+                    .contains(
+                            "X-Weft-Id: " + mesh.id(laptop), "X-Weft-Name: laptop", "X-Weft-Kind: member", "no-store");
             assertThat(CommandRun.in(folder, "whois", form).out()).contains("name  laptop", "tags  family");
         }
     }
@@ -153,7 +154,8 @@ class CallerRoutesTest {
             assertThat(auth(met, ipv4)).as(met).startsWith(OK);
         }
         assertThat(auth("/tag:fam,id:" + mesh.id(1), ipv4)).startsWith(REFUSED);
-        for (String wrong : List.of("/", "/laptop", "/tag:", "/tag:-", "/tag:family,", "/tag:family;tag:b", "/id:abcdefgh")) {
+        for (String wrong :
+                List.of("/", "/laptop", "/tag:", "/tag:-", "/tag:family,", "/tag:family;tag:b", "/id:abcdefgh")) {
             assertThat(auth(wrong, ipv4)).as(wrong).startsWith(WRONG);
         }
     }

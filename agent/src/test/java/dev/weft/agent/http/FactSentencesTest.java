@@ -65,7 +65,10 @@ class FactSentencesTest {
                     "switched on the rendezvous in the public DHT, anchored at nas"),
             new Sample("alias", "photos", new Alias("photos", NAS), "set the alias photos to nas"),
             new Sample("domain", OwnDomain.KEY, new DomainName("a.internal"), "set the network's domain to a.internal"),
-            new Sample("dns", ".", new DnsServers(DomainName.ROOT, List.of(new DnsServers.OnMember(NAS))),
+            new Sample(
+                    "dns",
+                    ".",
+                    new DnsServers(DomainName.ROOT, List.of(new DnsServers.OnMember(NAS))),
                     "set the list of DNS servers for everything to nas"),
             new Sample("ssh-host-key", "ssh-ed25519", "AAAA", "published its SSH host key"),
             new Sample(

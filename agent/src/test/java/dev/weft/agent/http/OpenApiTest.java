@@ -131,7 +131,8 @@ class OpenApiTest {
         check("GET", "/v1/ledger", "a fact", http.get("/v1/ledger?kind=stated"));
         check("GET", "/v1/ledger", "the newest", http.get("/v1/ledger?newest=true&limit=1"));
         agent.routing.peer = mesh.wireguardKey(2);
-        String whois = "/v1/whois?address=" + mesh.view().ipv6Range().addressOf(mesh.id(2)).getHostAddress();
+        String whois = "/v1/whois?address="
+                + mesh.view().ipv6Range().addressOf(mesh.id(2)).getHostAddress();
         check("GET", "/v1/whois", whois, http.get(whois));
         checkSession();
         call(decisions(), called);

@@ -93,22 +93,26 @@ public record DnsServers(DomainName domain, List<Server> servers) {
                 .map(stated -> new DnsServers(
                         stated.domain,
                         stated.servers.stream()
-                                .map(server ->
-                                        server instanceof OnMember on ? new OnMember(view.inPlaceOf(on.member())) : server)
+                                .map(server -> server instanceof OnMember on
+                                        ? new OnMember(view.inPlaceOf(on.member()))
+                                        : server)
                                 .toList()))
                 .toList();
     }
 
     /** Where to ask, in order; empty if all servers were members that are gone. */
     public List<InetAddress> addresses(View view) {
-        return servers.stream().flatMap(server -> server.addressIn(view).stream()).toList();
+        return servers.stream()
+                .flatMap(server -> server.addressIn(view).stream())
+                .toList();
     }
 
     /** The servers that both decisions name, whichever comes first; empty if there are none. */
     public Optional<DnsServers> stricter(DnsServers other) {
         List<Server> common = servers.stream()
                 .filter(other.servers::contains)
-                .sorted(Comparator.<Server>comparingInt(server -> servers.indexOf(server) + other.servers.indexOf(server))
+                .sorted(Comparator.<Server>comparingInt(
+                                server -> servers.indexOf(server) + other.servers.indexOf(server))
                         .thenComparing(server -> server.text(NodeId::toString)))
                 .toList();
         return common.isEmpty() ? Optional.empty() : Optional.of(new DnsServers(domain, common));

@@ -17,8 +17,20 @@ public record DomainName(String text) {
 
     /** Labels by which clouds and container tools name their own hosts in {@code .internal}. */
     private static final Set<String> PLATFORM_LABELS = Set.of(
-            "c", "compute", "compute-1", "containers", "docker", "ec2", "google", "k3d", "lima", "metadata",
-            "minikube", "orb", "railway", "rancher-desktop");
+            "c",
+            "compute",
+            "compute-1",
+            "containers",
+            "docker",
+            "ec2",
+            "google",
+            "k3d",
+            "lima",
+            "metadata",
+            "minikube",
+            "orb",
+            "railway",
+            "rancher-desktop");
 
     public DomainName {
         if (text.length() > MAX_LENGTH) {
@@ -51,8 +63,8 @@ public record DomainName(String text) {
                 .replaceFirst("^\\*\\.?$", ".");
         DomainName domain = new DomainName(bare.replaceFirst("(?<=[^.])\\.$", ""));
         if (!bare.equals(text)) {
-            throw new IllegalArgumentException("'" + text + "' is not a plain domain: write '" + domain
-                    + "', which includes all names below it");
+            throw new IllegalArgumentException(
+                    "'" + text + "' is not a plain domain: write '" + domain + "', which includes all names below it");
         }
         return domain;
     }

@@ -45,7 +45,8 @@ final class FormerNames implements MemberFinder {
         } catch (NameException e) {
             List<RuleFile.Name> renamed = recorded.stream()
                     .filter(name -> name.name().equals(known.label(word)))
-                    .filter(name -> known.alias(word).stream().allMatch(alias -> alias.member().equals(name.member())))
+                    .filter(name -> known.alias(word).stream()
+                            .allMatch(alias -> alias.member().equals(name.member())))
                     .toList();
             if (renamed.size() == 1 && !e.isAmbiguous() && known.host(word).isEmpty()) {
                 used.addAll(renamed);

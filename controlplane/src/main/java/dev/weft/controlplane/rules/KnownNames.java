@@ -155,7 +155,8 @@ public final class KnownNames {
     Optional<Alias> alias(String typed) {
         String word = label(typed);
         return Optional.ofNullable(aliases.get(word))
-                .filter(alias -> nodes.stream().noneMatch(node -> node.id().toString().equals(word)));
+                .filter(alias ->
+                        nodes.stream().noneMatch(node -> node.id().toString().equals(word)));
     }
 
     /**

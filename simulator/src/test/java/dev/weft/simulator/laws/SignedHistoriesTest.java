@@ -78,7 +78,9 @@ class SignedHistoriesTest {
     private static DnsServers servers(List<Machine> machines) {
         return new DnsServers(
                 DomainName.ROOT,
-                machines.stream().<DnsServers.Server>map(each -> new DnsServers.OnMember(each.id)).toList());
+                machines.stream()
+                        .<DnsServers.Server>map(each -> new DnsServers.OnMember(each.id))
+                        .toList());
     }
 
     @Test

@@ -11,4 +11,9 @@ import org.jspecify.annotations.Nullable;
  * @param gateway null for a member
  */
 public record CallerJson(
-        String address, String id, String name, String kind, List<String> tags, @Nullable NamedNodeJson gateway) {}
+        String address,
+        String id,
+        String name,
+        String kind,
+        List<String> tags,
+        @Nullable NamedNodeJson gateway) {}

@@ -16,7 +16,8 @@ public record DnsJson(List<ZoneJson> domains, List<String> notes) {
      * @param member null for a server that is known by its address
      * @param address null for a member that has left or was revoked
      */
-    public record ServerJson(@Nullable NamedNodeJson member, @Nullable String address) {}
+    public record ServerJson(
+            @Nullable NamedNodeJson member, @Nullable String address) {}
 
     /** The body of {@code POST /v1/dns}. */
     public record Request(@Nullable String domain, @Nullable List<@Nullable String> servers) {}

@@ -22,10 +22,18 @@ public record NamesJson(List<NameJson> names, @Nullable String tooOld, List<Stri
      * @param hidden true only from an agent of version 0.3, where a member or a guest of this name wins
      * @param member null unless it is an alias
      */
-    public record NameJson(String name, List<String> addresses, boolean hidden, NamedNodeJson givenBy, @Nullable NamedNodeJson member) {}
+    public record NameJson(
+            String name,
+            List<String> addresses,
+            boolean hidden,
+            NamedNodeJson givenBy,
+            @Nullable NamedNodeJson member) {}
 
     /** The request to give a name, either to addresses or to a member. */
-    public record Request(@Nullable String name, @Nullable List<@Nullable String> addresses, 
- // An older agent refuses fields that it does not know.
- @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String to) {}
+    public record Request(
+            @Nullable String name,
+            @Nullable List<@Nullable String> addresses,
+            // An older agent refuses fields that it does not know.
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String to) {}
 }

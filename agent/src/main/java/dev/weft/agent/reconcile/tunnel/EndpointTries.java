@@ -81,7 +81,9 @@ public final class EndpointTries {
         for (Endpoint endpoint : endpoints) {
             for (DesiredPeer peer : wanted.values()) {
                 PeerState state = present.get(peer.key());
-                if (state != null && state.receivedBytes() == 0 && peer.endpoints().contains(endpoint)) {
+                if (state != null
+                        && state.receivedBytes() == 0
+                        && peer.endpoints().contains(endpoint)) {
                     unanswered.put(peer.key(), endpoint);
                 }
             }

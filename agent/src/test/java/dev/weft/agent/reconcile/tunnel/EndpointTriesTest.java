@@ -1,6 +1,5 @@
 package dev.weft.agent.reconcile.tunnel;
 
-import java.util.Map;
 import static dev.weft.agent.reconcile.Worlds.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,6 +14,7 @@ import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -61,7 +61,8 @@ class EndpointTriesTest {
 
         assertThat(EndpointTries.unansweredAt(lifted, peers(wanted), Map.of(key(1), present(B, 0))))
                 .isEqualTo(Map.of(key(1), Endpoint.parse(A)));
-        assertThat(EndpointTries.unansweredAt(lifted, peers(wanted), Map.of(key(1), answering))).isEmpty();
+        assertThat(EndpointTries.unansweredAt(lifted, peers(wanted), Map.of(key(1), answering)))
+                .isEmpty();
     }
 
     @Test

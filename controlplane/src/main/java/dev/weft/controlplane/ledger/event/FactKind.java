@@ -29,24 +29,30 @@ public enum FactKind {
     OFFER(Offer.OFFERED.name(), false, EntryTopic.ROUTES),
     APPROVAL(Offer.APPROVED.name(), true, EntryTopic.ROUTES),
     NAME(ReservedNames.TOPIC, true, EntryTopic.NAMES),
-    ALIAS(EntryTopic.NAMES, new FactDescription<>(
-            Alias.TOPIC,
-            key -> "the alias " + NodeName.check(key),
-            (alias, names) -> names.apply(alias.member()),
-            (one, other) -> Optional.empty(),
-            key -> "weft name add " + key + " --to MEMBER")),
-    DOMAIN(EntryTopic.NAMES, new FactDescription<>(
-            OwnDomain.TOPIC,
-            key -> "the network's domain",
-            (domain, names) -> domain.text(),
-            (one, other) -> Optional.empty(),
-            key -> "weft domain set DOMAIN")),
-    DNS(EntryTopic.NAMES, new FactDescription<>(
-            DnsServers.TOPIC,
-            key -> "the list of DNS servers for " + (new DomainName(key).isRoot() ? "everything" : key),
-            DnsServers::text,
-            DnsServers::stricter,
-            key -> "weft dns add " + key + " SERVER")),
+    ALIAS(
+            EntryTopic.NAMES,
+            new FactDescription<>(
+                    Alias.TOPIC,
+                    key -> "the alias " + NodeName.check(key),
+                    (alias, names) -> names.apply(alias.member()),
+                    (one, other) -> Optional.empty(),
+                    key -> "weft name add " + key + " --to MEMBER")),
+    DOMAIN(
+            EntryTopic.NAMES,
+            new FactDescription<>(
+                    OwnDomain.TOPIC,
+                    key -> "the network's domain",
+                    (domain, names) -> domain.text(),
+                    (one, other) -> Optional.empty(),
+                    key -> "weft domain set DOMAIN")),
+    DNS(
+            EntryTopic.NAMES,
+            new FactDescription<>(
+                    DnsServers.TOPIC,
+                    key -> "the list of DNS servers for " + (new DomainName(key).isRoot() ? "everything" : key),
+                    DnsServers::text,
+                    DnsServers::stricter,
+                    key -> "weft dns add " + key + " SERVER")),
     RENDEZVOUS(Rendezvous.TOPIC.name(), true, EntryTopic.MACHINES),
     HOST_KEY("ssh-host-key", false, EntryTopic.MACHINES),
     FORWARDING("forwarding", false, EntryTopic.ROUTES),

@@ -82,7 +82,9 @@ public final class Conflicts {
                 : "0".equals(history.fields().get("expires"))
                         ? "its tags differed, so it is expired until you run: weft guest set " + key
                                 + " --tag TAG --expires TIME"
-                        : kind.description().isPresent() ? "what both have in common holds" : "the stricter of each setting holds";
+                        : kind.description().isPresent()
+                                ? "what both have in common holds"
+                                : "the stricter of each setting holds";
         return subject + " was changed twice, each time without knowledge of the other change: " + outcome
                 + ". See who did what: weft ledger "
                 + (kind.givesName()

@@ -251,8 +251,13 @@ public final class Difference {
     private <T> void addDescribed(FactDescription<T> description) {
         Kind kind = Kind.valueOf(description.topic().name().toUpperCase(Locale.ROOT));
         for (Fact<T> fact : view.facts().of(description.topic())) {
-            String state = description.words().apply(
-                    fact.value(), id -> view.holderOf(id).map(member -> names.label(member.id())).orElse(GONE));
+            String state = description
+                    .words()
+                    .apply(
+                            fact.value(),
+                            id -> view.holderOf(id)
+                                    .map(member -> names.label(member.id()))
+                                    .orElse(GONE));
             String remedy = state.contains(GONE) ? description.command().apply(fact.key()) : "";
             items.put(new Key(kind, fact.key()), new Item(description.subject().apply(fact.key()), state, remedy, ""));
         }

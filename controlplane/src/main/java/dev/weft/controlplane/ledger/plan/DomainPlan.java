@@ -73,7 +73,8 @@ public record DomainPlan(View view) {
         KnownNames known = KnownNames.in(view);
         return known.host(word)
                 .map(host -> host.addresses().stream().map(address -> at(address.address())))
-                .orElseGet(() -> Stream.of(new DnsServers.OnMember(known.currentMember(word).id())));
+                .orElseGet(() -> Stream.of(
+                        new DnsServers.OnMember(known.currentMember(word).id())));
     }
 
     /** A member's address can pass to another machine, so the member is signed instead. */
@@ -103,7 +104,8 @@ public record DomainPlan(View view) {
         if (host == null) {
             return Optional.of(name + " is no longer a member: run 'weft dns add " + domain + " SERVER'");
         } else if (server instanceof DnsServers.AtAddress && !isRouted(host)) {
-            return Optional.of("no approved route leads to " + name + ", so the members do not ask it:" + " run 'weft route add' on a member beside the server")
+            return Optional.of("no approved route leads to " + name + ", so the members do not ask it:"
+                            + " run 'weft route add' on a member beside the server")
                     .filter(note -> Ranges.isPrivate(host));
         }
         Party receiver = server instanceof DnsServers.OnMember on ? new Party.One(on.member()) : new Party.Range(host);

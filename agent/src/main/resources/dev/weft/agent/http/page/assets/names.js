@@ -20,28 +20,50 @@ const required = (name, label, hint, value = '') => textField(name, label, hint,
 /** @type {(title: string, label: string, path: string, ...fields: HTMLElement[]) => void} */
 const propose = (title, label, path, ...fields) => {
   openSheet(title, ...fields).offer('Preview', (/** @type {Record<string, string>} */ values) => {
-    const body = Object.entries(values).map(([key, text]) => [key, ['addresses', 'servers'].includes(key) ? items(text) : text.trim()]);
+    const body = Object.entries(values).map(([key, text]) => [
+      key,
+      ['addresses', 'servers'].includes(key) ? items(text) : text.trim(),
+    ]);
     return review(title, label, mirrored('POST', path, Object.fromEntries(body)));
   });
 };
 
 /** @type {(subject: string, path: string) => HTMLElement} */
-const removeButton = (subject, path) => action('owner', 'Remove', subject, () => reviewAtOnce(`Remove ${subject}`, 'Remove', mirrored('DELETE', path)), 'quiet refused');
+const removeButton = (subject, path) =>
+  action(
+    'owner',
+    'Remove',
+    subject,
+    () => reviewAtOnce(`Remove ${subject}`, 'Remove', mirrored('DELETE', path)),
+    'quiet refused',
+  );
 
 /** @type {(label: string, act: () => void) => HTMLElement[]} */
 const forOwners = (label, act) => [action('owner', label, '', () => act()), locked('owner', label)];
 
 /** @param {boolean} accepted */
-const acceptance = (accepted) => el('span', accepted ? 'mark alive' : 'mark', accepted ? 'Accepted' : 'Not in acceptDomains');
+const acceptance = (accepted) =>
+  el('span', accepted ? 'mark alive' : 'mark', accepted ? 'Accepted' : 'Not in acceptDomains');
 
 const nameField = (name = '') => required('name', 'Name', 'It becomes NAME.weft on every machine.', name);
 
 function setDomain() {
-  propose('Set the domain', 'Set the domain', '/v1/domain', required('domain', 'Domain', 'One that you use for nothing else, such as home.example.org or home.internal.'));
+  propose(
+    'Set the domain',
+    'Set the domain',
+    '/v1/domain',
+    required('domain', 'Domain', 'One that you use for nothing else, such as home.example.org or home.internal.'),
+  );
 }
 
 function nameHost() {
-  propose('Name a host', 'Give the name', '/v1/names', nameField(), required('addresses', 'Address', 'Such as 192.168.1.20. An IPv6 address may follow.'));
+  propose(
+    'Name a host',
+    'Give the name',
+    '/v1/names',
+    nameField(),
+    required('addresses', 'Address', 'Such as 192.168.1.20. An IPv6 address may follow.'),
+  );
 }
 
 /**
@@ -50,22 +72,38 @@ function nameHost() {
  */
 function setAlias(members, alias) {
   const options = members.map(({ id, name }) => [id, `${name} (${id.slice(0, 8)})`]);
-  propose(alias ? 'Move an alias' : 'Add an alias', 'Give the name', '/v1/names', nameField(alias?.name), choice('to', 'Stands for', options, alias?.member?.id));
+  propose(
+    alias ? 'Move an alias' : 'Add an alias',
+    'Give the name',
+    '/v1/names',
+    nameField(alias?.name),
+    choice('to', 'Stands for', options, alias?.member?.id),
+  );
 }
 
 /** @param {Zone} [zone] */
 function setServers(zone) {
   // Another machine may have taken the name of a member that is gone.
-  const servers = zone?.servers.filter(({ address }) => address !== null).map(({ member, address }) => member?.name ?? address).join(', ');
-  propose('Set DNS servers', 'Set the servers', '/v1/dns',
+  const servers = zone?.servers
+    .filter(({ address }) => address !== null)
+    .map(({ member, address }) => member?.name ?? address)
+    .join(', ');
+  propose(
+    'Set DNS servers',
+    'Set the servers',
+    '/v1/dns',
     required('domain', 'Domain', 'Such as office.internal. A single dot stands for all names.', zone?.domain),
-    required('servers', 'Servers', 'Members or addresses, in the order in which to try them.', servers));
+    required('servers', 'Servers', 'Members or addresses, in the order in which to try them.', servers),
+  );
 }
 
 /** @param {{domain: ?string, accepted: boolean}} own */
 function domainTable({ domain, accepted }) {
   if (domain === null) return el('p', 'empty', 'Names end only in .weft.');
-  return table(['Domain', 'On this machine', ''], [[domain, acceptance(accepted), removeButton(`the domain ${domain}`, '/v1/domain')]]);
+  return table(
+    ['Domain', 'On this machine', ''],
+    [[domain, acceptance(accepted), removeButton(`the domain ${domain}`, '/v1/domain')]],
+  );
 }
 
 /**
@@ -78,8 +116,10 @@ function namesTable(names, move) {
     `${given.name}.weft`,
     given.member ? memberText(given.member, given.addresses.length > 0) : given.addresses.join(', '),
     given.givenBy.name,
-    [given.member && action('owner', 'Move', `the alias ${given.name}`, () => move(given)),
-      removeButton(`the name ${given.name}`, `/v1/names/${encodeURIComponent(given.name)}`)],
+    [
+      given.member && action('owner', 'Move', `the alias ${given.name}`, () => move(given)),
+      removeButton(`the name ${given.name}`, `/v1/names/${encodeURIComponent(given.name)}`),
+    ],
   ]);
   return table(['Name', 'Stands for', 'Given by', ''], rows);
 }
@@ -97,7 +137,10 @@ function serversTable(zones) {
       name,
       zone.servers.map(({ member, address }) => (member ? memberText(member, address !== null) : address)).join(', '),
       acceptance(zone.accepted),
-      [action('owner', 'Edit', subject, () => setServers(zone)), removeButton(subject, `/v1/dns?domain=${encodeURIComponent(zone.domain)}`)],
+      [
+        action('owner', 'Edit', subject, () => setServers(zone)),
+        removeButton(subject, `/v1/dns?domain=${encodeURIComponent(zone.domain)}`),
+      ],
     ];
   });
   return table(['For', 'Servers', 'On this machine', ''], rows);
@@ -125,7 +168,10 @@ export function mount(root) {
   /** @type {Named[]} */
   let current = [];
   const [domainBox, namesBox, dnsBox] = ['domain', 'names', 'dns'].map((id) => Object.assign(el('div'), { id }));
-  const nameButtons = [action('owner', 'Add an alias', '', () => setAlias(current)), ...forOwners('Name a host', nameHost)];
+  const nameButtons = [
+    action('owner', 'Add an alias', '', () => setAlias(current)),
+    ...forOwners('Name a host', nameHost),
+  ];
   const parts = [
     [heading('Domain', 'Every name also works under it.', ...forOwners('Set the domain', setDomain)), domainBox],
     [heading('Names', 'Aliases for members, and names for hosts that run no agent.', ...nameButtons), namesBox],
@@ -137,7 +183,11 @@ export function mount(root) {
     current = members.filter(({ status }) => !['left', 'revoked'].includes(status)).sort(words.byName);
     const [domain, given, dns] = await Promise.all([read('/v1/domain'), read('/v1/names'), read('/v1/dns')]);
     redraw(domainBox, domain, () => [domainTable(domain), ...notes(domain.notes)]);
-    redraw(namesBox, given, () => [namesTable(given.names, (alias) => setAlias(current, alias)), ...notes(given.names.length > 0 && given.tooOld ? [given.tooOld] : []), ...notes(given.notes)]);
+    redraw(namesBox, given, () => [
+      namesTable(given.names, (alias) => setAlias(current, alias)),
+      ...notes(given.names.length > 0 && given.tooOld ? [given.tooOld] : []),
+      ...notes(given.notes),
+    ]);
     redraw(dnsBox, dns, () => [serversTable(dns.domains), ...notes(dns.notes)]);
   };
 }
