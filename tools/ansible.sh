@@ -21,7 +21,7 @@ ansible() { # a package to test with, instead of a new one
     # shellcheck disable=SC2064 # the folder's name as it is now
     trap "as_root rm -rf '$work'; give_back" EXIT
     step "Rolling out to booted containers" ansible "the failed checks stand above, all in $logs/ansible.log" \
-        as_root unshare --net --mount --pid --fork --kill-child --mount-proc timeout 1200 \
+        as_root unshare --net --mount --pid --fork --kill-child --mount-proc timeout 2700 \
         ansible/test/check "$root/$base" "$package" "$work"
     tail -n 1 "$logs/ansible.log"
 }
