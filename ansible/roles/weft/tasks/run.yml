@@ -1,9 +1,10 @@
 ---
 # A run that ended between writing the settings and the restart left an agent with the former ones.
+# In check mode, a first file of settings has not been written.
 - name: Ask whether the agent runs with its settings
   ansible.builtin.shell: |
     started=$(systemctl show --timestamp=us+utc --property=ExecMainStartTimestamp --value {{ weft_unit }})
-    [ -z "$started" ] || find {{ weft_settings_file }} -newermt "$started"
+    [ -z "$started" ] || [ ! -e {{ weft_settings_file }} ] || find {{ weft_settings_file }} -newermt "$started"
   register: weft_newer
   changed_when: false
   check_mode: false
