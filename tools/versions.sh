@@ -6,6 +6,7 @@ declare -gA commit_of=(
     [0.2]=50f948f67dd5d26ff3ffb1969d34dcd7219aae76
     [0.3]=dafcdcd40cea65dde1479381d901d3b8165dbd37
     [0.4]=f4e3ecaa57db78fee529854f3e6ad00e26af32ef
+    [0.5]=19be77fefeab789eb5b7093fb0d395513c0e22a3
 )
 
 has_version() { git -c "safe.directory=$root" cat-file -e "${commit_of[$1]}^{commit}" 2>/dev/null; }
