@@ -101,7 +101,7 @@ final class RoutingRoutes {
     }
 
     private GuestControl guests() {
-        return new GuestControl(agent.controlPlane(), agent.routing());
+        return new GuestControl(agent.controlPlane(), agent.routing(), agent.rules());
     }
 
     private void decide(RoutesConfig routes, String path, Function<RoutesJson.Request, List<TrustChange>> decision) {

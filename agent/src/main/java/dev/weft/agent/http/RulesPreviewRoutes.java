@@ -11,6 +11,7 @@ import dev.weft.controlplane.ledger.plan.RequestException;
 import dev.weft.program.http.Problem;
 import dev.weft.program.http.RequestBody;
 import io.javalin.config.RoutesConfig;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -54,7 +55,7 @@ final class RulesPreviewRoutes {
         RulesCheckJson check = agent.rules().check(request);
         RulesEdit edit = request.edit(RulesHistoryRoutes.versions(agent, request.own()));
         if (edit.needsSigning()) {
-            edit.require(request.ifVersion(), Boolean.TRUE.equals(request.ifNobodyGains()));
+            edit.require(request.ifVersion(), Boolean.TRUE.equals(request.ifNobodyGains()), Instant.ofEpochSecond(agent.routing().epochSeconds()));
         }
         List<String> notes = new ArrayList<>(check.warnings());
         notes.addAll(check.notes());

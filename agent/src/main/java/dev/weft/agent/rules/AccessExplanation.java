@@ -6,7 +6,7 @@ import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.rules.AccessMatrix;
+import dev.weft.controlplane.rules.AccessDifference;
 import dev.weft.controlplane.rules.Applied;
 import dev.weft.controlplane.rules.AuthorRules;
 import dev.weft.controlplane.rules.Incoming;
@@ -82,7 +82,7 @@ final class AccessExplanation {
                     port,
                     protocol == null ? "" : protocol.keyword(),
                     false,
-                    AccessMatrix.text(PortSet.NONE),
+                    AccessDifference.text(PortSet.NONE),
                     List.of(),
                     "on an owner: " + obstacle.remedy(),
                     List.of(),
@@ -104,7 +104,7 @@ final class AccessExplanation {
                 port,
                 deciding.tcp().isEmpty() || deciding.udp().isEmpty() ? first.keyword() : "",
                 allowed,
-                AccessMatrix.text(incoming.from(sender)),
+                AccessDifference.text(incoming.from(sender)),
                 reasons.stream().map(this::json).distinct().toList(),
                 remedy(reasons, port == 0 ? "" : " port " + asked),
                 caveats(asked),

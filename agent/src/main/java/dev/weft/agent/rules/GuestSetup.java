@@ -25,12 +25,14 @@ import org.jspecify.annotations.Nullable;
  * Signs a new or renewed guest, waits until its gateway has put that into force, and takes it back otherwise.
  *
  * @param before what to go back to if the gateway does not confirm; null for a new guest
+ * @param setsTags see {@link GuestPlan#changes}
  * @param givenEndpoint where the guest finds its gateway; null for what that announces
  */
 public record GuestSetup(
         GuestPlan plan,
         Guest guest,
         @Nullable Guest before,
+        boolean setsTags,
         @Nullable String givenEndpoint) {
     private static final long GATEWAY_WITHIN_SECONDS = 20;
 
@@ -41,7 +43,7 @@ public record GuestSetup(
     public List<TrustChange> changes() {
         // A gateway that the guest could not find is refused before anything is signed.
         GuestEndpoint unused = GuestEndpoint.of(givenEndpoint, gateway());
-        return plan.changes(Objects.requireNonNullElse(before, guest), guest);
+        return plan.changes(Objects.requireNonNullElse(before, guest), guest, setsTags);
     }
 
     private Member gateway() {

@@ -25,7 +25,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.inquiry.ExpectationGuard;
 import dev.weft.controlplane.ledger.inquiry.RulesLog;
 import dev.weft.controlplane.routing.Offer;
-import dev.weft.controlplane.rules.AccessMatrix;
+import dev.weft.controlplane.rules.AccessDifference;
 import dev.weft.controlplane.rules.Applied;
 import dev.weft.controlplane.rules.AuthorRules;
 import dev.weft.controlplane.rules.Expectations;
@@ -210,7 +210,8 @@ public final class SignedRulesControl implements RulesControl {
         Rulebook then = now.with(draft);
         Incoming own = then.into(snapshot.self());
         MemberNames names = new MemberNames(view);
-        AccessMatrix matrix = new AccessMatrix(view, now, then, names);
+        Instant time = Instant.ofEpochSecond(access.epochSeconds());
+        AccessDifference matrix = edit.difference(time);
         return new RulesCheckJson(
                 matrix.rows().stream()
                         .map(row -> new RulesCheckJson.RowJson(
@@ -235,7 +236,7 @@ public final class SignedRulesControl implements RulesControl {
                 edit.changesAnything(),
                 edit.isStale(),
                 edit.warnings(),
-                edit.breaches(Instant.ofEpochSecond(access.epochSeconds())).stream()
+                edit.breaches(time).stream()
                         .map(breach -> new RulesCheckJson.FaultJson(
                                 breach.line(), "'" + breach.text() + "' fails: " + breach.example()))
                         .toList(),
@@ -248,8 +249,9 @@ public final class SignedRulesControl implements RulesControl {
         RulesEdit edit = request.edit(versions(controlPlane, snapshot, request.own()));
         boolean ifNobodyGains = Boolean.TRUE.equals(request.ifNobodyGains());
         if (edit.needsSigning()) {
-            edit.require(request.ifVersion(), ifNobodyGains);
-            ExpectationGuard.require(edit.breaches(Instant.ofEpochSecond(access.epochSeconds())), snapshot, override);
+            Instant now = Instant.ofEpochSecond(access.epochSeconds());
+            edit.require(request.ifVersion(), ifNobodyGains, now);
+            ExpectationGuard.require(edit.breaches(now), snapshot, override);
             Statements.sign(controlPlane, List.of(edit.toSign(request.ifVersion() != null || ifNobodyGains)));
         }
         return state();
@@ -268,9 +270,9 @@ public final class SignedRulesControl implements RulesControl {
                         () -> new ControlPlaneException("no rules of this machine are on trial now; a trial that is"
                                 + " over leaves nothing: apply them again"));
         if (access.rulebook(snapshot).of(trial.author()).stream()
-                .anyMatch(other -> !other.signer().equals(snapshot.self()))) {
+                .anyMatch(other -> !other.equals(trial))) {
             throw new ControlPlaneException(
-                    "another owner has changed the rules beside this trial, and keeping it would undo that: merge both with 'weft rules edit --trial 5m'");
+                    "other rules have been signed beside this trial, and keeping it would undo that: merge both with 'weft rules edit --trial 5m'");
         }
         Statements.sign(
                 controlPlane,

@@ -12,8 +12,9 @@ import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.Ranges;
+import dev.weft.controlplane.rules.Access;
 import dev.weft.controlplane.rules.AccessChange;
-import dev.weft.controlplane.rules.AccessMatrix;
+import dev.weft.controlplane.rules.AccessDifference;
 import dev.weft.controlplane.rules.HostLines;
 import dev.weft.controlplane.rules.KnownNames;
 import dev.weft.controlplane.rules.MemberNames;
@@ -67,7 +68,7 @@ class GivenNamesInRulesTest {
     private List<String> changesBy(String rules) {
         Rulebook before = rulebook();
         mesh.applyRules(rules);
-        return new AccessMatrix(mesh.view(), before, rulebook(), new MemberNames(mesh.view()))
+        return new AccessDifference(new Access(mesh.view(), before), new Access(mesh.view(), rulebook()))
                 .changes().stream().map(AccessChange::text).toList();
     }
 

@@ -3,7 +3,7 @@ package dev.weft.controlplane.rules;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A sentence about who gains or loses access to what. */
+/** A sentence about who gains or loses a tag, or access to what. */
 public record AccessChange(boolean isGain, String text) {
     private static final int MAX_NAMES = 8;
 
@@ -12,7 +12,12 @@ public record AccessChange(boolean isGain, String text) {
         return sentences(list(from), from.size() == 1 ? "s" : "", list(to), before, after);
     }
 
-    /** The same for all other senders, including those that join later. */
+    static AccessChange ofTag(List<String> who, String tag, boolean isGain) {
+        return new AccessChange(
+                isGain, list(who) + (isGain ? " gain" : " lose") + (who.size() == 1 ? "s" : "") + " tag:" + tag + ".");
+    }
+
+    /** The ports of all other senders, including those that join later. */
     static List<AccessChange> ofAllBut(List<String> named, List<String> to, PortSet before, PortSet after) {
         return sentences("Everybody" + (named.isEmpty() ? "" : " but " + list(named)), "s", list(to), before, after);
     }

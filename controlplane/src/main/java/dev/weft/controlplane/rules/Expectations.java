@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 public final class Expectations {
     private final Rulebook rulebook;
-    private final AccessGraph graph;
+    private final Access access;
     private final MemberNames names;
     private final List<AuthorRules> guarding;
     private final Map<NodeId, String> nameOf;
@@ -53,16 +53,10 @@ public final class Expectations {
                         .flatMap(Expectation::tags)
                         .map(tag -> Prospect.withTag(tag, ruleSet.author())))
                 .toList();
-        View joined = Prospect.join(
-                view, Stream.concat(invited.stream(), tagged.stream()).toList());
         this.standIns = tagged.stream().map(Prospect::id).collect(Collectors.toSet());
-        this.rulebook = new Rulebook(
-                joined,
-                rules.ruleSets().stream()
-                        .filter(ruleSet -> !ruleSet.isSettings())
-                        .toList());
-        this.graph = new AccessGraph(joined, rulebook);
-        this.names = new MemberNames(joined);
+        this.access = Access.with(Stream.concat(invited.stream(), tagged.stream()).toList(), view, rules.signed());
+        this.rulebook = access.rulebook;
+        this.names = access.names;
         this.nameOf = Guest.withMembers(view).stream().collect(Collectors.toMap(Member::id, Member::name));
     }
 
@@ -124,7 +118,7 @@ public final class Expectations {
             Party to = expectation.to();
             if (to instanceof Party.Routed) {
                 receivers.add(to);
-                graph.ranges()
+                access.ranges()
                         .filter(part -> to instanceof Party.Range whole
                                 ? whole.range().contains(part)
                                 : Offer.EXIT.leadsInto(part))
@@ -134,13 +128,13 @@ public final class Expectations {
                 nodes(to).stream().map(Party.One::new).forEach(receivers::add);
             }
             if (to instanceof Party.Everybody && !expectation.reaches()) {
-                graph.receivers().filter(Party.Routed.class::isInstance).forEach(receivers::add);
+                access.receivers().filter(Party.Routed.class::isInstance).forEach(receivers::add);
             }
         }
 
         private Set<NodeId> nodes(Party party) {
             Scope.Meaning meaning = rulebook.scope(ruleSet).of(party);
-            Map<Boolean, Set<NodeId>> byStandingIn = graph.nodes().stream()
+            Map<Boolean, Set<NodeId>> byStandingIn = access.nodes().stream()
                     .filter(node -> meaning.isPossibly(node) || isReinstalled(party, node))
                     .collect(
                             Collectors.partitioningBy(standIns::contains, Collectors.toCollection(LinkedHashSet::new)));
@@ -156,8 +150,8 @@ public final class Expectations {
         }
 
         private PortSet violated(NodeId sender, Party receiver) {
-            return senders.contains(sender) && receivers.contains(receiver) && !graph.isLocal(sender, receiver)
-                    ? expectation.violatedBy(graph.ports(sender, receiver))
+            return senders.contains(sender) && receivers.contains(receiver) && !access.isLocal(sender, receiver)
+                    ? expectation.violatedBy(access.ports(sender, receiver))
                     : PortSet.NONE;
         }
 
@@ -172,7 +166,7 @@ public final class Expectations {
                         return Optional.of(new Breach(
                                 expectation.line(),
                                 expectation.text(names::label),
-                                graph.sentence(
+                                access.sentence(
                                         sender, expectation.reaches() ? "does not reach" : "reaches", receiver, ports),
                                 rulebook.isOfNetwork(ruleSet) && !expectation.reaches()));
                     }

@@ -9,30 +9,46 @@ import dev.weft.controlplane.identity.NodeId;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A machine that could join, so that rules can be judged for it beforehand.
  *
  * @param label how a sentence names it
+ * @param place the former member whose successor it would be; null for none
  */
-public record Prospect(String label, NodeId inviter, List<String> tags) {
+public record Prospect(String label, NodeId inviter, List<String> tags, @Nullable NodeId place) {
+    /** A machine that replaces nobody. */
+    public Prospect(String label, NodeId inviter, List<String> tags) {
+        this(label, inviter, tags, null);
+    }
+
     /** Any machine that gets this tag and no other. */
     public static Prospect withTag(String tag, NodeId inviter) {
         return new Prospect("a machine with tag:" + tag, inviter, List.of(tag));
     }
 
-    NodeId id() {
-        return NodeId.fromBytes(Hashes.sha256(label.getBytes(StandardCharsets.UTF_8)));
+    /** A successor goes by the id that the rules have for its place. */
+    public NodeId id() {
+        return place != null ? place : NodeId.fromBytes(Hashes.sha256(label.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** The view after these have joined. They borrow a key and an address, which rules do not look at. */
-    public static View join(View view, Collection<Prospect> prospects) {
-        Stream<Member> joined = view.members().stream()
-                .limit(1)
-                .flatMap(any -> prospects.stream().distinct().map(prospect -> prospect.like(any)));
-        return view.withMembers(Stream.concat(view.members().stream(), joined).toList());
+    static View join(View view, Collection<Prospect> prospects) {
+        if (prospects.isEmpty() || view.members().isEmpty()) {
+            return view;
+        }
+        Map<NodeId, Member> members = new LinkedHashMap<>();
+        view.members().forEach(member -> members.put(member.id(), member));
+        prospects.forEach(prospect -> members.compute(
+                prospect.id(),
+                (id, known) -> known != null && MemberNames.isCurrent(known)
+                        ? known
+                        : prospect.like(view.members().get(0))));
+        return view.withMembers(List.copyOf(members.values()));
     }
 
     private Member like(Member other) {

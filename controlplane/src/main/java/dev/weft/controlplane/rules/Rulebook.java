@@ -107,6 +107,17 @@ public final class Rulebook {
         return new Rulebook(members, changed, settings, founder, givenTags);
     }
 
+    /** The same rules among the members of another view. */
+    Rulebook among(View view) {
+        Rulebook signed = new Rulebook(view, signed().ruleSets());
+        return settings == null ? signed : signed.with(settings);
+    }
+
+    /** A copy without this machine's settings, so that every member comes to the same result. */
+    public Rulebook signed() {
+        return new Rulebook(members, byAuthor, null, founder, givenTags);
+    }
+
     /** All rule sets: those of the settings first, then the others by author. */
     public List<AuthorRules> ruleSets() {
         return Stream.concat(
@@ -142,11 +153,14 @@ public final class Rulebook {
      * @throws RuleException when a line is invalid, or names a receiver that the author's rules do not bind
      */
     public RuleFile parse(String text, NodeId author, View view) {
-        return parse(text, author, view, word -> false);
+        return parse(text, author, view, word -> false, false);
     }
 
-    /** @param wasMentioned whether an id stands in earlier rules, which can thus be brought back */
-    public RuleFile parse(String text, NodeId author, View view, Predicate<String> wasMentioned) {
+    /**
+     * @param wasMentioned whether an id stands in earlier rules, which can thus be brought back
+     * @param isDraft whether Weft has just printed the text, so that each name means the machine that has it now
+     */
+    public RuleFile parse(String text, NodeId author, View view, Predicate<String> wasMentioned, boolean isDraft) {
         Set<NodeId> known = new HashSet<>(members.keySet());
         Set<String> tags = new HashSet<>(givenTags.keySet());
         for (AuthorRules present : of(author)) {
@@ -159,9 +173,7 @@ public final class Rulebook {
                 .flatMap(ruleSet -> ruleSet.file().tags().keySet().stream())
                 .collect(Collectors.toSet());
         tags.addAll(inherited);
-        FormerNames finder =
-                new FormerNames(view, of(author), MemberFinder.in(view).orIdOf(known), wasMentioned);
-        RuleFile file = finder.recordedIn(RuleFile.parse(text, new LineParser(finder, KnownNames.in(view)::host)));
+        RuleFile file = new FormerNames(view, author, MemberFinder.in(view).orIdOf(known), wasMentioned).parse(text, isDraft);
         List<Fault> faults = new ArrayList<>(FileCheck.faults(file, tags));
         faults.addAll(unroutable(file, view));
         faults.addAll(beyondReach(file, author, new MemberNames(view)::of));

@@ -209,7 +209,7 @@ final class Walk {
             Guest old = before.get();
             List<TrustChange> changes = switch (random.nextInt(6)) {
                 case 0 -> plan.remove(name);
-                case 1 -> plan.changes(old, plan.renewed(old, request));
+                case 1 -> plan.changes(old, plan.renewed(old, request), request.tags() != null);
                 case 2 -> plan.set(name, null, pick(List.of(List.of(), List.of("a"), List.of("a", "b"))));
                 case 3 ->
                     plan.changes(
@@ -221,8 +221,7 @@ final class Walk {
                                     old.gateway(),
                                     old.expires(),
                                     old.tags(),
-                                    !old.exit(),
-                                    old.firstKey()));
+                                    !old.exit(), old.firstKey()), false);
                 default -> plan.set(name, 86_400L * random.nextInt(30), null);
             };
             stateAll(machine, changes);

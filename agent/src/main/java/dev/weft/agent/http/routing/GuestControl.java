@@ -7,11 +7,13 @@ import dev.weft.agent.routing.Flow;
 import dev.weft.agent.routing.ForwardingFaults;
 import dev.weft.agent.routing.Statements;
 import dev.weft.agent.rules.GuestSetup;
+import dev.weft.agent.rules.RulesControl;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.ledger.plan.GuestPlan;
 import dev.weft.controlplane.ledger.plan.OldMembers;
@@ -26,7 +28,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists guests, and hands the requests about them to {@link GuestPlan} and {@link GuestSetup}. */
-public record GuestControl(ControlPlane controlPlane, RoutingMachine machine) {
+public record GuestControl(ControlPlane controlPlane, RoutingMachine machine, RulesControl rules) {
     public GuestsJson list() {
         List<GuestJson> guests = guests();
         View view = view();
@@ -58,9 +60,9 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine) {
         Snapshot snapshot = controlPlane.snapshot();
         List<Fact<Guest>> guests = Guest.in(snapshot.view());
         Map<PublicKey32, Long> handshakes = machine.guestHandshakes();
+        Map<NodeId, List<String>> tags = guests.isEmpty() ? Map.of() : rules.rulebook(snapshot).tags();
         return guests.stream()
-                .map(guest -> json(
-                        guest, snapshot.view(), handshakes.get(guest.value().key())))
+                .map(guest -> json(guest, snapshot.view(), tags, handshakes.get(guest.value().key())))
                 .toList();
     }
 
@@ -68,7 +70,7 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine) {
         return controlPlane.snapshot().view();
     }
 
-    private GuestJson json(Fact<Guest> fact, View view, @Nullable Long handshakeSeconds) {
+    private GuestJson json(Fact<Guest> fact, View view, Map<NodeId, List<String>> tags, @Nullable Long handshakeSeconds) {
         Guest guest = fact.value();
         Instant expires = guest.expires();
         return new GuestJson(
@@ -76,7 +78,7 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine) {
                 guest.key().toString(),
                 guest.addresses(view).stream().map(Ranges::text).toList(),
                 NamedNodeJson.of(guest.gateway(), view),
-                guest.tags(),
+                tags.getOrDefault(guest.id(), List.of()),
                 guest.exit(),
                 expires == null ? null : expires.toString(),
                 GuestState.of(fact, view, machine.epochSeconds()).word(),
@@ -89,13 +91,13 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine) {
 
     public GuestSetup adding(GuestsJson.Request request) {
         GuestPlan plan = plan();
-        return new GuestSetup(plan, plan.added(request.name(), terms(request)), null, request.endpoint());
+        return new GuestSetup(plan, plan.added(request.name(), terms(request)), null, request.tags() != null, request.endpoint());
     }
 
     public GuestSetup renewing(String name, GuestsJson.Request request) {
         GuestPlan plan = plan();
         Guest before = plan.find(name).value();
-        return new GuestSetup(plan, plan.renewed(before, terms(request)), before, request.endpoint());
+        return new GuestSetup(plan, plan.renewed(before, terms(request)), before, request.tags() != null, request.endpoint());
     }
 
     private static GuestPlan.Request terms(GuestsJson.Request request) {
@@ -107,7 +109,7 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine) {
     public GuestsJson.Added configure(GuestSetup setup, GuestsJson.Request request) {
         GuestSetup.Result result = setup.carryOut(controlPlane, !Boolean.FALSE.equals(request.dns()));
         return new GuestsJson.Added(
-                json(plan().find(setup.guest().name()), view(), null), result.configuration(), result.notes());
+                json(plan().find(setup.guest().name()), view(), rules.rulebook(controlPlane.snapshot()).tags(), null), result.configuration(), result.notes());
     }
 
     /** What {@link #set} would sign. */

@@ -46,7 +46,7 @@ public final class Lookup {
                 guest.name(),
                 guest.id().toString(),
                 tags(guest.id()),
-                new GuestControl(agent.controlPlane(), agent.routing())
+                new GuestControl(agent.controlPlane(), agent.routing(), agent.rules())
                         .guests().stream()
                                 .filter(listed -> listed.name().equals(guest.name()))
                                 .findFirst()

@@ -56,7 +56,7 @@ public final class Views {
     public static MembersJson members(AgentNode agent) {
         Snapshot snapshot = agent.controlPlane().snapshot();
         return members(snapshot, agent.tunnels(), agent.rules().rulebook(snapshot))
-                .withGuests(new GuestControl(agent.controlPlane(), agent.routing()).guests());
+                .withGuests(new GuestControl(agent.controlPlane(), agent.routing(), agent.rules()).guests());
     }
 
     public static MemberJson member(Member member, Snapshot snapshot, Map<PublicKey32, TunnelJson> tunnels) {

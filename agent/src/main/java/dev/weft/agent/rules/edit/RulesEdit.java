@@ -7,10 +7,12 @@ import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.inquiry.ExpectationGuard;
+import dev.weft.controlplane.ledger.inquiry.Invites;
 import dev.weft.controlplane.ledger.inquiry.RulesLog;
 import dev.weft.controlplane.ledger.inquiry.RulesLog.Item;
+import dev.weft.controlplane.rules.Access;
 import dev.weft.controlplane.rules.AccessChange;
-import dev.weft.controlplane.rules.AccessMatrix;
+import dev.weft.controlplane.rules.AccessDifference;
 import dev.weft.controlplane.rules.AuthorRules;
 import dev.weft.controlplane.rules.Expectation;
 import dev.weft.controlplane.rules.Expectations;
@@ -54,7 +56,7 @@ public final class RulesEdit {
         this.self = versions.snapshot.self();
         this.trialMillis = trialMillis;
         RuleFile typed = versions.rulebook.parse(
-                text, versions.author, view, id -> versions.log().mentions(id));
+                text, versions.author, view, id -> versions.log().mentions(id), givenBase != null);
         this.draft = new AuthorRules(versions.author, RuleFile.parseSigned(SignedText.write(typed, view)), null);
         this.file = versions.editable(typed);
         this.lasting = versions.lasting();
@@ -138,35 +140,37 @@ public final class RulesEdit {
      *
      * @param version the one that must be in force; null for any
      */
-    public void require(@Nullable String version, boolean nobodyGains) {
+    public void require(@Nullable String version, boolean nobodyGains, Instant now) {
         Optional<String> overtaken = Optional.ofNullable(version)
                 .filter(expected -> !expected.strip().equalsIgnoreCase(versions.name()))
                 .map(expected -> "the rules are at version " + versions.name() + ", not " + expected
                         + "; 'weft rules log' shows what has changed");
         overtaken
                 .or(this::refusal)
-                .or(() -> nobodyGains ? gains() : Optional.empty())
+                .or(() -> nobodyGains ? gains(now) : Optional.empty())
                 .ifPresent(reason -> {
                     throw new ControlPlaneException("nothing was signed, because " + reason);
                 });
     }
 
-    /** Those who join later count too, and so does what only a trial has opened. */
-    private Optional<String> gains() {
-        View joined = Prospect.join(
-                view,
-                Tags.inRules(view).stream()
-                        .map(tag -> Prospect.withTag(tag, self))
-                        .toList());
-        return Stream.of(view, joined)
-                .flatMap(members -> Stream.of(versions.rulebook, RulesInForce.lasting(view))
-                        .map(rules -> new Rulebook(
-                                members,
-                                rules.ruleSets().stream()
-                                        .filter(ruleSet -> !ruleSet.isSettings())
-                                        .toList()))
-                        .flatMap(rules -> new AccessMatrix(members, rules, rules.with(draft), new MemberNames(members))
-                                .changes().stream()))
+    /** Who would gain and lose at once, among the members, the guests and those who hold an open invite. */
+    public AccessDifference difference(Instant now) {
+        return difference(Invites.knownNewcomers(versions.ledger(), now), versions.rulebook);
+    }
+
+    private AccessDifference difference(List<Prospect> newcomers, Rulebook rules) {
+        Access before = Access.with(newcomers, view, rules);
+        return new AccessDifference(before, before.with(draft));
+    }
+
+    /** A later newcomer with any one tag counts too, and so does what only a trial has opened. */
+    private Optional<String> gains(Instant now) {
+        List<Prospect> invited = Invites.knownNewcomers(versions.ledger(), now);
+        List<Prospect> anybody = new ArrayList<>(invited);
+        Tags.inRules(view).forEach(tag -> anybody.add(Prospect.withTag(tag, self)));
+        return Stream.of(invited, anybody)
+                .flatMap(newcomers -> Stream.of(versions.rulebook.signed(), RulesInForce.lasting(view))
+                        .flatMap(rules -> difference(newcomers, rules).changes().stream()))
                 .filter(AccessChange::isGain)
                 .findFirst()
                 .map(gain -> "somebody would gain access: " + gain.text());

@@ -2,7 +2,7 @@ package dev.weft.agent.rules.edit;
 
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.rules.AccessGraph;
+import dev.weft.controlplane.rules.Access;
 import dev.weft.controlplane.rules.AuthorRules;
 import dev.weft.controlplane.rules.Party;
 import dev.weft.controlplane.rules.PortSet;
@@ -209,19 +209,16 @@ final class RulesMerge {
      * @param files the base, both sides and the merge
      */
     private static Optional<String> opening(List<RuleFile> files, View view, Rulebook rulebook, NodeId author) {
-        View joined = Prospect.join(
-                view,
-                Stream.concat(
-                                Stream.of(new Prospect("a new member", author, List.of())),
-                                files.stream()
-                                        .flatMap(file -> file.tags().keySet().stream())
-                                        .map(tag -> Prospect.withTag(tag, author)))
-                        .toList());
+        List<Prospect> newcomers = Stream.concat(
+                        Stream.of(new Prospect("a new member", author, List.of())),
+                        files.stream()
+                                .flatMap(file -> file.tags().keySet().stream())
+                                .map(tag -> Prospect.withTag(tag, author)))
+                .toList();
         // The rules of others, which can change at any time, must not hide an opening. Their tags count, though.
         Rulebook tags = new Rulebook(
-                joined,
-                rulebook.ruleSets().stream()
-                        .filter(ruleSet -> !ruleSet.isSettings())
+                view,
+                rulebook.signed().ruleSets().stream()
                         .map(ruleSet -> new AuthorRules(
                                 ruleSet.author(),
                                 new RuleFile(ruleSet.file().lines().stream()
@@ -229,12 +226,23 @@ final class RulesMerge {
                                         .toList()),
                                 ruleSet.signed()))
                         .toList());
-        List<AccessGraph> graphs = files.stream()
-                .map(file -> new AccessGraph(joined, tags.with(new AuthorRules(author, file, null))))
+        Access tagged = Access.with(newcomers, view, tags);
+        List<Access> graphs = files.stream()
+                .map(file -> tagged.with(new AuthorRules(author, file, null)))
                 .toList();
-        AccessGraph merged = graphs.get(3);
+        Access merged = graphs.get(3);
+        for (NodeId holder : merged.nodes()) {
+            for (String tag : merged.tags(holder)) {
+                List<Boolean> has = graphs.stream()
+                        .map(access -> access.tags(holder).contains(tag))
+                        .toList();
+                if (has.get(0) && !(has.get(1) && has.get(2))) {
+                    return Optional.of(merged.label(holder) + " has tag:" + tag + ", which one of them has taken away");
+                }
+            }
+        }
         for (Party receiver :
-                graphs.stream().flatMap(AccessGraph::receivers).distinct().toList()) {
+                graphs.stream().flatMap(Access::receivers).distinct().toList()) {
             for (NodeId sender : merged.nodes()) {
                 PortSet our = graphs.get(1).ports(sender, receiver);
                 PortSet their = graphs.get(2).ports(sender, receiver);

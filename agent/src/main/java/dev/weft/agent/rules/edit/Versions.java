@@ -7,8 +7,9 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.inquiry.RulesLog;
 import dev.weft.controlplane.ledger.inquiry.RulesLog.Item;
+import dev.weft.controlplane.rules.Access;
 import dev.weft.controlplane.rules.AccessChange;
-import dev.weft.controlplane.rules.AccessMatrix;
+import dev.weft.controlplane.rules.AccessDifference;
 import dev.weft.controlplane.rules.AuthorRules;
 import dev.weft.controlplane.rules.MemberFinder;
 import dev.weft.controlplane.rules.MemberNames;
@@ -222,7 +223,9 @@ public final class Versions {
 
     /** Who would gain and lose from one to the other, among today's members. */
     public List<AccessChange> changes(Named from, Named to) {
-        return new AccessMatrix(snapshot.view(), with(from.file()), with(to.file()), names).changes();
+        return new AccessDifference(
+                        new Access(snapshot.view(), with(from.file())), new Access(snapshot.view(), with(to.file())))
+                .changes();
     }
 
     Rulebook with(RuleFile file) {

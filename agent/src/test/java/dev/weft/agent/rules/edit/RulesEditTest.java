@@ -86,7 +86,7 @@ class RulesEditTest {
         team.sign(1, RULES + "tag ci =");
 
         assertThatThrownBy(() ->
-                        team.edit(1, RULES + "tag ci =\nallow tag:ci to server").require(null, true))
+                        team.edit(1, RULES + "tag ci =\nallow tag:ci to server").require(null, true, team.mesh.now()))
                 .hasMessageContaining("a machine with tag:ci gains");
     }
 

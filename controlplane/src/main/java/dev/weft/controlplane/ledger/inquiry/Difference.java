@@ -5,6 +5,7 @@ import dev.weft.controlplane.Facts;
 import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
+import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.View;
@@ -18,10 +19,11 @@ import dev.weft.controlplane.routing.GuestState;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.OfferedRoute;
 import dev.weft.controlplane.routing.Ranges;
-import dev.weft.controlplane.rules.AccessGraph;
-import dev.weft.controlplane.rules.AccessMatrix;
+import dev.weft.controlplane.rules.Access;
+import dev.weft.controlplane.rules.AccessDifference;
 import dev.weft.controlplane.rules.AuthorRules;
 import dev.weft.controlplane.rules.MemberNames;
+import dev.weft.controlplane.rules.Prospect;
 import dev.weft.controlplane.rules.ReservedNames;
 import dev.weft.controlplane.rules.RuleFile;
 import dev.weft.controlplane.rules.Rulebook;
@@ -29,15 +31,19 @@ import dev.weft.controlplane.rules.RulesInForce;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -92,14 +98,15 @@ public final class Difference {
     private final View view;
     private final MemberNames names;
     private final Rulebook rulebook;
-    private final Map<NodeId, List<String>> tags;
+    private final Access access;
     private final Map<Key, Item> items = new HashMap<>();
 
-    private Difference(LedgerCopy ledger, Instant now) {
+    private Difference(LedgerCopy ledger, Rulebook rulebook, List<Prospect> newcomers, Instant now) {
         this.view = ledger.view();
         this.names = new MemberNames(view);
-        this.rulebook = new RulesInForce().at(view, now.toEpochMilli(), 0);
-        this.tags = rulebook.tags();
+        this.rulebook = rulebook;
+        this.access = Access.with(newcomers, view, rulebook);
+        newcomers.forEach(newcomer -> addTags(newcomer.id(), newcomer.label()));
         view.members().stream().filter(MemberNames::isCurrent).forEach(this::add);
         Invites.of(ledger, now).stream()
                 .filter(invite -> invite.state() == Invites.State.OPEN)
@@ -121,47 +128,88 @@ public final class Difference {
         }
     }
 
-    /** The changes, by kind and subject. */
+    /** The changes, by kind and subject. A trial may hide some until it is over; those are marked. */
     public static List<Change> of(Governance.Preview preview, Instant now) {
-        Difference before = new Difference(preview.before(), now);
-        Difference after = new Difference(preview.after(), now);
-        Set<Key> keys = new HashSet<>(before.items.keySet());
-        keys.addAll(after.items.keySet());
-        keys.removeIf(key -> isImplied(key, before.items.get(key), after.items.get(key)));
-        Stream<Change> access = Stream.concat(
-                        new AccessMatrix(after.view, before.rulebook, after.rulebook, after.names).rows().stream(),
-                        new AccessGraph(after.view, after.rulebook).gainsOver(before.view).stream())
-                .map(row -> {
-                    String pair = (row.others() ? "all others" : String.join(", ", row.from())) + " to "
-                            + String.join(", ", row.to());
-                    return new Change(Kind.ACCESS, pair, pair, ports(row.before()), ports(row.ports()), "");
-                });
-        Stream<Change> broken = ExpectationGuard.breaches(preview, List.of(), now).stream()
-                .map(breach -> new Change(
+        Set<Change> changes = between(preview, view -> new RulesInForce().at(view, now.toEpochMilli(), 0), now);
+        if (Stream.of(preview.before(), preview.after())
+                .anyMatch(ledger -> ledger.view().rules().stream().anyMatch(SignedRules::isTrial))) {
+            between(preview, RulesInForce::lasting, now).stream()
+                    .filter(change -> change.kind() == Kind.ACCESS || change.kind() == Kind.TAGS)
+                    .filter(change -> !changes.contains(change))
+                    .toList()
+                    .forEach(change -> changes.add(new Change(
+                            change.kind(),
+                            change.id(),
+                            change.subject() + ", once the trial is over",
+                            change.before(),
+                            change.after(),
+                            "")));
+        }
+        ExpectationGuard.breaches(preview, List.of(), now)
+                .forEach(breach -> changes.add(new Change(
                         Kind.EXPECT,
                         breach.text(),
                         "'" + breach.text() + "'",
                         "holds",
                         "broken, as " + breach.example(),
-                        ""));
-        return Stream.concat(
-                        keys.stream().map(key -> change(key, before.items.get(key), after.items.get(key))),
-                        Stream.concat(access, broken))
-                .filter(change -> !change.before().equals(change.after()))
+                        "")));
+        changes.addAll(keysRevoked(preview.before().view(), preview.after().view()));
+        return changes.stream()
                 .sorted(Comparator.comparing(Change::kind)
                         .thenComparing(Change::subject)
                         .thenComparing(Change::id))
                 .toList();
     }
 
-    /** The line of a member that comes or goes says enough about its tags, and about the role of a plain member. */
+    private static Set<Change> between(Governance.Preview preview, Function<View, Rulebook> rules, Instant now) {
+        // An invite that opens or closes has a line of its own.
+        List<Prospect> newcomers = new ArrayList<>(Invites.knownNewcomers(preview.before(), now));
+        newcomers.retainAll(Invites.knownNewcomers(preview.after(), now));
+        Difference before = new Difference(preview.before(), rules.apply(preview.before().view()), newcomers, now);
+        Difference after = new Difference(preview.after(), rules.apply(preview.after().view()), newcomers, now);
+        Set<Key> keys = new HashSet<>(before.items.keySet());
+        keys.addAll(after.items.keySet());
+        keys.removeIf(key -> isImplied(key, before.items.get(key), after.items.get(key)));
+        AccessDifference access = new AccessDifference(before.access, after.access);
+        Stream<Change> ports = Stream.concat(access.rows().stream(), access.byNewWays().stream())
+                .map(row -> {
+                    String pair = (row.others() ? "all others" : String.join(", ", row.from())) + " to "
+                            + String.join(", ", row.to());
+                    return new Change(Kind.ACCESS, pair, pair, ports(row.before()), ports(row.ports()), "");
+                });
+        return Stream.concat(keys.stream().map(key -> change(key, before.items.get(key), after.items.get(key))), ports)
+                .filter(change -> !change.before().equals(change.after()))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** A machine that has left is out already, but only a revocation silences every copy of its key. */
+    private static List<Change> keysRevoked(View before, View after) {
+        return before.members().stream()
+                .filter(member -> member.status() == MemberStatus.LEFT
+                        && after.member(member.id())
+                                .filter(later -> later.status() == MemberStatus.REVOKED)
+                                .isPresent())
+                .map(member -> new Change(
+                        Kind.MEMBER,
+                        member.id().toString(),
+                        subject(member),
+                        member.admin() ? "left, but its key can still sign decisions" : "left",
+                        Kind.MEMBER.absent,
+                        ""))
+                .toList();
+    }
+
+    /** The line of a member that goes says enough about its tags, and about the role of a plain member. */
     private static boolean isImplied(Key key, @Nullable Item before, @Nullable Item after) {
-        return (before == null || after == null)
-                && (key.kind() == Kind.TAGS
-                        || (key.kind() == Kind.ROLE
-                                && Objects.requireNonNullElse(before, after)
-                                        .state()
-                                        .equals(Role.MEMBER.word())));
+        return key.kind() == Kind.TAGS
+                ? after == null
+                : key.kind() == Kind.ROLE
+                        && (before == null || after == null)
+                        && Objects.requireNonNullElse(before, after).state().equals(Role.MEMBER.word());
+    }
+
+    private static String subject(Member member) {
+        return member.name() + " (" + member.id().shortText() + ")";
     }
 
     private static String ports(String text) {
@@ -184,7 +232,7 @@ public final class Difference {
 
     private void add(Member member) {
         String id = member.id().toString();
-        String subject = member.name() + " (" + member.id().shortText() + ")";
+        String subject = subject(member);
         put(
                 Kind.MEMBER,
                 id,
@@ -193,7 +241,12 @@ public final class Difference {
                         + Objects.<InetAddress>requireNonNullElse(member.meshIp4(), member.meshIp6())
                                 .getHostAddress() + tagged(member.terms().tags()));
         put(Kind.ROLE, id, subject, view.owners().roleOf(member).word());
-        put(Kind.TAGS, id, subject, String.join(", ", tags.getOrDefault(member.id(), List.of(Kind.TAGS.absent))));
+        addTags(member.id(), subject);
+    }
+
+    private void addTags(NodeId node, String subject) {
+        List<String> tags = access.tags(node);
+        put(Kind.TAGS, node.toString(), subject, tags.isEmpty() ? Kind.TAGS.absent : String.join(", ", tags));
     }
 
     private static String tagged(List<String> tags) {
@@ -290,7 +343,7 @@ public final class Difference {
                         .map(Member::name)
                         .orElse(guest.gateway().shortText())
                 + (guest.exit() ? " as its exit" : "")
-                + tagged(tags.getOrDefault(guest.id(), List.of()))
+                + tagged(access.tags(guest.id()))
                 + (expires == null ? "" : ", until " + expires)
                 + ", key " + guest.key().toString().substring(0, NodeId.SHORT_LENGTH);
         items.put(

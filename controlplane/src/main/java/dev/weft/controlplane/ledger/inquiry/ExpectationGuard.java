@@ -57,17 +57,7 @@ public final class ExpectationGuard {
     }
 
     private static Expectations of(LedgerCopy ledger, Rulebook rules, List<Prospect> further, Instant now) {
-        // The rules cannot tell apart those who join with the same tags through the same member.
-        Stream<Prospect> invited = Invites.of(ledger, now).stream()
-                .filter(item -> item.state() == Invites.State.OPEN && item.replaces() == null)
-                .map(item -> new Prospect(
-                        "whoever joins with an open invite of " + item.issuerName()
-                                + item.tags().stream()
-                                        .map(tag -> " tag:" + tag)
-                                        .collect(Collectors.joining(
-                                                " and", item.tags().isEmpty() ? "" : " for", "")),
-                        item.invite().inviterId(),
-                        item.tags()));
+        Stream<Prospect> invited = Invites.newcomers(ledger, now).stream();
         return new Expectations(
                 ledger.view(),
                 rules,

@@ -3,14 +3,19 @@ package dev.weft.controlplane.ledger.inquiry;
 import dev.weft.controlplane.IssuedInvite;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Role;
+import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.NonVerifyingCrypto;
 import dev.weft.controlplane.ledger.event.Event.InviteIssued;
 import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.rules.Prospect;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Lists all invites that members have published. */
@@ -76,6 +81,42 @@ public final class Invites {
         return invites == null
                 ? of(NonVerifyingCrypto.ledger(copy).copy(), now)
                 : invites.stream().map(issued -> item(issued, copy, now)).toList();
+    }
+
+    /** Who could join with the open invites. The rules cannot tell apart those with the same inviter and tags. */
+    public static List<Prospect> newcomers(LedgerCopy copy, Instant now) {
+        return of(copy, now).stream()
+                .filter(item -> item.state() == State.OPEN)
+                .flatMap(item -> newcomer(item, copy.view()).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Those of them whom the rules may treat otherwise than anybody else who joins later. */
+    public static List<Prospect> knownNewcomers(LedgerCopy copy, Instant now) {
+        return newcomers(copy, now).stream()
+                .filter(newcomer -> newcomer.place() != null || !newcomer.tags().isEmpty())
+                .toList();
+    }
+
+    private static Optional<Prospect> newcomer(Item item, View view) {
+        NodeId replaces = item.replaces();
+        if (replaces != null) {
+            return view.member(replaces)
+                    .filter(old -> !view.successors().containsKey(replaces))
+                    .map(old -> new Prospect(
+                            "the successor of " + old.name(),
+                            Objects.requireNonNullElse(old.inviter(), replaces),
+                            old.terms().tags(),
+                            replaces));
+        }
+        String tags = item.tags().stream()
+                .map(tag -> " tag:" + tag)
+                .collect(Collectors.joining(" and", item.tags().isEmpty() ? "" : " for", ""));
+        return Optional.of(new Prospect(
+                "whoever joins with an open invite of " + item.issuerName() + tags,
+                item.invite().inviterId(),
+                item.tags()));
     }
 
     private static Item item(IssuedInvite issued, LedgerCopy copy, Instant now) {

@@ -10,7 +10,7 @@ import dev.weft.controlplane.naming.DomainName;
 import dev.weft.controlplane.naming.OwnDomain;
 import dev.weft.controlplane.routing.OfferedRoute;
 import dev.weft.controlplane.routing.Ranges;
-import dev.weft.controlplane.rules.AccessGraph;
+import dev.weft.controlplane.rules.Access;
 import dev.weft.controlplane.rules.KnownNames;
 import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.rules.Party;
@@ -109,7 +109,7 @@ public record DomainPlan(View view) {
                     .filter(note -> Ranges.isPrivate(host));
         }
         Party receiver = server instanceof DnsServers.OnMember on ? new Party.One(on.member()) : new Party.Range(host);
-        AccessGraph graph = new AccessGraph(view, rulebook);
+        Access graph = new Access(view, rulebook);
         return names.list(member -> view.member(member.id()).isPresent()
                         && !graph.isLocal(member.id(), receiver)
                         && !DNS_PORT.minus(graph.ports(member.id(), receiver)).isEmpty())

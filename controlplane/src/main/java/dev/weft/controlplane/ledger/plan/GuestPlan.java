@@ -15,6 +15,7 @@ import dev.weft.controlplane.routing.StrandedGuests;
 import dev.weft.controlplane.rules.MemberFinder;
 import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.rules.ReservedNames;
+import dev.weft.controlplane.rules.RulesInForce;
 import dev.weft.controlplane.rules.Tags;
 import java.time.Duration;
 import java.time.Instant;
@@ -83,22 +84,21 @@ public record GuestPlan(View view, NodeId self, long epochSeconds) {
      */
     public List<TrustChange> set(String name, @Nullable Long expiresSeconds, @Nullable List<String> tags) {
         Guest before = find(name).value();
-        return changes(
-                before,
-                new Guest(
-                        before.name(),
-                        before.key(),
-                        before.number(),
-                        before.gateway(),
-                        expiry(before, expiresSeconds),
-                        tags(before, tags),
-                        before.exit(),
-                        before.firstKey()));
+        Guest after = new Guest(
+                before.name(),
+                before.key(),
+                before.number(),
+                before.gateway(),
+                expiry(before, expiresSeconds),
+                tags(before, tags),
+                before.exit(),
+                before.firstKey());
+        return changes(before, after, tags != null);
     }
 
     /** Removes a guest. */
     public List<TrustChange> remove(String name) {
-        return changes(find(name).value(), null);
+        return removals(List.of(find(name).value()), self, view);
     }
 
     /** Warns if the guest's tags have no effect. */
@@ -121,17 +121,21 @@ public record GuestPlan(View view, NodeId self, long epochSeconds) {
     /**
      * What to sign so that one guest becomes the other.
      *
-     * @param after null to remove the guest
+     * @param setsTags whether the user has given its tags, so that it is to have no others
      */
-    public List<TrustChange> changes(Guest before, @Nullable Guest after) {
+    public List<TrustChange> changes(Guest before, Guest after, boolean setsTags) {
+        return setsTags && view.owners().contains(self)
+                ? new TagPlan(view, new RulesInForce().at(view, epochSeconds * 1_000, 0)).of(before, after, List.of())
+                : List.of(new TrustChange.State<>(Guest.TOPIC, before.name(), after));
+    }
+
+    /** One declaration serves all the guests, since each would replace the one before it. */
+    static List<TrustChange> removals(List<Guest> guests, NodeId self, View view) {
         List<TrustChange> changes = new ArrayList<>();
-        if (view.owners().contains(self)) {
-            List<String> lost = before.tags().stream()
-                    .filter(tag -> after == null || !after.tags().contains(tag))
-                    .toList();
-            Tags.declaration(lost, view).ifPresent(rules -> changes.add(new TrustChange.SignRules(rules, 0, false)));
-        }
-        changes.add(new TrustChange.State<>(Guest.TOPIC, before.name(), after));
+        Tags.declaration(guests.stream().flatMap(guest -> guest.tags().stream()).distinct().toList(), view)
+                .filter(rules -> view.owners().contains(self))
+                .ifPresent(rules -> changes.add(new TrustChange.SignRules(rules, 0, false)));
+        guests.forEach(guest -> changes.add(new TrustChange.State<>(Guest.TOPIC, guest.name(), null)));
         return changes;
     }
 

@@ -13,12 +13,14 @@ import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.rules.KnownNames;
 import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.rules.Rulebook;
+import dev.weft.controlplane.rules.RulesInForce;
 import dev.weft.controlplane.rules.Tags;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -84,7 +86,7 @@ public record RemovalPlan(
         private final Rulebook rulebook;
         private final KnownNames known;
         private final MemberNames names;
-        private final Map<NodeId, List<String>> held;
+        private final Map<NodeId, List<String>> held = new HashMap<>();
         private final List<Invites.Item> open;
 
         private final Set<String> tags = new TreeSet<>();
@@ -100,7 +102,11 @@ public record RemovalPlan(
             this.rulebook = rulebook;
             this.known = KnownNames.in(view);
             this.names = new MemberNames(view);
-            this.held = rulebook.tags();
+            // What a trial hides returns when it lapses.
+            Stream.of(rulebook, RulesInForce.lasting(view))
+                    .forEach(rules -> rules.tags()
+                            .forEach((holder, its) -> held.computeIfAbsent(holder, same -> new ArrayList<>())
+                                    .addAll(its)));
             this.open = Invites.of(ledger, now).stream()
                     .filter(item -> item.state() == Invites.State.OPEN)
                     .toList();
@@ -171,15 +177,7 @@ public record RemovalPlan(
             }
             List<TrustChange> changes = new ArrayList<>();
             invites.forEach(invite -> changes.add(new TrustChange.Withdraw(invite)));
-            // One declaration for all guests, since each would replace the one before it.
-            Tags.declaration(
-                            guests.stream()
-                                    .flatMap(guest -> guest.tags().stream())
-                                    .distinct()
-                                    .toList(),
-                            view)
-                    .ifPresent(rules -> changes.add(new TrustChange.SignRules(rules, 0, false)));
-            guests.forEach(guest -> changes.add(new TrustChange.State<>(Guest.TOPIC, guest.name(), null)));
+            changes.addAll(GuestPlan.removals(guests, self, view));
             members.forEach(member -> changes.add(new TrustChange.Revoke(member.id())));
             return new RemovalPlan(members, guests, invites, changes, notes);
         }

@@ -16,6 +16,7 @@ import dev.weft.controlplane.rules.RuleFile;
 import dev.weft.controlplane.rules.RuleFile.Line;
 import dev.weft.controlplane.rules.RuleFile.Tag;
 import dev.weft.controlplane.rules.Rulebook;
+import dev.weft.controlplane.rules.RulesInForce;
 import dev.weft.controlplane.rules.SignedText;
 import dev.weft.controlplane.rules.Tags;
 import java.util.ArrayList;
@@ -128,20 +129,10 @@ public record TagPlan(View view, Rulebook rulebook) {
         return new RuleFile(lines);
     }
 
-    /** The same for a guest. */
+    /** The same for a guest, with a declaration of the tags that are new. */
     public List<TrustChange> of(Guest guest, List<String> tags) {
-        Set<String> known = Tags.inRules(view);
-        // A tag that rules use without a declaration would restrict everybody once its last holder is gone.
-        List<String> toDeclare = Stream.concat(
-                        without(tags, known).stream(),
-                        without(guest.tags(), tags).stream().filter(known::contains))
-                .toList();
-        List<TrustChange> changes = new ArrayList<>(rules(
-                file -> untagging(assigning(file, guest.id(), tags, List.of()), guest.id(), List.of())
-                        .declaring(toDeclare)));
-        changes.add(new TrustChange.State<>(
-                Guest.TOPIC,
-                guest.name(),
+        return of(
+                guest,
                 new Guest(
                         guest.name(),
                         guest.key(),
@@ -150,7 +141,21 @@ public record TagPlan(View view, Rulebook rulebook) {
                         guest.expires(),
                         tags,
                         guest.exit(),
-                        guest.firstKey())));
+                        guest.firstKey()),
+                without(tags, Tags.inRules(view)));
+    }
+
+    /** The changes after which the guest is as given, and has no tag from anywhere else. */
+    List<TrustChange> of(Guest before, Guest after, List<String> newTags) {
+        // A tag that rules use without a declaration would restrict everybody once its last holder is gone.
+        List<String> toDeclare = Stream.concat(
+                        newTags.stream(),
+                        without(before.tags(), after.tags()).stream().filter(Tags.inRules(view)::contains))
+                .toList();
+        List<TrustChange> changes = new ArrayList<>(
+                rules(file -> untagging(assigning(file, after.id(), after.tags(), List.of()), after.id(), List.of())
+                        .declaring(toDeclare)));
+        changes.add(new TrustChange.State<>(Guest.TOPIC, after.name(), after));
         return changes;
     }
 
@@ -173,12 +178,11 @@ public record TagPlan(View view, Rulebook rulebook) {
 
     /** Signing an edited copy must not also end a trial, or choose among versions of the rules. */
     private List<TrustChange> rules(UnaryOperator<RuleFile> edit) {
-        List<AuthorRules> network =
-                rulebook.ruleSets().stream().filter(rulebook::isOfNetwork).toList();
-        List<RuleFile> files = network.isEmpty()
-                ? List.of(new RuleFile(List.of()))
-                : network.stream().map(AuthorRules::file).toList();
-        if (files.stream().allMatch(file -> edit.apply(file).equals(file))) {
+        List<AuthorRules> network = network(rulebook);
+        List<RuleFile> files = files(network);
+        // What a trial hides returns when it lapses.
+        if (Stream.concat(files.stream(), files(network(RulesInForce.lasting(view))).stream())
+                .allMatch(file -> edit.apply(file).equals(file))) {
             return List.of();
         }
         for (AuthorRules ruleSet : network) {
@@ -195,6 +199,16 @@ public record TagPlan(View view, Rulebook rulebook) {
         }
         return List.of(
                 new TrustChange.SignRules(SignedText.write(edit.apply(files.get(0)), view), 0, false, view.rules()));
+    }
+
+    private static List<AuthorRules> network(Rulebook rules) {
+        return rules.ruleSets().stream().filter(rules::isOfNetwork).toList();
+    }
+
+    private static List<RuleFile> files(List<AuthorRules> ruleSets) {
+        return ruleSets.isEmpty()
+                ? List.of(new RuleFile(List.of()))
+                : ruleSets.stream().map(AuthorRules::file).toList();
     }
 
     private static ControlPlaneException refusal(String cause) {

@@ -8,10 +8,8 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.OfferedRoute;
-import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -21,17 +19,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What each member and guest can reach by the rules and the approved routes, whichever router it takes. Not
- * thread-safe.
+ * Who has which access in one state of a network: the tags of each member and guest, and what it can reach by the rules
+ * and the approved routes, whichever router it takes. Previews, expectations and merges all ask this. Not thread-safe.
  */
-public final class AccessGraph {
-    private final View view;
-    private final Rulebook rulebook;
-    private final MemberNames names;
+public final class Access {
+    final View view;
+    final Rulebook rulebook;
+    final MemberNames names;
     private final List<OfferedRoute> routes;
     private final Map<NodeId, Guest> guests;
     private final Set<NodeId> nodes;
     private final Map<Party, List<Way>> ways = new HashMap<>();
+    private @Nullable Map<NodeId, List<String>> tags;
 
     /** @param route null for the way to a member or a guest */
     private record Way(
@@ -44,7 +43,7 @@ public final class AccessGraph {
         }
     }
 
-    public AccessGraph(View view, Rulebook rulebook) {
+    public Access(View view, Rulebook rulebook) {
         this.view = view;
         this.rulebook = rulebook;
         this.names = new MemberNames(view);
@@ -55,6 +54,30 @@ public final class AccessGraph {
                 .filter(MemberNames::isCurrent)
                 .map(Member::id)
                 .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** The same once these machines have joined. */
+    public static Access with(Collection<Prospect> newcomers, View view, Rulebook rulebook) {
+        View joined = Prospect.join(view, newcomers);
+        return new Access(joined, rulebook.among(joined));
+    }
+
+    /** The same with these rules in place of their author's. */
+    public Access with(AuthorRules ruleSet) {
+        return new Access(view, rulebook.with(ruleSet));
+    }
+
+    /** Sorted; see {@link Rulebook#tags}. */
+    public List<String> tags(NodeId node) {
+        if (tags == null) {
+            tags = rulebook.tags();
+        }
+        return tags.getOrDefault(node, List.of());
+    }
+
+    /** How a sentence names a member, a guest or a newcomer. */
+    public String label(NodeId node) {
+        return names.label(node);
     }
 
     /** The current members and guests. */
@@ -136,36 +159,8 @@ public final class AccessGraph {
                 + (ports.isAll() ? "" : AccessChange.on(ports));
     }
 
-    /** Who reaches more than with the guests and routes of an earlier view, under the same rules. */
-    public List<AccessMatrix.Row> gainsOver(View earlier) {
-        AccessGraph before = new AccessGraph(earlier, rulebook);
-        if (before.routes.containsAll(routes) && before.guests.entrySet().containsAll(guests.entrySet())) {
-            return List.of();
-        }
-        record Gain(PortSet before, PortSet after) {}
-        record Gainers(Gain gain, List<String> senders) {}
-        Map<Gainers, List<String>> receivers = new LinkedHashMap<>();
-        receivers()
-                .forEach(receiver -> nodes.stream()
-                        .filter(sender -> !isLocal(sender, receiver))
-                        .sorted(Comparator.comparing(names::label))
-                        .collect(Collectors.groupingBy(
-                                sender -> new Gain(before.ports(sender, receiver), ports(sender, receiver)),
-                                Collectors.mapping(names::label, Collectors.toList())))
-                        .forEach((gain, senders) -> {
-                            if (!gain.after().minus(gain.before()).isEmpty()) {
-                                receivers
-                                        .computeIfAbsent(new Gainers(gain, senders), same -> new ArrayList<>())
-                                        .add(receiver.text(names::label));
-                            }
-                        }));
-        return receivers.entrySet().stream()
-                .map(each -> new AccessMatrix.Row(
-                        each.getValue().stream().sorted().toList(),
-                        each.getKey().senders(),
-                        false,
-                        AccessMatrix.text(each.getKey().gain().after()),
-                        AccessMatrix.text(each.getKey().gain().before())))
-                .toList();
+    /** Whether it has a route or a guest that the other lacks, or has in another form. */
+    boolean hasWaysBeyond(Access other) {
+        return !other.routes.containsAll(routes) || !other.guests.entrySet().containsAll(guests.entrySet());
     }
 }

@@ -14,23 +14,29 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Which members may reach which, before and after a rule change. Members with the same access share a row. */
-public final class AccessMatrix {
+/** Who gains and who loses between two values of {@link Access}. Members with the same access share a row. */
+public final class AccessDifference {
+    private final Access earlier;
+    private final Access later;
     private final View view;
     private final Rulebook now;
     private final Rulebook then;
     private final MemberNames names;
 
-    public AccessMatrix(View view, Rulebook now, Rulebook then, MemberNames names) {
-        this.view = view;
-        this.now = now;
-        this.then = then;
-        this.names = names;
+    public AccessDifference(Access earlier, Access later) {
+        this.earlier = earlier;
+        this.later = later;
+        this.view = later.view;
+        this.now = earlier.rulebook;
+        this.then = later.rulebook;
+        this.names = later.names;
     }
 
     /**
@@ -42,13 +48,13 @@ public final class AccessMatrix {
      */
     public record Row(List<String> to, List<String> from, boolean others, String ports, String before) {}
 
-    private record Access(PortSet ports, PortSet before) {
+    private record Ports(PortSet ports, PortSet before) {
         Row row(List<String> to, List<String> from) {
             return new Row(to, from, from.isEmpty(), text(ports), text(before));
         }
     }
 
-    private record Column(Access others, Map<Access, List<String>> named) {}
+    private record Column(Ports others, Map<Ports, List<String>> named) {}
 
     /** @param words how a sentence names it */
     private record Receiver(String name, String words) {}
@@ -79,8 +85,51 @@ public final class AccessMatrix {
             changes.addAll(AccessChange.ofAllBut(
                     named, to, column.others().before(), column.others().ports()));
         });
+        holders(earlier, later).forEach((tag, who) -> changes.add(AccessChange.ofTag(who, tag, false)));
+        holders(later, earlier).forEach((tag, who) -> changes.add(AccessChange.ofTag(who, tag, true)));
         changes.sort(Comparator.comparing(AccessChange::isGain));
         return changes;
+    }
+
+    /** For each tag, those who have it in the one and not in the other. A proxy may grant by it, whatever the rules. */
+    private Map<String, List<String>> holders(Access with, Access without) {
+        Map<String, List<String>> holders = new TreeMap<>();
+        later.nodes().stream()
+                .filter(this::staysMember)
+                .sorted(Comparator.comparing(names::label))
+                .forEach(node -> with.tags(node).stream()
+                        .filter(tag -> !without.tags(node).contains(tag))
+                        .forEach(tag -> holders.computeIfAbsent(tag, same -> new ArrayList<>())
+                                .add(names.label(node))));
+        return holders;
+    }
+
+    /** Who reaches more because of the guests and routes that have come or changed, under the later rules. */
+    public List<Row> byNewWays() {
+        if (!later.hasWaysBeyond(earlier)) {
+            return List.of();
+        }
+        Access before = new Access(earlier.view, then);
+        Map<Map.Entry<Ports, List<String>>, List<String>> receivers = new LinkedHashMap<>();
+        later.receivers()
+                .forEach(receiver -> later.nodes().stream()
+                        .filter(sender -> !later.isLocal(sender, receiver))
+                        .sorted(Comparator.comparing(names::label))
+                        .collect(Collectors.groupingBy(
+                                sender -> new Ports(later.ports(sender, receiver), before.ports(sender, receiver)),
+                                Collectors.mapping(names::label, Collectors.toList())))
+                        .forEach((gain, senders) -> {
+                            if (!gain.ports().minus(gain.before()).isEmpty()) {
+                                receivers
+                                        .computeIfAbsent(Map.entry(gain, senders), same -> new ArrayList<>())
+                                        .add(receiver.text(names::label));
+                            }
+                        }));
+        return receivers.entrySet().stream()
+                .map(each -> each.getKey()
+                        .getKey()
+                        .row(each.getValue().stream().sorted().toList(), each.getKey().getValue()))
+                .toList();
     }
 
     private Map<Column, List<Receiver>> columns() {
@@ -135,16 +184,16 @@ public final class AccessMatrix {
     }
 
     private Column column(Incoming before, Incoming after) {
-        Access others = new Access(after.fromOthers(), before.fromOthers());
+        Ports others = new Ports(after.fromOthers(), before.fromOthers());
         Set<NodeId> named = new TreeSet<>(before.named());
         named.addAll(after.named());
-        Map<Access, List<String>> byAccess = new LinkedHashMap<>();
+        Map<Ports, List<String>> byAccess = new LinkedHashMap<>();
         named.stream()
                 .filter(sender -> !sender.equals(after.receiver()))
                 .filter(this::staysMember)
                 .sorted(Comparator.comparing(names::of))
                 .forEach(sender -> {
-                    Access access = new Access(after.from(sender), before.from(sender));
+                    Ports access = new Ports(after.from(sender), before.from(sender));
                     if (!access.equals(others)) {
                         byAccess.computeIfAbsent(access, same -> new ArrayList<>())
                                 .add(names.of(sender));
