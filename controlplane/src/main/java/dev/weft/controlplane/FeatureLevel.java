@@ -35,8 +35,11 @@ public final class FeatureLevel {
     /** From this level on, an agent knows the network's own domain, aliases and DNS servers. */
     public static final int NAMING = 8;
 
+    /** From this level on, an owner says so when it knowingly gives a removed person's tag or place again. */
+    public static final int BANS = 9;
+
     /** The level of this version. */
-    public static final int CURRENT = 8;
+    public static final int CURRENT = 9;
 
     /** The attribute of {@link Service#MESH} that holds the level. */
     public static final String ATTRIBUTE = "level";

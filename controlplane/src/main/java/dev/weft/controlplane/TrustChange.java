@@ -49,6 +49,12 @@ public sealed interface TrustChange {
     /** See {@link ControlPlane#withdrawInvite}. */
     record Withdraw(String invite) implements TrustChange {}
 
+    /** Ends the rights of the key of an admin or an owner that has left. */
+    record Retire(NodeId member) implements TrustChange {}
+
+    /** Shuts out the newcomers that owners give this tag without knowing that its holders were removed. */
+    record BanTag(String tag) implements TrustChange {}
+
     /** This machine leaves. */
     record Leave() implements TrustChange {}
 

@@ -16,6 +16,7 @@ import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.inquiry.Aftermath;
 import dev.weft.controlplane.ledger.inquiry.Difference;
+import dev.weft.controlplane.ledger.inquiry.Reversal;
 import dev.weft.controlplane.ledger.inquiry.Succession;
 import dev.weft.controlplane.ledger.plan.RequestException;
 import dev.weft.controlplane.ledger.plan.Revoking;
@@ -137,6 +138,7 @@ final class PreviewRoutes {
         List<String> notes = new ArrayList<>();
         revocations.forEach(revoking -> notes.addAll(revoking.notes(preview)));
         notes.addAll(given);
+        notes.addAll(Reversal.notes(preview));
         View after = preview.after().view();
         Aftermath.noOwner(preview.before().view(), after).ifPresent(notes::add);
         Disagreements.note(after, member -> true).ifPresent(notes::add);

@@ -16,6 +16,7 @@ import dev.weft.controlplane.ledger.plan.Planner;
 import dev.weft.controlplane.ledger.plan.Rehearsal;
 import dev.weft.controlplane.nodeplane.core.NodeCore;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -23,15 +24,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Signs changes of trust, one at a time. A replay on the core's thread would make the members suspect this node, so a
  * plan that needs one is made on another thread, and only its entries are handed back.
  */
 final class CoreGovernance implements Governance {
+    private static final Logger LOG = LoggerFactory.getLogger(CoreGovernance.class);
+
     private final NodeCore core;
     private final Loop loop;
     private final Supplier<Set<NodeId>> awareOfLeave;
+    private final Set<TrustChange> asked = new HashSet<>();
 
     /** Completes when the latest change is signed or refused. A plan must know of all that were asked for before it. */
     private CompletableFuture<?> latest = CompletableFuture.completedFuture(null);
@@ -72,6 +78,24 @@ final class CoreGovernance implements Governance {
                             return plan;
                         }))
                 : loop.submit(now -> core.sign(change, now)));
+    }
+
+    /** Signs what the core finds due. Call this on its thread. What is refused is tried again when the node restarts. */
+    void signDue() {
+        List<TrustChange> due = core.dueChanges();
+        asked.retainAll(due);
+        for (TrustChange change : due) {
+            if (asked.add(change)) {
+                // The caller may hold locks that submitting a command would wait for.
+                CompletableFuture.completedFuture(change).thenComposeAsync(this::commit).exceptionally(refusal -> {
+                    LOG.atWarn()
+                            .setMessage("retirement.refused")
+                            .addKeyValue("reason", refusal.getMessage())
+                            .log();
+                    return Plan.of(List.of());
+                });
+            }
+        }
     }
 
     @Override

@@ -82,6 +82,7 @@ public final class NodePlane implements ControlPlane {
             core.awaitFirstSync();
         }
         this.publisher = new Publisher(core);
+        publisher.subscribe((snapshot, events) -> governance.signDue());
         if (isJoining) {
             publisher.subscribe((snapshot, events) -> {
                 if (snapshot.standing() == Snapshot.Standing.MEMBER && folder.isJoining()) {

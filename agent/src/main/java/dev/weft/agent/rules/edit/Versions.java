@@ -3,8 +3,10 @@ package dev.weft.agent.rules.edit;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Owners;
+import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.event.RulesText;
 import dev.weft.controlplane.ledger.inquiry.RulesLog;
 import dev.weft.controlplane.ledger.inquiry.RulesLog.Item;
 import dev.weft.controlplane.rules.Access;
@@ -112,21 +114,30 @@ public final class Versions {
         return merged(
                 RulesLog.name(ruleSets),
                 ruleSets.stream()
-                        .map(ruleSet -> side(ruleSet.signer(), ruleSet.file()))
+                        .map(ruleSet -> side(
+                                ruleSet.signer(),
+                                Optional.ofNullable(ruleSet.signed()).map(SignedRules::text),
+                                ruleSet.file()))
                         .toList());
     }
 
     private Optional<Named> read(List<Item> items) {
         List<RulesMerge.Side> sides = items.stream()
-                .flatMap(item -> log().file(item).map(file -> side(item.signer(), file)).stream())
+                .flatMap(item -> log().file(item).map(file -> side(item.signer(), item.version().text(), file)).stream())
                 .toList();
         return sides.size() < items.size()
                 ? Optional.empty()
                 : Optional.of(merged(RulesLog.join(items.stream().map(Item::name)), sides));
     }
 
-    private RulesMerge.Side side(NodeId signer, RuleFile file) {
-        return new RulesMerge.Side("the version of " + names.label(signer), editable(file));
+    /** Whoever revokes an owner signs both sides, so the signer would not tell them apart. */
+    private RulesMerge.Side side(NodeId signer, Optional<String> text, RuleFile file) {
+        return new RulesMerge.Side(
+                text.flatMap(RulesText::side)
+                        .map(side -> "the version " + (side.hasChanges() ? "with" : "without") + " what "
+                                + side.revoked() + " signed after its cut")
+                        .orElse("the version of " + names.label(signer)),
+                editable(file));
     }
 
     RuleFile editable(RuleFile file) {

@@ -54,6 +54,7 @@ public enum FactKind {
                     DnsServers::stricter,
                     key -> "weft dns add " + key + " SERVER")),
     RENDEZVOUS(Rendezvous.TOPIC.name(), true, EntryTopic.MACHINES),
+    BAN("ban", true, EntryTopic.BOOKKEEPING),
     HOST_KEY("ssh-host-key", false, EntryTopic.MACHINES),
     FORWARDING("forwarding", false, EntryTopic.ROUTES),
     STRANDED_GUESTS(StrandedGuests.TOPIC.name(), false, EntryTopic.PHONES),
@@ -103,6 +104,11 @@ public enum FactKind {
         return this == GUEST || this == NAME || this == ALIAS;
     }
 
+    /** The topic of its statements. */
+    public String stated() {
+        return stated;
+    }
+
     /** What users find it under. */
     public EntryTopic topic() {
         return topic;
@@ -142,6 +148,6 @@ public enum FactKind {
 
     /** Whether agents state it by themselves while all is well. */
     public boolean isRoutine() {
-        return this == GATEWAY || this == PORT_MAPPING || this == SEALED_KEY || this == TUNNELS;
+        return this == GATEWAY || this == PORT_MAPPING || this == SEALED_KEY || this == TUNNELS || this == BAN;
     }
 }

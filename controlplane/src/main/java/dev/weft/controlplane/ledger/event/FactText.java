@@ -53,6 +53,7 @@ public final class FactText {
                         : "moved the name " + NodeName.check(fact.key()) + " to " + addresses(fact);
             case RENDEZVOUS ->
                 "switched on the rendezvous " + read(Rendezvous.TOPIC, fact).text(names);
+            case BAN -> "admitted newcomers " + banned(fact.key()) + " again";
             case HOST_KEY -> "published " + (fact.followsVersion(0) ? "its" : "a new") + " SSH host key";
             case FORWARDING ->
                 "reported that it cannot carry "
@@ -86,6 +87,7 @@ public final class FactText {
             case APPROVAL -> "withdrew the approval of " + approval(fact.key());
             case NAME -> "removed the name " + NodeName.check(fact.key());
             case RENDEZVOUS -> "switched off the rendezvous";
+            case BAN -> "shut out newcomers " + banned(fact.key());
             case HOST_KEY -> "withdrew its SSH host key";
             case FORWARDING -> "reported that its trouble with carrying traffic is over";
             case STRANDED_GUESTS -> "withdrew its report of a lost key for guests";
@@ -95,6 +97,14 @@ public final class FactText {
             case TUNNELS -> "stopped asking for standing tunnels";
             default -> described(fact);
         };
+    }
+
+    /** What the key of a ban stands for, such as "with tag:bob". */
+    public static String banned(String key) {
+        String word = key.substring(key.indexOf(':') + 1);
+        return key.startsWith("tag:")
+                ? "with tag:" + JoinTerms.checkTags(List.of(word)).get(0)
+                : "in the place of " + NodeName.check(word);
     }
 
     private String described(Stated fact) {

@@ -48,6 +48,10 @@ public final class RulesText {
      */
     private static final String BESIDE = "#weft: beside";
 
+    /** Begins the line that says what a revocation has put the text beside the others for; a comment to version 0.5. */
+    private static final String SIDE = "#weft: side";
+
+    private static final Pattern SIDE_LINE = Pattern.compile("\n" + SIDE + " (with|without) ([a-z0-9-]{1,63})\n");
     private static final Pattern NETWORK_LINE = Pattern.compile("\n" + NETWORK + " ([0-9]{1,9})([ 0-9a-f]*)\n");
     private static final int HASH_DIGITS = 16;
 
@@ -62,7 +66,25 @@ public final class RulesText {
         public static final Edition FIRST = new Edition(0, Set.of());
     }
 
+    /**
+     * Whether a text has the changes that a revoked owner signed after its cut, or is free of them.
+     *
+     * @param revoked that owner's name
+     */
+    public record Side(boolean hasChanges, String revoked) {}
+
     private RulesText() {}
+
+    /** Adds the line that names the side. */
+    public static String withSide(String text, Side side) {
+        return text + "\n" + SIDE + (side.hasChanges() ? " with " : " without ") + side.revoked();
+    }
+
+    /** What {@link #withSide} added to the text. */
+    public static Optional<Side> side(String text) {
+        Matcher line = SIDE_LINE.matcher(text);
+        return line.find() ? Optional.of(new Side(line.group(1).equals("with"), line.group(2))) : Optional.empty();
+    }
 
     /** Adds the line that makes the text the network's rules. */
     public static String withEdition(String text, Edition edition) {
@@ -90,7 +112,7 @@ public final class RulesText {
     /** The text without the lines that give it a place among others. */
     public static String withoutPlace(String text) {
         return text.lines()
-                .filter(line -> Stream.of(NETWORK, REPLACES, BESIDE).noneMatch(line::startsWith))
+                .filter(line -> Stream.of(NETWORK, REPLACES, BESIDE, SIDE).noneMatch(line::startsWith))
                 .collect(Collectors.joining("\n"))
                 .strip();
     }

@@ -1,5 +1,6 @@
 package dev.weft.controlplane.ledger.inquiry;
 
+import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
@@ -46,12 +47,39 @@ public final class Conflicts {
                         + "; the lesser role holds, and 'weft role set' changes it");
         Stream<String> facts = ledger.facts().histories().entrySet().stream()
                 .filter(each ->
-                        each.getKey().member() == null && each.getValue().isConflict())
+                        each.getKey().member() == null && !Ban.isAbout(each.getKey()) && each.getValue().isConflict())
                 .map(Map.Entry::getValue)
                 .filter(history ->
                         history.heads().stream().map(Statement::entry).anyMatch(isRecent))
                 .map(history -> describe(history));
-        return Stream.concat(roles, facts).limit(MAX_REPORTED).toList();
+        Stream<String> bans = Ban.standing(ledger).entrySet().stream()
+                .flatMap(ban -> ban.getKey().conflicts(ledger, ban.getValue(), isRecent, names));
+        Stream<String> departures = ledger.records().stream()
+                .filter(record -> (record.status() == MemberStatus.LEFT || record.status() == MemberStatus.REVOKED) && (ledger.trust().joinedAsAdmin(record.id())
+                                || ledger.rights().wasPromoted(record.id())))
+                .flatMap(record -> Departure.of(ledger, record.id()).stream()
+                        .flatMap(departure -> afterLeave(ledger, record, departure, isRecent).stream()));
+        return Stream.of(departures, bans, roles, facts)
+                .flatMap(some -> some)
+                .limit(MAX_REPORTED)
+                .toList();
+    }
+
+    private static Optional<String> afterLeave(
+            Ledger ledger, NodeRecord member, Departure departure, Predicate<Entry> isRecent) {
+        String used = "the key of " + member.name() + " has been used since that machine left, as by a restored backup";
+        if (member.status() == MemberStatus.REVOKED) {
+            // The leave counts, so whatever is held beyond the cut came after it.
+            return ledger.overruledBy(member.id())
+                    .filter(isRecent)
+                    .filter(cause -> ledger.feeds().heldCount(member.id()) > ledger.feeds().size(member.id()))
+                    .map(cause -> used + ": it is revoked, and only what it closed stays. See: weft ledger --author " + member.id());
+        }
+        return departure.laterDecisions(ledger).stream()
+                .filter(isRecent)
+                .findFirst()
+                .map(entry -> used + (member.isAdmin() ? "" : ", but has no rights any more") + ". To silence it: weft revoke " + member.id()
+                        + " --since " + ledger.times().at(departure.leave()));
     }
 
     private static String deed(Entry entry, Function<NodeId, String> names) {

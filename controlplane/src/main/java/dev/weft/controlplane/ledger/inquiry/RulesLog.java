@@ -93,7 +93,7 @@ public final class RulesLog {
                                     .filter(text -> ofNetwork
                                             == (signer.equals(founder)
                                                     || RulesText.edition(text).isPresent()))
-                                    .ifPresent(text -> add(version, text)));
+                                    .ifPresent(text -> items.add(item(version, text))));
                 });
         items.sort(Comparator.comparingInt((Item item) -> item.edition().version())
                 .thenComparing(Item::since)
@@ -101,15 +101,23 @@ public final class RulesLog {
                 .reversed());
     }
 
-    private void add(RulesVersion version, String text) {
+    /** The network's versions among entries that do not count. They are not listed, but others can name them. */
+    List<Item> learnOf(List<Entry> cutOff) {
+        return cutOff.stream().collect(Collectors.groupingBy(Entry::author)).values().stream()
+                .flatMap(feed -> RulesVersion.in(feed).stream())
+                .flatMap(version -> version.text().map(text -> item(version, text)).stream())
+                .toList();
+    }
+
+    private Item item(RulesVersion version, String text) {
         Item item = new Item(
                 name(version.last().ref(), version.trialMillis()),
                 version,
                 RulesText.edition(text).orElse(RulesText.Edition.FIRST),
                 RulesText.replaced(text),
                 RulesText.isBeside(text));
-        items.add(item);
         byHash.put(version.last().shortHash(), item);
+        return item;
     }
 
     private static String name(EntryRef entry, long trialMillis) {
@@ -162,12 +170,7 @@ public final class RulesLog {
 
     /** The permanent versions that this one has replaced; empty if they are not known. */
     public Optional<List<Item>> replacedBy(Item item) {
-        List<Item> known = items.stream()
-                .filter(earlier -> knows(item, earlier)
-                        || (!item.isBeside()
-                                && earlier.signer().equals(item.signer())
-                                && earlier.number() < item.number()))
-                .toList();
+        List<Item> known = knownTo(item);
         boolean hasGap = known.stream()
                 .noneMatch(earlier ->
                         earlier.edition().version() + 1 >= item.edition().version());
@@ -190,11 +193,21 @@ public final class RulesLog {
                         && versions.stream().allMatch(this::isPlaced));
     }
 
-    private boolean isPlaced(Item item) {
+    /** The listed versions that its signer knew. */
+    List<Item> knownTo(Item item) {
+        return items.stream()
+                .filter(earlier -> knows(item, earlier)
+                        || (!item.isBeside()
+                                && earlier.signer().equals(item.signer())
+                                && earlier.number() < item.number()))
+                .toList();
+    }
+
+    boolean isPlaced(Item item) {
         return !item.isBeside() && byHash.keySet().containsAll(item.edition().replaces());
     }
 
-    private List<Item> latest(List<Item> some) {
+    List<Item> latest(List<Item> some) {
         List<Item> permanent = some.stream().filter(item -> !item.isTrial()).toList();
         return permanent.stream()
                 .filter(item -> permanent.stream().noneMatch(later -> knows(later, item)))

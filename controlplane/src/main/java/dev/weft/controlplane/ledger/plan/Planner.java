@@ -21,12 +21,14 @@ import dev.weft.controlplane.ledger.event.Event.RecoveryKey;
 import dev.weft.controlplane.ledger.event.Event.Revoked;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.trust.Act;
+import dev.weft.controlplane.routing.Guest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Turns a change of trust into the entries to sign, or refuses it with a {@link ControlPlaneException} that names the
@@ -49,14 +51,13 @@ public final class Planner {
     public static boolean replays(TrustChange change) {
         return !(change instanceof TrustChange.State<?>
                 || change instanceof TrustChange.SignRules
-                || change instanceof TrustChange.Withdraw);
+                || change instanceof TrustChange.Withdraw
+                || change instanceof TrustChange.BanTag);
     }
 
     public Plan plan(TrustChange change) {
         if (change instanceof TrustChange.Recover recovery) {
-            return new Plan(
-                    List.of(),
-                    new RecoveryPlan(ledger, crypto, recovery.phrase(), self, recovery.losses(), wallMillis).entries());
+            return new RecoveryPlan(ledger, crypto, recovery.phrase(), self, recovery.losses(), wallMillis).plan();
         } else if (change instanceof TrustChange.Leave) {
             return Plan.of(List.of(new Event.Left()));
         }
@@ -67,7 +68,13 @@ public final class Planner {
 
     private List<? extends Event> decide(TrustChange change) {
         if (change instanceof TrustChange.Revoke revocation) {
-            return revoke(revocation);
+            List<Event> events = revoke(revocation);
+            return joined(BanPlan.onPlace(ledger, known(revocation.member()), wallMillis), events);
+        } else if (change instanceof TrustChange.BanTag ban) {
+            return BanPlan.onTag(ledger, ban.tag(), wallMillis);
+        } else if (change instanceof TrustChange.Retire retire) {
+            requireOwner("set roles");
+            return DeparturePlan.events(ledger, other(retire.member()), wallMillis);
         } else if (change instanceof TrustChange.Replace replacement) {
             return vacate(replacement.revocation());
         } else if (change instanceof TrustChange.SetRole set) {
@@ -77,10 +84,20 @@ public final class Planner {
         } else if (change instanceof TrustChange.SignRules rules) {
             return RulesPlan.sign(ledger, rules);
         } else if (change instanceof TrustChange.State<?> fact) {
-            return FactPlan.state(ledger, fact, wallMillis);
+            List<Event> events = FactPlan.state(ledger, fact, wallMillis);
+            return fact.value() instanceof Guest guest ? joined(lifts(new JoinTerms(guest.tags(), 0)), events) : events;
         }
         throw new IllegalArgumentException(
                 "there is no plan for " + change.getClass().getSimpleName());
+    }
+
+    private static List<Event> joined(List<Event> first, List<Event> then) {
+        return Stream.concat(first.stream(), then.stream()).toList();
+    }
+
+    /** What goes before an invite on these terms, to show that its issuer knew of the removals that it concerns. */
+    public List<Event> lifts(JoinTerms terms) {
+        return BanPlan.lift(ledger, terms);
     }
 
     private void requireOwner(String what) {

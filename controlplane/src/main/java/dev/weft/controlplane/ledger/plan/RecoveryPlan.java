@@ -31,6 +31,7 @@ public final class RecoveryPlan {
     private final PublicKey32 publicKey;
     private final long wallMillis;
     private final List<Entry> entries = new ArrayList<>();
+    private final List<Event> byHeir = new ArrayList<>();
 
     /**
      * Signs the entries, and tries them on a copy of the ledger.
@@ -80,6 +81,20 @@ public final class RecoveryPlan {
                             .orElse("")
                     + ": nothing was signed");
         }
+        // A machine that a thief has put out can sign nothing yet; the signers of such rules then see to them.
+        if (heir.equals(ledger.self()) && ledger.trust().isMember(heir)) {
+            ReversalPlan reversal = new ReversalPlan(trial, wallMillis);
+            byHeir.addAll(reversal.replacing());
+            reversal.guests(ledger).values().forEach(byHeir::addAll);
+            losses.stream()
+                    .flatMap(loss -> trial.record(loss.machine()).stream())
+                    .forEach(lost -> byHeir.addAll(BanPlan.onPlace(trial, lost, wallMillis)));
+        }
+    }
+
+    /** The recovery, and what its heir signs with it. */
+    Plan plan() {
+        return new Plan(byHeir, entries);
     }
 
     private void signAll(RecoveryKeys known, List<Event> events) {

@@ -4,6 +4,7 @@ import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
+import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
@@ -129,7 +130,16 @@ public record RemovalPlan(
                     .sorted(Comparator.comparing(names::label))
                     .toList();
             holders.addAll(tagged);
-            tagged.stream().filter(rulebook::isMember).forEach(removed::add);
+            tagged.stream().filter(holder -> rulebook.isMember(holder) || keepsItsKey(holder)).forEach(removed::add);
+        }
+
+        /** A backup of a machine that has left can still sign. */
+        private boolean keepsItsKey(NodeId holder) {
+            return view.owners().contains(self)
+                    && view.member(holder)
+                            .filter(member -> member.status() == MemberStatus.LEFT
+                                    && !member.terms().isEphemeral())
+                            .isPresent();
         }
 
         private String tag(String word) {
@@ -179,6 +189,15 @@ public record RemovalPlan(
             invites.forEach(invite -> changes.add(new TrustChange.Withdraw(invite)));
             changes.addAll(GuestPlan.removals(guests, self, view));
             members.forEach(member -> changes.add(new TrustChange.Revoke(member.id())));
+            if (view.owners().contains(self)) {
+                // The place of a machine that is out already has just lost its invite, and is to stay empty.
+                open.stream()
+                        .filter(this::closes)
+                        .flatMap(item -> Stream.ofNullable(item.replaces()))
+                        .filter(place -> holders.contains(place) && !removed.contains(place))
+                        .forEach(place -> changes.add(new TrustChange.Revoke(place)));
+                tags.forEach(tag -> changes.add(new TrustChange.BanTag(tag)));
+            }
             return new RemovalPlan(members, guests, invites, changes, notes);
         }
 

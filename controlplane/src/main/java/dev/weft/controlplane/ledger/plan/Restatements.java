@@ -7,7 +7,9 @@ import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.RoleSet;
 import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.event.FactKind;
 import dev.weft.controlplane.ledger.event.RulesText;
+import dev.weft.controlplane.ledger.inquiry.Ban;
 import dev.weft.controlplane.ledger.trust.PublishedFacts.Slot;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.rules.MemberNames;
@@ -92,6 +94,7 @@ final class Restatements {
         // Where replaced statements would meet again, their authors may release one, and the other would return.
         then.facts().histories().forEach((slot, history) -> {
             if (slot.member() == null
+                    && !Ban.isAbout(slot)
                     && history.heads().size() > 1
                     && !now.facts().history(slot).heads().containsAll(history.heads())) {
                 events.putIfAbsent(word(slot), FactPlan.replacing(slot, history.fields(), history));
@@ -120,7 +123,7 @@ final class Restatements {
         Map<Slot, Map<String, String>> facts =
                 new TreeMap<>(Comparator.comparing(Slot::topic).thenComparing(Slot::key));
         ledger.view().facts().shelves().forEach((shelf, stated) -> {
-            if (shelf.byOwners()) {
+            if (shelf.byOwners() && !shelf.topic().equals(FactKind.BAN.stated())) {
                 stated.forEach(fact -> facts.put(new Slot(shelf.topic(), fact.key(), null), fact.value()));
             }
         });
@@ -136,9 +139,10 @@ final class Restatements {
     }
 
     /** The network's rules that would lapse, to apply beside those that return: then neither version opens anything. */
-    List<Event> lapsingRules() {
+    List<Event> lapsingRules(String revoked) {
         List<String> lapsing = new ArrayList<>(networkRules(now));
         lapsing.removeAll(networkRules(then));
+        lapsing.replaceAll(text -> RulesText.withSide(text, new RulesText.Side(true, revoked)));
         return RulesPlan.beside(then, lapsing);
     }
 

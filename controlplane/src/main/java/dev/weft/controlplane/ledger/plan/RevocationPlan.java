@@ -19,6 +19,7 @@ import dev.weft.controlplane.ledger.event.Event.Revoked;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.trust.Trust;
 import dev.weft.controlplane.ledger.trust.Trust.Fate;
+import dev.weft.controlplane.routing.Guest;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -48,6 +49,7 @@ final class RevocationPlan {
     private final Trust now;
     private final NodeId target;
     private final Cut end;
+    private final long wallMillis;
 
     /**
      * Starts with the revocation alone. The order of entries does not matter, so those that precede it are added later.
@@ -62,6 +64,7 @@ final class RevocationPlan {
         this.now = ledger.trust();
         this.target = target;
         this.end = end;
+        this.wallMillis = wallMillis;
         this.draft = new Draft(ledger, wallMillis);
         this.then = draft.ledger().trust();
         draft.write(Revocation.parts(target, end));
@@ -153,9 +156,17 @@ final class RevocationPlan {
         // The roles decide whose facts and rules count.
         closings.values().forEach(draft::write);
         closings.putAll(restatements.removals());
+        ReversalPlan reversal = new ReversalPlan(draft.ledger(), wallMillis);
+        reversal.guests(ledger).forEach((name, removal) -> closings.putIfAbsent(Guest.TOPIC.name() + ":" + name, removal));
         closings.keySet().removeAll(restored);
         closings.put(
-                Restatements.RULES, restored.contains(Restatements.RULES) ? List.of() : restatements.lapsingRules());
+                Restatements.RULES,
+                restored.contains(Restatements.RULES)
+                        ? reversal.replacing()
+                        : Stream.concat(
+                                        restatements.lapsingRules(nameOf(target)).stream(),
+                                        reversal.beside(signer -> true).stream())
+                                .toList());
         closings.values().removeIf(List::isEmpty);
         return closings;
     }

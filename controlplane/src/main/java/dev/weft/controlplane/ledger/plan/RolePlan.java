@@ -202,7 +202,7 @@ public final class RolePlan {
     /** No entry can undo a revocation. */
     private void requireSameMembers(View then) {
         Map<NodeId, Role> present = roles(ledger.view());
-        present.put(target.id(), role);
+        present.replace(target.id(), role);
         if (!present.equals(roles(then))) {
             throw new ControlPlaneException(
                     (ledger.rights().history(target.id()).nextVersion() == RoleSet.MAX_VERSION

@@ -1,6 +1,7 @@
 package dev.weft.controlplane.ledger.plan;
 
 import dev.weft.controlplane.Role;
+import dev.weft.controlplane.feed.Cut;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.identity.NodeId;
@@ -14,11 +15,13 @@ import dev.weft.controlplane.ledger.event.Event.Stated;
 import dev.weft.controlplane.ledger.event.Event.TermsMet;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.RulesText;
+import dev.weft.controlplane.ledger.inquiry.Ban;
 import dev.weft.controlplane.ledger.trust.Act;
 import dev.weft.controlplane.ledger.trust.FactHistory;
 import dev.weft.controlplane.ledger.trust.PublishedFacts.Slot;
 import dev.weft.controlplane.ledger.trust.Replacements;
 import dev.weft.controlplane.ledger.trust.Statement;
+import dev.weft.controlplane.ledger.trust.Trust;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,6 +40,9 @@ public final class Upkeep {
     private List<OwnerInvites.Promise> promises = List.of();
 
     private long promisesReadAt;
+
+    /** The rules and the owners' cuts when they were last compared, which takes a copy of the ledger. */
+    private List<?> comparedRules = List.of();
 
     public Upkeep(Ledger ledger) {
         this.self = ledger.self();
@@ -58,6 +64,11 @@ public final class Upkeep {
             // Any other duty may write a checkpoint, after which nothing tells which entries were lost.
             duties.add(0, () -> Stream.concat(lostFacts(), lostRules()));
             duties.add(this::mergedFacts);
+            if (ledger.rights().may(self, Act.GOVERN)) {
+                // Before any promise is kept for a newcomer that is shut out.
+                duties.add(1, () -> BanPlan.due(ledger, wallMillis));
+                duties.add(() -> rulesBuiltOnVoidOnes(wallMillis));
+            }
         }
         return duties.stream()
                 .map(duty -> duty.get().map(Event.class::cast).toList())
@@ -145,11 +156,28 @@ public final class Upkeep {
     private Stream<Event> mergedFacts() {
         return ledger.facts().histories().entrySet().stream()
                 .filter(each -> each.getValue().dividesAgents()
+                        && !Ban.isAbout(each.getKey())
                         && each.getValue().nextVersion() < Stated.MAX_VERSION
                         && mayState(each.getKey())
                         && each.getValue().heads().stream()
                                 .anyMatch(head -> head.author().equals(self)))
                 .flatMap(each -> FactPlan.merging(each.getKey(), each.getValue().fields(), each.getValue()).stream());
+    }
+
+    /** Whoever cut a thief may not have heard yet of the rules that this node had built on the thief's. */
+    private Stream<Event> rulesBuiltOnVoidOnes(long wallMillis) {
+        List<Cut> cuts = ledger.rights().appointed().stream()
+                .filter(owner -> ledger.feeds().heldCount(owner) > ledger.feeds().size(owner))
+                .map(owner -> ledger.trust().fate(owner))
+                .filter(Trust.Fate::isCut)
+                .map(Trust.Fate::end)
+                .toList();
+        if (cuts.isEmpty() || comparedRules.equals(List.of(cuts, ledger.rules()))) {
+            return Stream.empty();
+        }
+        List<Event> events = new ReversalPlan(ledger, wallMillis).beside(self::equals);
+        comparedRules = events.isEmpty() ? List.of(cuts, ledger.rules()) : List.of();
+        return events.stream();
     }
 
     private boolean mayState(Slot slot) {

@@ -83,6 +83,7 @@ public final class Inviter {
                         clock.wallMillis() + request.validity().toMillis(),
                         request.uses())
                 .signedWith(request.terms(), crypto, keys.signing());
+        intake.commit(Plan.of(planner().lifts(request.terms())));
         intake.publish(new InviteIssued(invite));
         return new InviteToken(invite, inviteKey, contacts(ledger.record(self).orElseThrow()));
     }

@@ -6,6 +6,7 @@ import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.Role;
+import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.Snapshot.Standing;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
@@ -18,6 +19,7 @@ import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.Verdict;
 import dev.weft.controlplane.ledger.event.Event.Left;
+import dev.weft.controlplane.ledger.plan.DeparturePlan;
 import dev.weft.controlplane.ledger.plan.Plan;
 import dev.weft.controlplane.ledger.plan.Planner;
 import dev.weft.controlplane.ledger.plan.Rehearsal;
@@ -473,6 +475,11 @@ public final class NodeCore {
         } else if (!(isExpelled && changes.stream().allMatch(TrustChange.Recover.class::isInstance))) {
             standing.require(phase == Phase.RUNNING, "it cannot decide anything");
         }
+    }
+
+    /** What this node signs without being asked, and plans on another thread; see {@link Planner#replays}. */
+    public List<TrustChange> dueChanges() {
+        return phase == Phase.RUNNING && standing() == Snapshot.Standing.MEMBER ? DeparturePlan.due(ledger) : List.of();
     }
 
     /** Plans a change other than a leave, and signs it. */

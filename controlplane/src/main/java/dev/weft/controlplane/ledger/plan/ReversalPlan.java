@@ -1,0 +1,145 @@
+package dev.weft.controlplane.ledger.plan;
+
+import dev.weft.controlplane.Fact;
+import dev.weft.controlplane.SignedRules;
+import dev.weft.controlplane.TrustChange;
+import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.Ledger;
+import dev.weft.controlplane.ledger.event.Event;
+import dev.weft.controlplane.ledger.event.RulesText;
+import dev.weft.controlplane.ledger.inquiry.Reversal;
+import dev.weft.controlplane.ledger.trust.FactHistory;
+import dev.weft.controlplane.ledger.trust.PublishedFacts.Slot;
+import dev.weft.controlplane.ledger.trust.Statement;
+import dev.weft.controlplane.routing.Guest;
+import dev.weft.controlplane.rules.RuleException;
+import dev.weft.controlplane.rules.RuleFile;
+import dev.weft.controlplane.rules.RulesInForce;
+import dev.weft.controlplane.rules.SignedText;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Works out the entries that take back what other owners have carried on from the entries that a cut voids. */
+final class ReversalPlan {
+    private final Ledger ledger;
+    private final List<SignedRules> standing;
+    private final Map<SignedRules, Reversal.Outcome> carrying = new LinkedHashMap<>();
+
+    /** @param ledger with the cut in force */
+    ReversalPlan(Ledger ledger, long wallMillis) {
+        this.ledger = ledger;
+        this.standing = ledger.view().rules().stream()
+                .filter(rules -> ledger.founder().equals(Optional.of(rules.author()))
+                        && (!rules.isTrial() || RulesInForce.deadlineEpochSeconds(rules) * 1_000 > wallMillis))
+                .toList();
+        if (standing.stream()
+                .flatMap(rules -> RulesText.edition(rules.text()).stream())
+                .anyMatch(edition -> !edition.replaces().isEmpty())) {
+            Reversal reversal = new Reversal(ledger.copy());
+            standing.forEach(rules -> reversal.of(rules)
+                    .filter(Reversal.Outcome::differs)
+                    .ifPresent(outcome -> carrying.put(rules, outcome)));
+        }
+    }
+
+    /** The permanent rules without the voided changes, in place of all that stand. */
+    List<Event> replacing() {
+        if (carrying.isEmpty()) {
+            return List.of();
+        }
+        List<String> texts = cleanTexts();
+        List<Event> events = new ArrayList<>(
+                RulesPlan.sign(ledger, new TrustChange.SignRules(texts.isEmpty() ? "" : texts.get(0), 0, false)));
+        events.addAll(RulesPlan.beside(ledger, texts.stream().skip(1).toList()));
+        return events;
+    }
+
+    /**
+     * The same beside those that stand, so that what the voided versions closed stays closed.
+     *
+     * @param isConcerned given the signer of a version that carries them on
+     */
+    List<Event> beside(Predicate<NodeId> isConcerned) {
+        // A trial takes the place of the permanent rules, but not of a text that is signed beside it.
+        boolean isOnTrial = carrying.keySet().stream().anyMatch(SignedRules::isTrial);
+        Set<Set<String>> present = standing.stream()
+                .filter(rules -> !rules.isTrial() && (!isOnTrial || RulesText.isBeside(rules.text())))
+                .map(rules -> statements(rules.text()))
+                .collect(Collectors.toSet());
+        return carrying.entrySet().stream()
+                .filter(each -> isConcerned.test(each.getKey().entry().author()))
+                .limit(1)
+                .map(each -> new RulesText.Side(false, each.getValue().revoked()))
+                .flatMap(side -> RulesPlan.beside(
+                        ledger,
+                        cleanTexts().stream()
+                                .filter(text -> !present.contains(statements(text)))
+                                .map(text -> RulesText.withSide(text, side))
+                                .toList())
+                        .stream())
+                .toList();
+    }
+
+    private List<String> cleanTexts() {
+        Map<Set<String>, String> texts = new LinkedHashMap<>();
+        standing.stream()
+                .filter(rules -> !rules.isTrial())
+                .map(rules -> Optional.ofNullable(carrying.get(rules))
+                        .map(outcome -> SignedText.write(outcome.without(), ledger.view()))
+                        .orElse(RulesText.withoutPlace(rules.text())))
+                .forEach(text -> texts.putIfAbsent(statements(text), text));
+        return List.copyOf(texts.values());
+    }
+
+    private static Set<String> statements(String text) {
+        try {
+            return RuleFile.parseSigned(text).statements(NodeId::toString);
+        } catch (RuleException ofANewerVersion) {
+            return Set.of(text);
+        }
+    }
+
+    /**
+     * The removals, by name, of the guests that have a key, tags or terms from a voided statement, because another
+     * owner changed something else about them afterwards.
+     *
+     * @param before without the cut
+     */
+    Map<String, List<Event>> guests(Ledger before) {
+        Map<String, List<Event>> removals = new TreeMap<>();
+        for (Fact<Guest> guest : Guest.in(ledger.view())) {
+            Slot slot = new Slot(Guest.TOPIC.name(), guest.key(), null);
+            FactHistory history = ledger.facts().history(slot);
+            Set<Entry> counting = history.statements().stream().map(Statement::entry).collect(Collectors.toSet());
+            if (before.facts().history(slot).statements().stream()
+                    .anyMatch(each -> !counting.contains(each.entry()) && isCarriedOn(each.stated(), history))) {
+                removals.put(guest.key(), FactPlan.replacing(slot, Map.of(), history));
+            }
+        }
+        return removals;
+    }
+
+    private static boolean isCarriedOn(Event.Stated voided, FactHistory history) {
+        Map<String, String> earlier = history.statements().stream()
+                .map(Statement::stated)
+                .filter(each -> each.version() < voided.version())
+                .findFirst()
+                .<Map<String, String>>map(Event.Stated::fields)
+                .orElse(Map.of());
+        return !voided.isRemoval()
+                && history.heads().stream().anyMatch(head -> head.stated().version() > voided.version())
+                && Stream.concat(voided.fields().keySet().stream(), earlier.keySet().stream())
+                        .anyMatch(field -> !Objects.equals(voided.fields().get(field), earlier.get(field))
+                                && Objects.equals(voided.fields().get(field), history.fields().get(field)));
+    }
+}
