@@ -20,14 +20,12 @@ import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.ledger.plan.RemovalPlan;
 import dev.weft.controlplane.routing.Guest;
-import dev.weft.controlplane.rules.AuthorRules;
 import dev.weft.controlplane.rules.Rulebook;
 import dev.weft.controlplane.rules.RulesInForce;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -141,13 +139,12 @@ class RemovePersonTest {
 
     @Test
     void machineWithADisputedTagStaysAndIsNamed() {
-        List<AuthorRules> one = rulebook().ruleSets();
-        mesh.applyRules("tag bob = desktop, server");
-        Rulebook both = new Rulebook(
-                mesh.view(),
-                Stream.concat(one.stream(), rulebook().ruleSets().stream()).toList());
+        mesh.setRole(mesh.id(server), Role.OWNER);
+        String holders = "tag bob = " + mesh.id(desktop);
+        List.of(mesh.signApart(1, holders, 0), mesh.signApart(server, holders + ", " + mesh.id(server), 0))
+                .forEach(Runnable::run);
 
-        RemovalPlan removal = plan(both, "tag:bob");
+        RemovalPlan removal = plan(rulebook(), "tag:bob");
 
         assertThat(removal.members()).extracting(Member::name).containsExactly("desktop", "laptop");
         assertThat(removal.notes().get(0)).contains("several versions").endsWith(": server");

@@ -119,7 +119,9 @@ class RulesEditTest {
         team.mesh.sign(new TrustChange.Revoke(team.mesh.id(3)));
         assertThat(team.edit(1, team.export()).changesAnything()).isFalse();
 
-        team.sign(1, team.text(team.on(1).adopting("laptop")));
+        assertThat(team.edit(1, RULES).changesAnything()).isFalse();
+        Versions.Named draft = team.on(1).adopting("laptop");
+        team.mesh.sign(new RulesEdit(team.on(1), team.text(draft), draft.name(), 0).toSign(true));
 
         assertThat(team.export()).endsWith(RULES);
         assertThat(team.rulebook().namesakes(team.rulebook().ruleSets().get(0))).isEmpty();
