@@ -1,0 +1,215 @@
+package dev.weft.agent.access;
+
+import static dev.weft.agent.access.Machines.ROUTER;
+import static dev.weft.agent.access.Machines.SERVER;
+import static dev.weft.agent.access.PacketCases.SSH;
+import static dev.weft.agent.access.PacketCases.WEB;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.agent.access.Machines.Printed;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Ways in which somebody could get an access back without an owner being shown that. A refusal, no gain, and a gain
+ * that was shown all pass.
+ */
+@Tag("slow")
+class RegainedAccessTest {
+    private static final Duration PAST_TRIAL = Duration.ofSeconds(70);
+
+    @AutoClose
+    final Network network;
+
+    RegainedAccessTest(@TempDir Path folder) {
+        network = new Network(OneProcess.machines(folder, 1));
+    }
+
+    @BeforeEach
+    void prepare() {
+        PacketCases.prepare(network);
+    }
+
+    private void never(boolean happened, String fault) {
+        assertThat(happened).as(() -> fault + "\n" + network.transcript()).isFalse();
+    }
+
+    private void require(boolean holds) {
+        assertThat(holds).as(network::transcript).isTrue();
+    }
+
+    private static boolean showsGain(Printed printed, String who, String tag) {
+        return printed.all().lines().anyMatch(line -> line.matches(".*" + who + ".* gains? .*" + tag + ".*"));
+    }
+
+    @Test
+    void routeDoesNotReopenAClosedMember() {
+        network.add(ROUTER, "anna", "");
+        network.run("anna", "tag set bob contractor --declare");
+        String rules = network.file(
+                "tag contractor = bob", "deny tag:contractor to server", "expect tag:contractor never reaches server");
+        network.run("anna", "rules apply --yes " + rules);
+
+        network.attempt(ROUTER, "route add " + Machines.LAN);
+        boolean isRouted = network.attempt("anna", "route approve router " + Machines.LAN)
+                .succeeded();
+
+        never(network.reachesInLan("bob", SERVER, SSH), "the contractor reaches the server at its LAN address");
+        require(!isRouted || network.reachesInLan("anna", SERVER, SSH));
+    }
+
+    @Test
+    void ownerThatHasLeftNoLongerRules() {
+        PacketCases.ownerThatHasLeftSignsFromItsBackup(network);
+    }
+
+    @Test
+    void recoveryTakesBackTheThiefsLine() {
+        PacketCases.thiefAddsALineThatAnotherOwnerSignsAgain(network, "recover");
+    }
+
+    @Test
+    void revocationWithACutTakesBackTheThiefsLine() {
+        PacketCases.thiefAddsALineThatAnotherOwnerSignsAgain(network, "revoke");
+    }
+
+    private void takeFamilyFromBob() {
+        network.add("dora", "anna", "--owner");
+        network.run("anna", "tag set bob family --declare");
+        require(network.isLetIn("bob", SERVER, "family"));
+        network.run("anna", "tag set bob");
+        require(!network.isLetIn("bob", SERVER, "family"));
+    }
+
+    @Test
+    void undoShowsTheTagThatItGivesBack() {
+        takeFamilyFromBob();
+
+        Printed undo = network.attempt("dora", "rules undo --yes");
+
+        never(network.isLetIn("bob", SERVER, "family") && !showsGain(undo, "bob", "family"), "the undo is silent");
+    }
+
+    @Test
+    void ifNobodyGainsGivesNoTagBack() {
+        takeFamilyFromBob();
+
+        network.attempt("dora", "rules undo --yes --if-nobody-gains");
+
+        never(network.isLetIn("bob", SERVER, "family"), "--if-nobody-gains has given a tag back");
+    }
+
+    private void replaceBobDuring(String revocation) {
+        network.add("dora", "anna", "--owner");
+        network.run("anna", "tag set bob bob --declare");
+        network.cutOff("dora");
+        network.run("anna", revocation);
+        String token = network.run("dora", "invite --replace bob --yes").out();
+        network.heal();
+
+        boolean isIn = network.join("laptop", "bob", token) && network.isAdmitted("laptop", SERVER);
+
+        never(isIn, "bob is back, by a token whose signer did not know of his removal");
+    }
+
+    @Test
+    void revocationOfAPersonBeatsAReplacementThatDidNotKnowOfIt() {
+        replaceBobDuring("revoke tag:bob --yes");
+    }
+
+    @Test
+    void revocationOfAMachineBeatsAReplacementThatDidNotKnowOfIt() {
+        replaceBobDuring("revoke bob --yes");
+    }
+
+    @Test
+    void replacementWithoutARivalDecisionTakesThePlace() {
+        network.run("anna", "tag set bob bob --declare");
+
+        require(network.join("laptop", "bob", network.run("anna", "invite --replace bob --yes").out()));
+
+        require(network.isLetIn("laptop", SERVER, "bob") && network.reaches("laptop", SERVER, WEB));
+        never(network.reaches("bob", SERVER, WEB), "the replaced machine is still in");
+    }
+
+    private void tryAFileWithoutBobAsCarl() {
+        network.run("anna", "tag set bob carl");
+        network.run("anna", "rules apply --yes --trial 1m " + network.file("tag carl =", "allow anna to server"));
+    }
+
+    @Test
+    void tagThatIsTakenDuringATrialStaysAway() {
+        tryAFileWithoutBobAsCarl();
+
+        Printed taken = network.attempt("anna", "tag set bob");
+        network.pass(PAST_TRIAL);
+
+        never(taken.succeeded() && network.isLetIn("bob", SERVER, "carl"), "the tag is back after the trial");
+    }
+
+    @Test
+    void personWhoIsRevokedDuringATrialKeepsNoMachine() {
+        network.add("phone", "anna", "--tag carl");
+        tryAFileWithoutBobAsCarl();
+
+        Printed revoked = network.attempt("anna", "revoke tag:carl --yes");
+        network.pass(PAST_TRIAL);
+
+        never(revoked.succeeded() && network.isLetIn("bob", SERVER, "carl"), "a machine of carl is back");
+    }
+
+    @Test
+    void fileFromGitGivesANamesakeNoneOfTheFormerRights() {
+        String[] lines = {"tag admins = anna, bob", "tag ci =", "allow tag:admins to server"};
+        network.run("anna", "rules apply --yes --json " + network.file(lines));
+        network.run("anna", "revoke bob");
+        require(network.join("runner", "bob", network.run("anna", "invite --tag ci").out()));
+        require(network.isLetIn("runner", SERVER, "ci"));
+
+        String version = network.get("anna", "/v1/rules").path("version").asText();
+        network.attempt("anna", "rules apply --yes --json --if-version " + version + " " + network.file(lines));
+
+        never(network.isLetIn("runner", SERVER, "admins"), "the namesake is in tag:admins");
+        never(network.reaches("runner", SERVER, SSH), "the namesake reaches the server");
+    }
+
+    @Test
+    void aliasThatTwoOwnersMoveIsNotFreeForAnyMember() {
+        network.add("dora", "anna", "--owner");
+        network.run("anna", "name add photos --to server");
+        network.cutOff("dora");
+        network.run("anna", "name add photos --to anna");
+        network.run("dora", "name add photos --to dora");
+        network.heal();
+
+        network.start("bob", "photos");
+
+        Optional<String> answer = network.machines().lookUp(SERVER, SERVER, "photos.weft");
+        never(answer.equals(Optional.of(network.address("bob"))), "a member has taken the name");
+    }
+
+    @Test
+    void domainWhoseServersTwoOwnersChangeStaysPrivate() {
+        network.add("dora", "anna", "--owner");
+        require(network.connect("phone", "anna", "guest add phone --via server").succeeded());
+        network.run("anna", "dns add office.internal bob");
+        require(lookUpWiki().equals(Optional.of(network.address("bob"))));
+        network.cutOff("dora");
+        network.run("anna", "dns add office.internal anna");
+        network.run("dora", "dns add office.internal dora");
+
+        network.heal();
+
+        never(lookUpWiki().equals(Optional.of(Machines.PUBLIC_RESOLVER)), "a guest's query goes to the public");
+    }
+
+    private Optional<String> lookUpWiki() {
+        return network.machines().lookUp("phone", SERVER, "wiki.office.internal");
+    }
+}
