@@ -148,7 +148,7 @@ public final class Access {
                 .map(route -> new Way(
                         route.ownAddresses(view).contains(hosts)
                                 ? rulebook.into(route.router())
-                                : rulebook.behind(route.router(), route.offer(), hosts),
+                                : RoutedMembers.of(route, view).into(rulebook, route.offer(), hosts),
                         route))
                 .toList();
     }

@@ -158,8 +158,9 @@ public final class AccessDifference {
                     .distinct()
                     .filter(hosts -> route.isApproved() && staysMember(route.router()))
                     .toList();
-            parts.forEach(hosts -> add.accept(
-                    behind(route.router(), hosts, parts, known), rules -> rules.behind(route.router(), offer, hosts)));
+            RoutedMembers members = RoutedMembers.of(route, view);
+            parts.forEach(hosts ->
+                    add.accept(behind(route.router(), hosts, parts, known), rules -> members.into(rules, offer, hosts)));
         }
         return receivers;
     }

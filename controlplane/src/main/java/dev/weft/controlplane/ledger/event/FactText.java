@@ -7,10 +7,13 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.NodeName;
 import dev.weft.controlplane.invite.Rendezvous;
 import dev.weft.controlplane.ledger.event.Event.Stated;
+import dev.weft.controlplane.naming.DomainName;
+import dev.weft.controlplane.naming.OwnDomain;
 import dev.weft.controlplane.routing.Gateway;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.Ranges;
+import dev.weft.controlplane.routing.Resident;
 import dev.weft.controlplane.routing.StrandedGuests;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -51,6 +54,12 @@ public final class FactText {
                 before == null || before.isRemoval() || before.fields().equals(fact.fields())
                         ? "gave the name " + NodeName.check(fact.key()) + " to " + addresses(fact)
                         : "moved the name " + NodeName.check(fact.key()) + " to " + addresses(fact);
+            case DOMAIN -> {
+                List<String> withheld = OwnDomain.withheldBy(fact.fields()).stream()
+                        .map(DomainName::text)
+                        .toList();
+                yield withheld.isEmpty() ? described(fact) : "let nobody answer for " + Phrases.list(withheld);
+            }
             case RENDEZVOUS ->
                 "switched on the rendezvous " + read(Rendezvous.TOPIC, fact).text(names);
             case BAN -> "admitted newcomers " + banned(fact.key()) + " again";
@@ -76,6 +85,11 @@ public final class FactText {
                 yield "asked for standing tunnels with "
                         + (with.equals("all") ? "all members" : each(with, id -> names.apply(NodeId.parse(id))));
             }
+            case RESIDENTS ->
+                "reported that its routes lead to "
+                        + Phrases.list(read(Resident.TOPIC, fact).stream()
+                                .map(found -> names.apply(found.member()) + " at " + Ranges.text(found.address()))
+                                .toList());
             default -> described(fact);
         };
     }
@@ -95,6 +109,7 @@ public final class FactText {
             case PORT_MAPPING -> "withdrew its report about the port for guests";
             case SEALED_KEY -> "removed the encrypted copy of its key for guests";
             case TUNNELS -> "stopped asking for standing tunnels";
+            case RESIDENTS -> "withdrew a report of members that its routes lead to";
             default -> described(fact);
         };
     }

@@ -14,6 +14,7 @@ import dev.weft.controlplane.ledger.event.Event.RoleSet;
 import dev.weft.controlplane.ledger.event.Event.Stated;
 import dev.weft.controlplane.ledger.event.Event.TermsMet;
 import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.event.FactKind;
 import dev.weft.controlplane.ledger.event.RulesText;
 import dev.weft.controlplane.ledger.inquiry.Ban;
 import dev.weft.controlplane.ledger.trust.Act;
@@ -159,8 +160,7 @@ public final class Upkeep {
                         && !Ban.isAbout(each.getKey())
                         && each.getValue().nextVersion() < Stated.MAX_VERSION
                         && mayState(each.getKey())
-                        && each.getValue().heads().stream()
-                                .anyMatch(head -> head.author().equals(self)))
+                        && isPartyTo(each.getValue()))
                 .flatMap(each -> FactPlan.merging(each.getKey(), each.getValue().fields(), each.getValue()).stream());
     }
 
@@ -178,6 +178,12 @@ public final class Upkeep {
         List<Event> events = new ReversalPlan(ledger, wallMillis).beside(self::equals);
         comparedRules = events.isEmpty() ? List.of(cuts, ledger.rules()) : List.of();
         return events.stream();
+    }
+
+    /** The removal with which an agent of version 0.5 ends a conflict has replaced the statements of the parties. */
+    private boolean isPartyTo(FactHistory history) {
+        return (history.heads().stream().anyMatch(Statement::isMisread) ? history.statements() : history.heads())
+                .stream().anyMatch(statement -> statement.author().equals(self));
     }
 
     private boolean mayState(Slot slot) {
@@ -223,9 +229,9 @@ public final class Upkeep {
                             ? Stream.empty()
                             : FactPlan.merging(
                                     each.getKey(),
-                                    isRemoved
-                                            ? Map.of()
-                                            : history.stricter(
+                                    FactKind.of(lost.stated())
+                                            .stricter(
+                                                    each.getKey().key(),
                                                     history.fields(),
                                                     lost.stated().fields()),
                                     history,
