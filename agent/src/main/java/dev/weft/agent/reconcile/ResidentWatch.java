@@ -1,6 +1,7 @@
 package dev.weft.agent.reconcile;
 
 import dev.weft.agent.wireguard.PeerState;
+import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
@@ -19,6 +20,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the {@link Resident residents} of the networks that this machine offers. Neither half of the evidence is enough:
@@ -26,8 +28,8 @@ import java.util.stream.Stream;
  * them its own. Silence ends nothing, so that no address opens because its member is offline.
  */
 final class ResidentWatch {
-    /** Where each peer was last heard from. Every machine notes it, so that a new route is closed from the start. */
-    private final Map<PublicKey32, InetAddress> heardAt = new HashMap<>();
+    /** Each peer as it was when last heard from. Every machine notes it, so that a new route is closed from the start. */
+    private final Map<PublicKey32, PeerState> lastHeard = new HashMap<>();
 
     /** The peers at a moment since which the agent has pointed none elsewhere; empty if there is no such reading. */
     private Map<PublicKey32, PeerState> settled = Map.of();
@@ -42,10 +44,10 @@ final class ResidentWatch {
         peers.forEach((key, peer) -> {
             PeerState before = settled.get(key);
             if (before != null && peer.receivedBytes() > before.receivedBytes()) {
-                peer.endpoint().ifPresent(endpoint -> heardAt.put(key, endpoint.address()));
+                lastHeard.put(key, peer);
             }
         });
-        heardAt.keySet().retainAll(peers.keySet());
+        lastHeard.keySet().retainAll(peers.keySet());
         settled = Map.of();
     }
 
@@ -73,7 +75,7 @@ final class ResidentWatch {
         Set<Resident> former = new HashSet<>();
         for (Member member : view.members()) {
             List<Resident> before = earlier.getOrDefault(member.id(), List.of());
-            InetAddress heard = heardAt.get(member.wireguardKey());
+            InetAddress heard = heardAt(member);
             if (!MemberNames.isCurrent(member)) {
                 former.addAll(before);
             } else if (heard == null) {
@@ -93,6 +95,14 @@ final class ResidentWatch {
         former.stream().filter(resident -> !taken.contains(resident.address())).forEach(residents::add);
         residents.removeIf(resident -> lans.stream().noneMatch(lan -> lan.contains(resident.address())));
         return residents;
+    }
+
+    /** A member that claims another's key has no peer, and must not pass for that one. */
+    private @Nullable InetAddress heardAt(Member member) {
+        PeerState peer = lastHeard.get(member.wireguardKey());
+        return peer == null || !peer.allowedIps().contains(IpPrefix.host(member.meshIp6()))
+                ? null
+                : peer.endpoint().map(Endpoint::address).orElse(null);
     }
 
     private static boolean announces(Member member, InetAddress address) {
