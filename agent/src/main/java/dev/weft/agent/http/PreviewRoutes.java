@@ -109,10 +109,11 @@ final class PreviewRoutes {
             requests.requireUpgraded(preview.after().view(), request.recovery());
             return json(preview, List.of(), List.of());
         }
-        return json(
-                rehearse(List.of(request.role() != null ? requests.role(request.role()) : new TrustChange.Leave())),
-                List.of(),
-                List.of());
+        if (request.role() != null) {
+            return json(rehearse(List.of(requests.role(request.role()))), List.of(), List.of());
+        }
+        Governance.Preview leave = rehearse(List.of(new TrustChange.Leave()));
+        return json(leave, List.of(), Aftermath.keyOfLeaver(leave.before()).stream().toList());
     }
 
     private static Stream<RevocationRequestJson> revocations(List<@Nullable RevocationRequestJson> given) {

@@ -28,7 +28,6 @@ import dev.weft.controlplane.time.SystemTime;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
@@ -102,6 +101,7 @@ public final class SteppedPlane implements ControlPlane {
 
     /** Shows what has arrived since the last call. */
     public void publish() {
+        core.dueChanges().forEach(change -> governance.commit(change).exceptionally(refusal -> null).join());
         hasNews = false;
         publisher.publish();
         if (snapshot().standing() == Snapshot.Standing.MEMBER && folder.isJoining()) {

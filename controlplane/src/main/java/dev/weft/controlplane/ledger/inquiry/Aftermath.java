@@ -58,6 +58,15 @@ public final class Aftermath {
                         + " added or changed stay; to remove them too: weft revoke " + String.join(" ", names));
     }
 
+    /** Says until when a copy of this machine's key keeps its role, if it has one. */
+    public static Optional<String> keyOfLeaver(LedgerCopy ledger) {
+        return ledger.view()
+                .member(ledger.self())
+                .filter(Member::admin)
+                .map(self -> "this machine's key loses its role when another owner hears of the leave; until then a"
+                        + " restored backup of it could still sign, so delete its backups");
+    }
+
     /** Warns if the change takes the last owner away. */
     public static Optional<String> noOwner(View before, View after) {
         if (!after.owners().bySeniority().isEmpty()
