@@ -138,6 +138,7 @@ class SignedHistoriesTest {
         List<Entry> written = stage.sign(
                 anna, new TrustChange.Recover(world.phrase, List.of(new Governance.Loss(founder.id, 1L, null))));
         assertThat(written)
+                .filteredOn(entry -> !entry.author().equals(anna.id))
                 .extracting(Entry::kind)
                 .containsExactly(EventCodec.RECOVERY_BEGUN, EventCodec.ROLE_SET, EventCodec.REVOKED);
         assertThat(anna.ledger.rules()).hasSize(1);

@@ -20,6 +20,7 @@ import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.invite.InviteToken;
+import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.Revoked;
 import dev.weft.controlplane.ledger.event.Event.RoleSet;
 import dev.weft.controlplane.ledger.event.Event.Stated;
@@ -417,7 +418,14 @@ final class Walk {
                 : Long.valueOf(Math.max(1, heir.ledger.feeds().heldSequence(lost) - random.nextInt(12)));
         attempt(heir, () -> {
             TrustChange change = new TrustChange.Recover(world.phrase, List.of(new Governance.Loss(lost, cut, null)));
-            decide(heir, change, new Deeds.Ousting(lost, cut != null, true));
+            Plan plan = heir.plan(change);
+            if (plan.events().stream().anyMatch(Event.AccessRules.class::isInstance)) {
+                // The heir signs the rules that it knows again, without the changes that the recovery voids.
+                deeds.excuse(deed -> deed.wish instanceof Deeds.Ruling ruling
+                        && ruling.rules().text().startsWith("# network")
+                        && deeds.of(heir.id).possible().get(deed.number));
+            }
+            decide(heir, change, plan, new Deeds.Ousting(lost, cut != null, true));
             deeds.add(heir.id, new Deeds.Setting(heir.id, Role.OWNER, true), List.of());
         });
     }

@@ -68,8 +68,8 @@ public final class Planner {
 
     private List<? extends Event> decide(TrustChange change) {
         if (change instanceof TrustChange.Revoke revocation) {
-            List<Event> events = revoke(revocation);
-            return joined(BanPlan.onPlace(ledger, known(revocation.member()), wallMillis), events);
+            // A machine that is put out is sent only the revocation, and cannot store one that follows a gap.
+            return joined(revoke(revocation), BanPlan.onPlace(ledger, known(revocation.member()), wallMillis));
         } else if (change instanceof TrustChange.BanTag ban) {
             return BanPlan.onTag(ledger, ban.tag(), wallMillis);
         } else if (change instanceof TrustChange.Retire retire) {
