@@ -1,5 +1,7 @@
 package dev.weft.agent.reconcile;
 
+import dev.weft.agent.reconcile.desired.Inputs;
+import dev.weft.agent.routing.Topology;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
@@ -7,6 +9,7 @@ import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.OfferedRoute;
 import dev.weft.controlplane.routing.Resident;
 import dev.weft.controlplane.rules.MemberNames;
@@ -23,12 +26,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the {@link Resident residents} of the networks that this machine offers. Neither half of the evidence is enough:
+ * Finds the {@link Resident residents} of the networks that this machine offers. Half of the evidence is not enough:
  * a laptop in a café announces an address of the same range, and a gateway that translates a member's packets lends
  * them its own. Silence ends nothing, so that no address opens because its member is offline.
  */
 final class ResidentWatch {
-    /** Each peer as it was when last heard from. Every machine notes it, so that a new route is closed from the start. */
+    /** Each peer as it was when last heard from. Every machine notes it, so that a new route begins closed. */
     private final Map<PublicKey32, PeerState> lastHeard = new HashMap<>();
 
     /** The peers at a moment since which the agent has pointed none elsewhere; empty if there is no such reading. */
@@ -37,7 +40,7 @@ final class ResidentWatch {
     private Set<Resident> known = Set.of();
 
     /**
-     * Takes the peers at the start of a pass. An endpoint may be one that the agent merely tries, but WireGuard replaces
+     * Takes the peers at the start of a pass. An endpoint may be one that the agent only tries, but WireGuard replaces
      * it with the source of each authentic packet.
      */
     void begin(Map<PublicKey32, PeerState> peers) {
@@ -95,6 +98,30 @@ final class ResidentWatch {
         former.stream().filter(resident -> !taken.contains(resident.address())).forEach(residents::add);
         residents.removeIf(resident -> lans.stream().noneMatch(lan -> lan.contains(resident.address())));
         return residents;
+    }
+
+    /**
+     * The endpoints in this machine's routed networks that members announce, and at which it has not found them. A
+     * trial in vain stalls a tunnel, so members that no rules restrict are left out.
+     */
+    static Map<PublicKey32, List<Endpoint>> unproven(Inputs inputs) {
+        Topology topology = inputs.topology();
+        List<Offer> routes = topology.ownRoutes();
+        Map<PublicKey32, List<Endpoint>> unproven = new HashMap<>();
+        for (Member member : routes.isEmpty() ? List.<Member>of() : inputs.snapshot().view().members()) {
+            List<Endpoint> claimed = member.endpoints().stream()
+                    .filter(endpoint ->
+                            routes.stream().anyMatch(route -> route.lan().contains(endpoint.address())))
+                    .filter(endpoint ->
+                            !topology.residents().contains(new Resident(member.id(), IpPrefix.host(endpoint.address()))))
+                    .toList();
+            if (!claimed.isEmpty()
+                    && MemberNames.isCurrent(member)
+                    && !inputs.rules().rulebook().into(member.id()).isFree()) {
+                unproven.put(member.wireguardKey(), claimed);
+            }
+        }
+        return unproven;
     }
 
     /** A member that claims another's key has no peer, and must not pass for that one. */
