@@ -313,6 +313,7 @@ public final class ReconcilePass {
             result = converge(snapshot, round(snapshot, result.actual(), false));
         }
         if (result.mesh().failure().isEmpty()) {
+            tunnels.doubt(ResidentWatch.unproven(result.desired().routing().inputs()));
             tunnels.end(view, result.desired().mesh(), before, result.mesh(), result.isInPlace(Feature.MESH));
         }
         if (result.isInPlace(Feature.MESH)) {

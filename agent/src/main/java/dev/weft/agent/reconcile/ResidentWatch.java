@@ -1,5 +1,7 @@
 package dev.weft.agent.reconcile;
 
+import dev.weft.agent.reconcile.desired.Inputs;
+import dev.weft.agent.routing.Topology;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
@@ -7,6 +9,7 @@ import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.OfferedRoute;
 import dev.weft.controlplane.routing.Resident;
 import dev.weft.controlplane.rules.MemberNames;
@@ -95,6 +98,30 @@ final class ResidentWatch {
         former.stream().filter(resident -> !taken.contains(resident.address())).forEach(residents::add);
         residents.removeIf(resident -> lans.stream().noneMatch(lan -> lan.contains(resident.address())));
         return residents;
+    }
+
+    /**
+     * The endpoints in this machine's routed networks that members announce, and at which it has not found them. A
+     * trial in vain stalls a tunnel, so members that no rules restrict are left out.
+     */
+    static Map<PublicKey32, List<Endpoint>> unproven(Inputs inputs) {
+        Topology topology = inputs.topology();
+        List<Offer> routes = topology.ownRoutes();
+        Map<PublicKey32, List<Endpoint>> unproven = new HashMap<>();
+        for (Member member : routes.isEmpty() ? List.<Member>of() : inputs.snapshot().view().members()) {
+            List<Endpoint> claimed = member.endpoints().stream()
+                    .filter(endpoint ->
+                            routes.stream().anyMatch(route -> route.lan().contains(endpoint.address())))
+                    .filter(endpoint ->
+                            !topology.residents().contains(new Resident(member.id(), IpPrefix.host(endpoint.address()))))
+                    .toList();
+            if (!claimed.isEmpty()
+                    && MemberNames.isCurrent(member)
+                    && !inputs.rules().rulebook().into(member.id()).isFree()) {
+                unproven.put(member.wireguardKey(), claimed);
+            }
+        }
+        return unproven;
     }
 
     /** A member that claims another's key has no peer, and must not pass for that one. */
