@@ -14,12 +14,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weft.controlplane.LongForm;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.lab.process.Launcher;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -37,16 +35,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Owners, replacements, guests, routes and names, used together: no command undoes another's decision, or claims more
- * than is known. The tests share one {@link Office}, and each begins with three members and no decisions.
+ * Owners, replacements, guests and routes, used together: the packets show that no command undoes another's decision.
+ * The tests share one {@link Office}, and each begins with three members and no decisions.
  */
 @Tag("lab")
 @Timeout(180)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @SuppressWarnings("NullAway.Init") // JUnit fills the fields before it runs a test
 class DecisionsLabTest {
-    private static final String HOST_KEY = "AAAAC3NzaC1lZDI1NTE5AAAAIAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8g";
-
     @TempDir
     private static Path scratch;
 
@@ -68,7 +64,6 @@ class DecisionsLabTest {
 
     @BeforeEach
     void undoAllDecisions() {
-        network.heal();
         network.powerOff(SPARE);
         MEMBERS.stream().filter(node -> !network.runs(node)).forEach(network::start);
         for (JsonNode member : office.list(OWNER, "members")) {
@@ -84,9 +79,6 @@ class DecisionsLabTest {
             }
         }
         office.routing.removeGuests();
-        office.list(OWNER, "names")
-                .forEach(name -> network.agent(OWNER)
-                        .delete("/v1/names/" + name.path("name").asText(), JsonNode.class));
         office.post(OWNER, "/v1/rules", Map.of("text", ""));
         MEMBERS.forEach(node -> office.post(node, "/v1/exit", Map.of()));
         office.settle();
@@ -130,7 +122,7 @@ class DecisionsLabTest {
     }
 
     @Test
-    @Order(1)
+    @Order(2)
     void revokingATagShutsOutAPersonsMachinePhoneAndInvites() {
         office.applyRules(OWNER, "tag bob =", "allow tag:bob to node3", "allow node2 to node3");
         office.joinSpare(office.type(OWNER, "weft invite --tag bob --admin --uses 2"), "bobs-laptop");
@@ -167,7 +159,7 @@ class DecisionsLabTest {
     }
 
     @Test
-    @Order(2)
+    @Order(3)
     void replacementKeepsItsRestrictionsWhenItsInviterIsDemoted() throws IOException {
         office.applyRules(OWNER, "tag kiosks =", "deny tag:kiosks to node3 port 7002");
         office.joinSpare(office.type(OWNER, "weft invite --tag kiosks"), "kiosk");
@@ -192,7 +184,7 @@ class DecisionsLabTest {
     }
 
     @Test
-    @Order(3)
+    @Order(4)
     void allowingOnePublicAddressClosesTheRestOfTheExit() {
         office.routing.offer(ROUTER, Offer.EXIT_KEY, true);
         for (int user : List.of(OWNER, SERVER)) {
@@ -218,97 +210,7 @@ class DecisionsLabTest {
     }
 
     @Test
-    @Order(4)
-    void mistypedTagIsRefusedForAGuestAsForAnInvite() {
-        office.applyRules(OWNER, "tag visitors =", "deny tag:visitors to node3");
-
-        assertThat(office.refused(OWNER, "weft guest add tablet --via node2 --tag visitor --output /run/tablet.conf"))
-                .contains("no tag 'visitor'", "visitors")
-                .isEqualTo(office.refused(OWNER, "weft invite --tag visitor"));
-        assertThat(office.list(OWNER, "guests")).isEmpty();
-    }
-
-    @Test
     @Order(5)
-    void removingTheLastGuestWithATagRestrictsNobodyElse() {
-        office.connectDevice("weft guest add anna --via node2 --tag visitors", ROUTER);
-        office.applyRules(OWNER, "deny tag:visitors to node3");
-        office.awaitReach(DEVICE, office.address(OWNER));
-        office.awaitClosed(DEVICE, office.address(SERVER));
-
-        office.type(OWNER, "weft guest remove anna");
-        office.settle();
-
-        assertThat(network.reachable(OWNER, List.of(SERVER)))
-                .as("the ports of node3 that the owner reaches")
-                .hasSize(4);
-    }
-
-    @Test
-    @Order(6)
-    void givenNameBeatsTheNameThatAMemberChooses() throws IOException {
-        office.routing.offer(ROUTER, LAN, true);
-        office.type(OWNER, "weft name add nas " + NAS);
-        Path hostKey = Files.writeString(scratch.resolve("host-key.pub"), "ssh-ed25519 " + HOST_KEY + "\n");
-        office.enrolSpare(office.type(OWNER, "weft invite"), "name = \"nas\"", "sshHostKey = \"" + hostKey + "\"");
-        network.start(SPARE);
-        String knownHosts = "cat /etc/ssh/weft_known_hosts || true";
-        network.await(
-                OWNER,
-                "its address and its host key are known",
-                () -> office.sites.sh(OWNER, knownHosts).contains(HOST_KEY)
-                        && office.sites.sh(OWNER, "cat /etc/hosts").contains(office.address(SPARE) + " "));
-
-        assertSoftly(all -> {
-            all.assertThat(office.sites.sh(OWNER, "getent -s files ahostsv4 nas.weft"))
-                    .startsWith(NAS + " ");
-            all.assertThat(office.sites.sh(OWNER, knownHosts)).doesNotContain("nas.weft");
-            all.assertThat(office.attempt(OWNER, "weft status").output()).contains("calls itself 'nas'");
-        });
-    }
-
-    @Test
-    @Order(7)
-    void guestCannotTakeAGivenName() {
-        office.routing.offer(ROUTER, LAN, true);
-        office.type(OWNER, "weft name add nas " + NAS);
-
-        assertThat(office.refused(OWNER, "weft guest add nas --via node2 --output /run/nas.conf"))
-                .contains("weft name remove nas");
-    }
-
-    @Test
-    @Order(8)
-    void promotionGivesNoForceToWhatWasSignedWithoutTheRight() {
-        office.applyRules(OWNER, "deny node2 to node1");
-        office.type(OWNER, "weft role set node3 owner");
-        office.settle();
-        // node3 does not hear of its demotion, and goes on deciding. The commands would only wait for confirmations.
-        network.isolate(SERVER);
-        office.post(OWNER, "/v1/roles", Map.of("node", "node3", "role", "member"));
-        office.post(SERVER, "/v1/rules", Map.of("text", ""));
-        office.post(SERVER, "/v1/invites", Map.of());
-        network.heal();
-        office.settle();
-        office.awaitClosed(ROUTER, office.address(OWNER));
-
-        office.type(OWNER, "weft role set node3 owner");
-        awaitRole(SERVER, "owner");
-
-        office.awaitReach(SERVER, office.address(OWNER));
-        assertSoftly(all -> {
-            all.assertThat(office.reaches(ROUTER, office.address(OWNER)))
-                    .as("node2 reaches node1")
-                    .isFalse();
-            all.assertThat(office.list(OWNER, "invites"))
-                    .filteredOn(invite -> invite.path("issuerName").asText().equals("node3"))
-                    .extracting(invite -> invite.path("state").asText())
-                    .containsExactly("withdrawn");
-        });
-    }
-
-    @Test
-    @Order(9)
     @LongForm
     void successorInheritsRoutesAndTheUsersOfItsExit() {
         office.joinSpare(office.type(OWNER, "weft invite"), "node4");
@@ -327,7 +229,7 @@ class DecisionsLabTest {
     }
 
     @Test
-    @Order(10)
+    @Order(6)
     @LongForm
     void guestOfAReplacedGatewayIsRenewedUnderItsNameAndAddress() {
         office.joinSpare(office.type(OWNER, "weft invite"), "gate");
@@ -363,16 +265,7 @@ class DecisionsLabTest {
     }
 
     @Test
-    @Order(11)
-    void ephemeralMemberIsNoGateway() {
-        office.joinSpare(office.type(OWNER, "weft invite --ephemeral 10m"), "runner");
-
-        assertThat(office.refused(OWNER, "weft guest add phone --via runner --output /run/phone.conf"))
-                .contains("runner is ephemeral");
-    }
-
-    @Test
-    @Order(12)
+    @Order(7)
     void removalOfAGuestNamesTheGatewayThatHasNotConfirmed() {
         office.routing.offer(ROUTER, LAN, true);
         office.connectDevice("weft guest add phone --via node2", ROUTER);
@@ -388,22 +281,7 @@ class DecisionsLabTest {
     }
 
     @Test
-    @Order(13)
-    void dataOfThePageNameTheMachineThatMissedTheRules() {
-        network.powerOff(SERVER);
-
-        assertThat(office.applyRules(OWNER, "allow node1 to node3")).contains("waiting for: node3");
-
-        Eventually.holds(() -> assertThat(office.get(OWNER, "/v1/rules").path("unconfirmed"))
-                .extracting(JsonNode::asText)
-                .containsExactly(network.identity(SERVER).id()));
-        network.start(SERVER);
-        Eventually.holds(() ->
-                assertThat(office.get(OWNER, "/v1/rules").path("unconfirmed")).isEmpty());
-    }
-
-    @Test
-    @Order(14)
+    @Order(8)
     @LongForm
     void explainKnowsWhatAGuestCannotReach() {
         office.routing.offer(ROUTER, Offer.EXIT_KEY, true);
@@ -428,7 +306,7 @@ class DecisionsLabTest {
     }
 
     @Test
-    @Order(15)
+    @Order(9)
     @LongForm
     void explainAgreesWithThePacketsOnARoutersOwnAddress() {
         String own = "192.168.1." + ROUTER;
@@ -446,51 +324,5 @@ class DecisionsLabTest {
                             .output())
                     .contains("node3 may not reach");
         });
-    }
-
-    @Test
-    @Order(16)
-    @LongForm
-    void listOfInvitesShowsTheirTerms() throws IOException {
-        office.applyRules(OWNER, "tag ci =");
-        for (String terms : List.of("--owner", "--admin", "--tag ci --ephemeral 10m")) {
-            office.type(OWNER, "weft invite " + terms);
-        }
-
-        String table = office.type(OWNER, "weft invite list");
-        JsonNode invites = new ObjectMapper()
-                .readTree(office.sites.sh(OWNER, "weft invite list --json"))
-                .path("invites");
-
-        assertSoftly(all -> {
-            all.assertThat(table)
-                    .containsPattern("open +0 of 1 +owner")
-                    .containsPattern("open +0 of 1 +admin")
-                    .containsPattern("open +0 of 1 +member, tag:ci, ephemeral 10m");
-            all.assertThat(invites)
-                    .filteredOn(invite -> invite.path("state").asText().equals("open"))
-                    .extracting(invite -> invite.path("role").asText() + " " + invite.path("tags") + " "
-                            + invite.path("ephemeralSeconds").asLong())
-                    .contains("owner [] 0", "admin [] 0", "member [\"ci\"] 600");
-        });
-    }
-
-    @Test
-    @Order(17)
-    @LongForm
-    void leavingMemberNamesThoseThatDoNotKnow() {
-        office.joinSpare(office.type(OWNER, "weft invite"), "leaver");
-        network.stop(SERVER);
-
-        assertThat(office.type(SPARE, "weft leave")).contains("Left network", "Known on 2 of 3", "waiting for: node3");
-    }
-
-    /** The last test, because the network has no owner if it fails. */
-    @Test
-    @Order(18)
-    void ownerDoesNotLeaveWithoutATerminalOrYes() {
-        assertThat(office.refused(OWNER, "weft leave")).contains("owner -> none", "needs --yes");
-
-        assertThat(network.status(OWNER).node().standing()).isEqualTo("member");
     }
 }

@@ -3,6 +3,7 @@ package dev.weft.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.EarlierVersion;
+import dev.weft.controlplane.LongForm;
 import dev.weft.controlplane.coordinator.service.CoordinatorService;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.nodeplane.Enrolment;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @WithLab(nodes = 4, start = TestLab.Start.HOSTS)
 @Timeout(240)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@LongForm
 class MixedTrustLabTest {
     private static final int FOUNDER = 1;
     private static final int BYSTANDER = 2;

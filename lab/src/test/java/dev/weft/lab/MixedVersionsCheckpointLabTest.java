@@ -13,11 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** The founder runs today's version and issues invites without end; node2, which enforces a rule, runs version 0.4. */
+/** The founder runs today's version and issues invites without end; node2, which enforces a rule, an earlier one. */
 @Tag("lab")
 @Timeout(600)
 class MixedVersionsCheckpointLabTest {
@@ -39,11 +40,17 @@ class MixedVersionsCheckpointLabTest {
 
     private static final List<Integer> ALL = List.of(1, 2, 3);
 
-    @Test
-    void noDeniedPingIsAnsweredWhileCheckpointsAreWritten(@TempDir Path scratch) throws IOException {
+    static List<String> versions() {
+        return EarlierVersion.since("0.4");
+    }
+
+    @ParameterizedTest
+    @MethodSource("versions")
+    void noDeniedPingIsAnsweredWhileCheckpointsAreWritten(String version, @TempDir Path scratch) throws IOException {
+        Launcher earlier = new Launcher(EarlierVersion.weft(version));
         try (LivingNetwork network = new LivingNetwork("checkpoints", 3, scratch)) {
             network.install(3, 1, false);
-            network.runFromNowOn(new Launcher(EarlierVersion.weft("0.4")));
+            network.runFromNowOn(earlier);
             network.install(2, 1, false);
             network.runFromNowOn(Launcher.find());
             network.await(3, "node2 answers", () -> network.mesh.pings(3, 2));

@@ -10,6 +10,7 @@ import static dev.weft.lab.Office.SPARE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.EarlierVersion;
+import dev.weft.controlplane.LongForm;
 import dev.weft.lab.process.Launcher;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** An {@link Office} whose node3 runs version 0.3: it agrees with the others, or the commands name it. */
 @Tag("lab")
 @Timeout(300)
+@LongForm
 class MixedVersionsDecisionsLabTest {
     private static final String UPGRADE = "upgrade Weft on node3";
 

@@ -12,38 +12,50 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Agents and chats of version 0.1 and of today in one network: node2 keeps version 0.1, node1 is upgraded, node3 never
- * had it. {@code ./run test --all} builds version 0.1 from the history of this repository.
+ * Agents and chats of an earlier version and of today in one network: node2 keeps the earlier version, node1 is
+ * upgraded, node3 never had it.
  */
-@WithLab(nodes = 3, start = TestLab.Start.HOSTS)
-@Timeout(240)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("lab")
+@Timeout(480)
+@SuppressWarnings("NullAway.Init") // the fields are filled once the lab is there
 class MixedVersionsLabTest {
     private static final String MOUNTED_PROGRAM = "/run/weft-chat-program";
     private static final List<Integer> ALL = List.of(1, 2, 3);
     private static final int MISSED = 30;
 
     @TempDir
-    private static Path scratch;
+    private Path scratch;
 
-    @FromLab
-    private static Lab today;
+    private Lab today;
+    private Lab before;
+    private ChatPosts posts;
 
-    private static Lab before;
-    private static ChatPosts posts;
+    static List<String> versions() {
+        return List.of("0.1", EarlierVersion.PREVIOUS);
+    }
 
-    @BeforeAll
-    static void up() {
-        before = new Lab(today.folder(), new Launcher(EarlierVersion.weft("0.1")));
+    @ParameterizedTest
+    @MethodSource("versions")
+    void chatsSurviveTheUpgradeTalkAndCatchUp(String version) throws IOException {
+        Launcher earlier = new Launcher(EarlierVersion.weft(version));
+        try (TestLab network = new TestLab("mixed", ALL.size(), TestLab.Start.HOSTS)) {
+            today = network.lab;
+            before = new Lab(today.folder(), earlier);
+            startEarlierVersion();
+            storedDataOpensIntact();
+            bothVersionsTalkWithEachOther();
+            eachVersionCatchesUpFromTheOther();
+        }
+    }
+
+    private void startEarlierVersion() {
         posts = new ChatPosts(today);
         run(before, 1, "weft", "init", "--network", "lab");
         before.start(List.of(1));
@@ -54,12 +66,12 @@ class MixedVersionsLabTest {
         awaitStore(2);
     }
 
-    private static void awaitStore(int node) {
+    private void awaitStore(int node) {
         LabWait.await(
                 today, node, "the chat has a store", () -> !posts.status(node).isMissingNode());
     }
 
-    private static String token() {
+    private String token() {
         return run(before, 1, "weft", "invite").strip();
     }
 
@@ -70,7 +82,7 @@ class MixedVersionsLabTest {
     }
 
     /** Everybody writes to all and to each other; absent nodes get it later. */
-    private static void talk(ChatJudge judge, List<Integer> nodes, List<Integer> readers, String mark) {
+    private void talk(ChatJudge judge, List<Integer> nodes, List<Integer> readers, String mark) {
         for (int from : nodes) {
             List<ChatPosts.Text> texts = IntStream.range(0, MISSED)
                     .mapToObj(i -> {
@@ -89,11 +101,9 @@ class MixedVersionsLabTest {
         judge.judge(true);
     }
 
-    @Test
-    @Order(1)
-    void dataStoredByVersion01OpensIntact() throws IOException {
+    private void storedDataOpensIntact() throws IOException {
         ChatJudge judge = new ChatJudge(List.of(1, 2), posts, scratch);
-        talk(judge, List.of(1, 2), List.of(1, 2), "all of version 0.1");
+        talk(judge, List.of(1, 2), List.of(1, 2), "all of the earlier version");
         settle(judge);
         JsonNode stored = posts.get(1, "/v1/conversation?limit=200").path("items");
         assertThat(stored).hasSizeGreaterThanOrEqualTo(2 * MISSED);
@@ -123,9 +133,7 @@ class MixedVersionsLabTest {
         }
     }
 
-    @Test
-    @Order(2)
-    void bothVersionsTalkWithEachOther() throws IOException {
+    private void bothVersionsTalkWithEachOther() throws IOException {
         Enrolment.join(today.folder().node("node3").state(), token());
         today.start(List.of(3));
         today.startChats(List.of(3));
@@ -137,12 +145,10 @@ class MixedVersionsLabTest {
     }
 
     /** Also from somebody of the other version, while the author is away. */
-    @Test
-    @Order(3)
-    void eachVersionCatchesUpFromTheOther() throws IOException {
+    private void eachVersionCatchesUpFromTheOther() throws IOException {
         ChatJudge judge = new ChatJudge(ALL, posts, scratch);
         before.endChats(List.of(2), true);
-        talk(judge, List.of(1, 3), ALL, "while version 0.1 was away");
+        talk(judge, List.of(1, 3), ALL, "while the earlier version was away");
         today.endChats(List.of(3), true);
         before.start(List.of(2));
         LabWait.await(

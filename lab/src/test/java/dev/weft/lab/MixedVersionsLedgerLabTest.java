@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.controlplane.EarlierVersion;
+import dev.weft.controlplane.LongForm;
 import dev.weft.lab.process.Launcher;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Each released version decides all that it can. Today's then reads that ledger, and finds the same in force. Version
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("lab")
 @Timeout(300)
+@LongForm
 class MixedVersionsLedgerLabTest {
     private static final Map<String, List<String>> COMPARED = Map.of(
             "members", List.of("id", "name", "admin", "role", "meshIp4", "meshIp6"),
@@ -29,13 +31,18 @@ class MixedVersionsLedgerLabTest {
             "names", List.of("name", "addresses"),
             "routes", List.of("range", "approvedBy"));
 
+    static List<String> versions() {
+        return EarlierVersion.since("0.2");
+    }
+
     @ParameterizedTest
-    @ValueSource(ints = {2, 3, 4})
-    void storedLedgerKeepsItsMeaning(int minor, @TempDir Path scratch) {
+    @MethodSource("versions")
+    void storedLedgerKeepsItsMeaning(String version, @TempDir Path scratch) {
+        boolean hasOwners = !version.equals("0.2");
         try (LivingNetwork network =
-                new LivingNetwork("ledgers", 4, scratch, new Launcher(EarlierVersion.weft("0." + minor)))) {
-            decide(network, minor);
-            List<String> lists = minor >= 3 ? List.copyOf(COMPARED.keySet()) : List.of("members", "rules");
+                new LivingNetwork("ledgers", 4, scratch, new Launcher(EarlierVersion.weft(version)))) {
+            decide(network, hasOwners);
+            List<String> lists = hasOwners ? List.copyOf(COMPARED.keySet()) : List.of("members", "rules");
             Map<String, JsonNode> before = read(network, lists);
             List.of(1, 2, 3, 4).forEach(network::powerOff);
 
@@ -68,14 +75,14 @@ class MixedVersionsLedgerLabTest {
         return member.path("status").asText().equals("revoked");
     }
 
-    private static void decide(LivingNetwork network, int minor) {
+    private static void decide(LivingNetwork network, boolean hasOwners) {
         network.install(2, 1, true);
         network.install(3, 2, false);
         network.install(4, 2, false);
         network.weft(2, "revoke", "node4", "--yes");
         network.weft(1, "rules", "apply", network.file("deny node3 to node1"));
         network.weft(1, "rules", "apply", network.file("deny node3 to node2 port 7001"));
-        if (minor >= 3) {
+        if (hasOwners) {
             network.weft(1, "role", "set", "node2", "owner");
             network.weft(1, "role", "set", "node3", "admin");
             network.weft(1, "role", "set", "node3", "member");

@@ -15,19 +15,30 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The owners node1 and node2 decide while they cannot hear each other. The phone's gateway, node3, runs version 0.4.
+ * The owners node1 and node2 decide while they cannot hear each other. The phone's gateway, node3, runs an earlier
+ * version.
  */
 @Tag("lab")
 @Timeout(300)
 class MixedVersionsOwnersApartLabTest {
-    /** @param oldOwner the owner that runs version 0.4 too; 0 for neither */
+    static List<Arguments> mixtures() {
+        return List.of(
+                Arguments.of(EarlierVersion.PREVIOUS, OWNER),
+                Arguments.of("0.4", 0),
+                Arguments.of("0.4", OWNER),
+                Arguments.of("0.4", ROUTER));
+    }
+
+    /** @param oldOwner the owner that runs that version too; 0 for neither */
     @ParameterizedTest
-    @ValueSource(ints = {0, OWNER, ROUTER})
-    void aRemovedPhoneAndADemotedAdminStayThatWayAfterTheHeal(int oldOwner, @TempDir Path scratch) throws IOException {
-        Launcher old = new Launcher(EarlierVersion.weft("0.4"));
+    @MethodSource("mixtures")
+    void aRemovedPhoneAndADemotedAdminStayThatWayAfterTheHeal(String version, int oldOwner, @TempDir Path scratch)
+            throws IOException {
+        Launcher old = new Launcher(EarlierVersion.weft(version));
         try (Office office = new Office("apart", scratch, old)) {
             if (oldOwner != 0) {
                 office.network.stop(oldOwner);

@@ -3,6 +3,7 @@ package dev.weft.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.EarlierVersion;
+import dev.weft.controlplane.LongForm;
 import dev.weft.lab.process.Launcher;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Access rules between agents of version 0.2 and of today: the founder, node1, is upgraded, and node2 is not. */
 @Tag("lab")
 @Timeout(240)
+@LongForm
 class MixedVersionsRulesLabTest {
 
     @Test

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Machines of an earlier version are upgraded in every role. node1 is a relay, a router and an exit. node2 is a
@@ -41,8 +41,12 @@ class MixedVersionsUpgradeLabTest {
 
     private record Traffic(String role, int from, String address) {}
 
+    static List<String> versions() {
+        return EarlierVersion.since("0.3");
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"0.3", "0.4"})
+    @MethodSource("versions")
     void upgradeLosesNoPingAndLeavesNothingBehind(String version, @TempDir Path scratch) throws IOException {
         try (LivingNetwork network =
                         new LivingNetwork("upgrade", PHONE, scratch, new Launcher(EarlierVersion.weft(version)));

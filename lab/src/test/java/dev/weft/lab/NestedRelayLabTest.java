@@ -6,6 +6,7 @@ import static dev.weft.lab.NatLab.OPEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.EarlierVersion;
+import dev.weft.controlplane.LongForm;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -39,6 +40,7 @@ class NestedRelayLabTest {
     }
 
     @Test
+    @LongForm
     void version02PeerIsRelayedReadably() throws IOException {
         connectWithVersion02On(BEHIND_B);
 
@@ -53,6 +55,7 @@ class NestedRelayLabTest {
     }
 
     @Test
+    @LongForm
     void aRelayOfVersion02RelaysReadably() throws IOException {
         connectWithVersion02On(OPEN);
 
@@ -65,6 +68,7 @@ class NestedRelayLabTest {
     }
 
     @Test
+    @LongForm
     void aRelayThatCouldReadIsRefusedWhereTheSettingsSaySo() {
         useVersion02On(OPEN);
         nat.found(RELAY);

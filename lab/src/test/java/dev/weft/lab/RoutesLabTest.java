@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weft.controlplane.EarlierVersion;
+import dev.weft.controlplane.LongForm;
 import dev.weft.lab.process.Launcher;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -98,6 +99,7 @@ class RoutesLabTest {
     }
 
     @Test
+    @LongForm
     void version02AgentWorksAsBeforeAndIsReported() {
         try (LivingNetwork network = new LivingNetwork("oldroutes", 2, scratch);
                 Sites sites = new Sites(network)) {

@@ -47,6 +47,7 @@ public final class FakeAgentNode implements AgentNode {
     public final AtomicInteger statusRequests = new AtomicInteger();
 
     public volatile boolean down;
+    public volatile RulesControl rules = new FakeRules();
     public volatile List<Service> services = List.of();
     public volatile List<String> failures = List.of();
     public volatile Map<PublicKey32, TunnelJson> tunnels =
@@ -112,7 +113,7 @@ public final class FakeAgentNode implements AgentNode {
 
     @Override
     public RulesControl rules() {
-        return new FakeRules();
+        return rules;
     }
 
     @Override

@@ -147,7 +147,7 @@ public final class FakeControlPlane implements ControlPlane {
             return change instanceof TrustChange.SignRules rules
                     ? rules.onlyOwn()
                             ? signOwnRules(rules.text(), 0)
-                            : decide(followed -> followed.signRules(rules.text()))
+                            : decide(followed -> followed.sign(number, rules))
                     : change instanceof TrustChange.State<?> fact
                             ? state(fact)
                             : decide(followed -> followed.sign(change));

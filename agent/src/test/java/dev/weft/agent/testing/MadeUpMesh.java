@@ -197,6 +197,11 @@ public final class MadeUpMesh {
         return issued.name();
     }
 
+    /** Any member issues an invite, whether or not it has the right; returns its name. */
+    public String inviteBy(int node) {
+        return issue(node, PrivateKey32.random(random), false, JoinTerms.NONE).name();
+    }
+
     private Invite issue(int node, PrivateKey32 key, boolean admin, JoinTerms terms) {
         Invite issued = Invite.sign(
                         CRYPTO,
@@ -299,18 +304,29 @@ public final class MadeUpMesh {
         planner().plan(change).events().forEach(feed(1)::write);
     }
 
+    /** The same for any member. */
+    public void sign(int node, TrustChange change) {
+        new Planner(ledgerOf(node), CRYPTO, now.toEpochMilli())
+                .plan(change)
+                .events()
+                .forEach(feed(node)::write);
+    }
+
     public void setRole(NodeId member, Role role) {
         sign(new TrustChange.SetRole(member, role));
     }
 
     /** What would follow if that member made these changes. */
     public Governance.Preview preview(int node, List<TrustChange> changes) {
-        Ledger its = Replay.ofHeld(
+        return new Rehearsal(ledgerOf(node), CRYPTO, now.toEpochMilli()).of(changes);
+    }
+
+    private Ledger ledgerOf(int node) {
+        return Replay.ofHeld(
                 ledger.network(),
                 NonVerifyingCrypto.CRYPTO,
                 id(node),
                 ledger.feeds().held());
-        return new Rehearsal(its, CRYPTO, now.toEpochMilli()).of(changes);
     }
 
     public NodeId id(int node) {

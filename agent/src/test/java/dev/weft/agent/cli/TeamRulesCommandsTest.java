@@ -1,0 +1,283 @@
+package dev.weft.agent.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weft.agent.finding.Health;
+import dev.weft.agent.http.AgentServer;
+import dev.weft.agent.kernel.InterfaceConfig;
+import dev.weft.agent.os.Clock;
+import dev.weft.agent.reconcile.Reconciler;
+import dev.weft.agent.reconcile.Worlds;
+import dev.weft.agent.rules.SignedRulesControl;
+import dev.weft.agent.testing.FakeAgentNode;
+import dev.weft.agent.testing.FakeKernel;
+import dev.weft.agent.testing.MadeUpMesh;
+import dev.weft.agent.testing.Samples;
+import dev.weft.controlplane.FeatureLevel;
+import dev.weft.controlplane.Role;
+import dev.weft.controlplane.SignedRules;
+import dev.weft.controlplane.TrustChange;
+import dev.weft.controlplane.identity.JoinTerms;
+import dev.weft.controlplane.routing.Gateway;
+import dev.weft.controlplane.rules.MemberNames;
+import dev.weft.controlplane.rules.Rulebook;
+import dev.weft.controlplane.rules.SignedText;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Two owners, node1 and node2, change the rules from scripts. The ledger and the agent's side of the rules are real. */
+class TeamRulesCommandsTest {
+    private static final String RULES = """
+        tag staff = node1, node2
+        tag quarantine =
+        allow tag:staff to node3
+        deny tag:quarantine to all
+        """;
+    private static final String UNRELATED = "deny node3 to node1 port 9\n";
+    private static final String LAN = "192.168.1.0/24";
+
+    private final FakeAgentNode agent = new FakeAgentNode();
+
+    /** The commands and the agent read the machine's clock, by which a trial must not be over yet. */
+    private final MadeUpMesh mesh = new MadeUpMesh("lab", "node1", Instant.now());
+
+    private final int second = mesh.join("node2");
+    private final int third = mesh.join("node3");
+    private final SignedRulesControl control;
+    private final Path folder;
+
+    @AutoClose
+    final AgentServer server;
+
+    TeamRulesCommandsTest(@TempDir Path folder) {
+        this.folder = folder;
+        mesh.run(FeatureLevel.CURRENT, 1, second, third);
+        mesh.setRole(mesh.id(second), Role.OWNER);
+        mesh.applyRules(RULES);
+        Health health = new Health();
+        Reconciler reconciler = new Reconciler(
+                new FakeKernel().machine(),
+                Worlds.settings(new InterfaceConfig(
+                        "wg0", 51_820, folder.resolve("key"), 1_420, mesh.wireguardKey(1), 25, false)),
+                health,
+                Clock.system(),
+                Reconciler.DEFAULT_POLL_MILLIS);
+        control = new SignedRulesControl(agent.controlPlane, reconciler, health);
+        agent.rules = control;
+        server = AgentServer.start(agent, folder.resolve("run/weft.sock"));
+    }
+
+    private CommandRun run(int node, String line, String input) {
+        agent.controlPlane.follow(mesh, node);
+        return CommandRun.withInput(input, folder, line.split(" ", -1));
+    }
+
+    private String type(int node, String line) {
+        return type(node, line, "");
+    }
+
+    private String type(int node, String line, String input) {
+        CommandRun run = run(node, line, input);
+        assertThat(run.exitCode()).as("%s: %s", line, run.err()).isZero();
+        return run.out();
+    }
+
+    private String refused(int node, String line, String input) {
+        List<SignedRules> before = mesh.view().rules();
+        CommandRun run = run(node, line, input);
+        assertThat(run.exitCode()).as("%s: %s", line, run.out()).isNotZero();
+        assertThat(mesh.view().rules()).isEqualTo(before);
+        return run.err();
+    }
+
+    private Rulebook rulebook() {
+        agent.controlPlane.follow(mesh);
+        return control.rulebook(agent.controlPlane.snapshot());
+    }
+
+    /** The one text that is in force. */
+    private String rules() {
+        assertThat(rulebook().ruleSets()).hasSize(1);
+        return new MemberNames(mesh.view()).write(rulebook().ruleSets().get(0).file());
+    }
+
+    private boolean reaches(int from, int to) {
+        return !rulebook().into(mesh.id(to)).from(mesh.id(from)).isEmpty();
+    }
+
+    /** The others hear of it when the result is run. */
+    private Runnable signApart(int owner, String typed) {
+        return mesh.signApart(
+                owner, SignedText.write(rulebook().parse(typed, mesh.id(1), mesh.view()), mesh.view()), 0);
+    }
+
+    @Test
+    void anotherOwnersEditDoesNotKeepATrial() {
+        type(1, "rules apply --trial 5m -", RULES + "deny node2 to node3");
+        assertThat(reaches(second, third)).isFalse();
+        String saved = type(second, "rules") + UNRELATED;
+
+        assertThat(refused(second, "rules apply -", saved)).contains("would make them permanent");
+        type(second, "rules apply --merge -", saved);
+
+        assertThat(rules()).contains(UNRELATED).doesNotContain("deny node2", "#");
+        assertThat(reaches(second, third)).isTrue();
+    }
+
+    @Test
+    void anOldExportLiftsAQuarantineOnlyWithoutAGuardAndWithAWarning() {
+        String version = control(1).state().version();
+        String saved = type(1, "rules") + UNRELATED;
+        type(second, "tag set node2 staff quarantine");
+
+        assertThat(refused(1, "rules apply - --if-version " + version, saved)).contains("not " + version);
+        assertThat(refused(1, "rules apply - --if-nobody-gains", saved)).contains("node2 gains access");
+        assertThat(run(1, "explain node2 --to node3:7001 --exit-code", "").exitCode())
+                .isEqualTo(3);
+
+        CommandRun run = run(1, "rules apply -", saved);
+
+        assertThat(run.err()).contains("drops 'tag quarantine = node2'");
+        assertThat(run.out()).contains("node2 gains access", "Signed");
+        assertThat(reaches(second, third)).isTrue();
+    }
+
+    private SignedRulesControl control(int node) {
+        agent.controlPlane.follow(mesh, node);
+        return control;
+    }
+
+    @Test
+    void tagsThatWereTakenInAPartitionStayTakenAndBreakAnExpectation() {
+        List.of(
+                        signApart(1, RULES.replace(", node2", "") + "expect node1 reaches node3"),
+                        signApart(second, RULES.replace("node1, ", "")))
+                .forEach(Runnable::run);
+        assertThat(control(second).brokenExpectations())
+                .singleElement()
+                .asString()
+                .contains("node1 does not reach node3");
+
+        type(second, "rules apply -", type(second, "rules"));
+
+        assertThat(rules()).startsWith("tag staff =\n").doesNotContain("#");
+        assertThat(reaches(1, third)).isFalse();
+        assertThat(reaches(second, third)).isFalse();
+    }
+
+    @Test
+    void remarksAreNotSignedAndTheJsonAgreesWithItself() throws IOException {
+        List<SignedRules> signed = mesh.view().rules();
+        type(second, "rules apply -", type(second, "rules"));
+        assertThat(mesh.view().rules()).isEqualTo(signed);
+
+        JsonNode answer =
+                new ObjectMapper().readTree(type(second, "rules apply --json -", type(second, "rules") + UNRELATED));
+
+        assertThat(answer.at("/rules/0/text").asText()).contains(UNRELATED).doesNotContain("#");
+        assertThat(answer.at("/enforcement/inForce").asInt()
+                        + answer.path("unconfirmed").size())
+                .isEqualTo(answer.at("/enforcement/machines").asInt());
+        assertThat(answer.at("/changes/0/text").asText()).isEqualTo("node3 loses access to node1 on port 9.");
+    }
+
+    @Test
+    void expectationsGuardEveryKindOfChange() {
+        String expecting = RULES
+                + "tag visitors =\nexpect tag:visitors never reaches node3\nexpect node3 never reaches 192.168.1.20\n";
+        mesh.applyRules(expecting);
+        mesh.state(1, Gateway.TOPIC, Gateway.KEY, new Gateway(Samples.key(21), 51_825, null));
+        String phone = "guest add phone --via node1 --endpoint 198.18.0.1 --tag staff";
+
+        for (String line : List.of(
+                "tag set node2 staff visitors",
+                "invite --tag staff --tag visitors",
+                phone + " --tag visitors --output -",
+                "rules apply -")) {
+            assertThat(refused(1, line, expecting + "allow all to node3"))
+                    .contains("line 6, 'expect tag:visitors never reaches node3'", "--override");
+        }
+        assertThat(refused(second, "route add " + LAN, "")).contains("line 7");
+        assertThat(type(second, "route add --dry-run " + LAN))
+                .contains("node1, node3 to " + LAN + ": no port -> all ports", "holds -> broken");
+        assertThat(type(1, phone + " --dry-run")).contains("phone to node1, node2, node3: no port -> all ports");
+        assertThat(control(1).brokenExpectations()).isEmpty();
+
+        type(1, "tag set node2 staff visitors --override");
+
+        assertThat(control(1).brokenExpectations()).hasSize(1);
+    }
+
+    @Test
+    void aMachineLosesTheTagOfItsInviteAndAnOlderAgentIsNamed() {
+        int laptop = mesh.join("laptop", new JoinTerms(List.of("staff"), 0));
+        mesh.run(FeatureLevel.CURRENT, laptop);
+        mesh.run(FeatureLevel.TEAM_RULES - 1, third);
+        assertThat(reaches(laptop, third)).isTrue();
+
+        CommandRun run = run(1, "tag set laptop", "");
+
+        assertThat(run.err() + run.out()).contains("upgrade Weft on node3");
+        assertThat(reaches(laptop, third)).isFalse();
+    }
+
+    @Test
+    void aReinstalledMachineIsAdoptedAndThenRenamed() {
+        int lost = mesh.join("laptop");
+        mesh.applyRules("allow laptop to node3");
+        mesh.sign(new TrustChange.Revoke(mesh.id(lost)));
+        int laptop = mesh.join("laptop");
+        assertThat(control(1).warnings()).anyMatch(warning -> warning.contains("'weft rules adopt laptop'"));
+        assertThat(reaches(laptop, third)).isFalse();
+
+        type(1, "rules adopt laptop");
+
+        assertThat(control(1).warnings()).noneMatch(warning -> warning.contains("laptop"));
+        assertThat(reaches(laptop, third)).isTrue();
+        mesh.announce(laptop, "attic");
+        CommandRun run = run(1, "rules apply -", "allow laptop to node3");
+        assertThat(run.err() + run.out()).contains("laptop is now called attic", "Signed");
+    }
+
+    @Test
+    void promotionGivesNoForceToWhatWasSignedWithoutTheRight() {
+        Runnable liftsTheRules = signApart(second, "");
+        type(1, "role set node2 member");
+        // node2 has not heard of its demotion, and goes on deciding.
+        liftsTheRules.run();
+        String invite = mesh.inviteBy(second);
+
+        type(1, "role set node2 owner");
+
+        assertThat(mesh.view().owners().bySeniority()).contains(mesh.id(second));
+        assertThat(reaches(mesh.join("stranger"), third)).isFalse();
+        assertThat(type(1, "invite list")).containsPattern(invite + ".* withdrawn");
+    }
+
+    @Test
+    void theCommandsInTheManualOfVersion04StillSucceedInAScript() {
+        for (String line : List.of(
+                "rules check -",
+                "rules apply --trial 5m -",
+                "rules keep",
+                "explain node3 --to node1:9",
+                "rules --author node1",
+                "tag set node2 servers backup",
+                "tag",
+                "tag set node2",
+                "rules apply --trial 5m -",
+                "rules apply -",
+                "rules apply /dev/null")) {
+            type(1, line, RULES + "tag servers =\ntag backup =\n" + UNRELATED);
+        }
+
+        assertThat(type(1, "rules")).contains("No access rules");
+    }
+}
