@@ -65,7 +65,7 @@ find_area() { # path; sets area
         packaging/test/release* | packaging/page/* | packaging/image/* | packaging/tarball/* | tools/release*) area=release ;;
         packaging/* | tools/package.sh | tools/manual.sh | tools/base.sh | tools/machines.sh | tools/vm/image) area=packaging ;;
         tools/vm*) area=vm ;;
-        .ci/* | .github/* | tools/lint* | tools/jdk.sh | tools/fresh* | tools/check.sh) area=other ;;
+        .ci/* | .github/* | tools/lint* | tools/jdk.sh | tools/fresh* | tools/check.sh | tools/test-times) area=other ;;
         *) area=product ;;
     esac
 }

@@ -116,6 +116,13 @@ pack() { # version, seconds
     (cd "$packages/stage" && SOURCE_DATE_EPOCH=$2 dpkg-buildpackage --build=binary --unsigned-changes --no-check-builddeps)
 }
 
+# The manual is written anew whenever a file has changed, and the stage stays where packing or its check failed.
+is_packed() { # version
+    local each
+    [[ ! -d $packages/stage && -f $packages/weft-chat_$1_all.deb ]] || return 1
+    for each in "$jar" "$built_manual/index.html"; do [[ $packages/weft_$1_all.deb -nt $each ]] || return 1; done
+}
+
 package() { # nothing, or --check: says what Debian's own check finds, and whether a second run makes the same bytes
     local version seconds first check=${1:-}
     [[ $# -eq 0 || $* == --check ]] || fail "package knows one option, --check"
@@ -123,7 +130,9 @@ package() { # nothing, or --check: says what Debian's own check finds, and wheth
     quick_starts=false build
     require_manual
     read -r version seconds < <(package_version)
-    step "Packing weft $version" package "see the lines above" pack "$version" "$seconds"
+    if [[ -n $check ]] || ! is_packed "$version"; then
+        step "Packing weft $version" package "see the lines above" pack "$version" "$seconds"
+    fi
     if [[ -n $check ]]; then
         first=$(sha256sum "$packages"/*.deb)
         manual >/dev/null

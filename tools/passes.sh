@@ -2,15 +2,8 @@
 # A pass of ./run test is one run of Surefire over classes that are built already.
 
 reports=target/test-reports
-
-# The lab tests that take longest, in the order in which they start. A class that is not named here starts after them.
-longest=(ProductWalkLabTest HostMatrixLabTest MixedVersionsUpgradeLabTest DecisionsLabTest MixedVersionsOwnersApartLabTest MovedExitLabTest MixedVersionsLedgerLabTest MixedVersionsTeamRulesLabTest LostMachineLabTest ConsoleLabTest TeamConsoleLabTest AccessWalkLabTest HomeRouterLabTest OrdinaryHostsLabTest RoutesLabTest RoutePathsLabTest
-    HttpsLabTest ContainerMatrixLabTest SecondVpnLabTest FailClosedLabTest NestedRelayLabTest PortMappingLabTest PublicEndpointLabTest ChatLabTest
-    ManualInBrowserTest SmokeLabTest RulesLabTest ChatFailuresLabTest ExitLabTest LaptopLabTest GuestsLabTest BrokenFeatureLabTest RenamedInterfaceLabTest TcpLabTest NatLabTest
-    ChatDayLabTest AlertsLabTest PlaneSwapLabTest ChatPageLabTest AgentDownLabTest PacketSizeLabTest FullDiskLabTest RelayedPairLabTest
-    MixedVersionsLabTest MixedVersionsCheckpointLabTest MixedTrustLabTest ResolverLabTest PrometheusLabTest LabPageLabTest AgentPageTest FloatingAddressLabTest
-    GuestFileLabTest RelayChangeLabTest OnDemandNamespaceTest ReconcilerNamespaceTest CopiedDiskLabTest OwnNetworkLabTest
-    TwoMeshesLabTest OtherRoutesLabTest)
+recorded_times=tools/test-times
+unrecorded_seconds=60
 
 summary() { "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -Dfile.encoding=UTF-8 -cp lab/target/test-classes dev.weft.house.RunSummary "$@"; }
 
@@ -33,7 +26,7 @@ pass() { # name, how many JVMs, an expression of JUnit tags, patterns of classes
     env --default-signal=INT "${runner[@]}" mvn -B -Dstyle.color=never -ntp "${quiet[@]}" -Ptest-pass "$@" \
         "-Dtest.pass=$name" "-DforkCount=$forks" "-Dgroups=$tags" -DexcludedGroups= ${classes:+"-Dtest=$classes"} test </dev/null |
         tee "$folder/maven.log" | without_banners || code=$?
-    say "The pass \"$name\" took $((SECONDS - started)) s."
+    echo "The pass \"$name\" took $((SECONDS - started)) s." | tee "$folder/took" >&2
     if ((code != 0)); then
         printf '%s\n' "the pass \"$name\" broke off; $folder/maven.log says why" >"$folder/broken"
         sed -n '/Crashed tests:/{n;s/^\[ERROR\] /     crashed: /p;}' "$folder/maven.log" | sort -u >>"$folder/broken"
@@ -44,11 +37,22 @@ pass() { # name, how many JVMs, an expression of JUnit tags, patterns of classes
 
 test_classes() { find "$@" -path '*/src/test/java/*' -name '*Test.java' | sed 's,.*/src/test/java/,,; s,\.java$,,; s,/,.,g' | sort; }
 
-# Surefire starts the classes by the times in this file; these stand for the ranks in $longest.
+# Surefire starts the classes by the times in this file, the longest first.
 write_order() {
-    test_classes agent messaging-app lab | awk -F . -v longest="${longest[*]}" '
-        BEGIN { count = split(longest, names, " "); for (rank in names) time[names[rank]] = count - rank + 1 }
-        { print "1," time[$NF] + 1 "," $0 }' >lab/target/.surefire-order
+    test_classes agent messaging-app lab | awk -v records="$recorded_times" -v usual="$unrecorded_seconds" '
+        FILENAME == records { seconds[$2] = $1; next }
+        { print "1," ($0 in seconds ? seconds[$0] : usual) "," $0 }' "$recorded_times" - >lab/target/.surefire-order
+}
+
+# A class that did not run keeps its time, and one that no longer exists loses it.
+record_times() {
+    local measured
+    [[ -d $reports/lab ]] || fail "there are no reports of labs in $reports" "./run test --all makes them"
+    measured=$(summary times "$reports/lab")
+    awk 'NF == 1 { exists[$1]; next } $2 in exists { seconds[$2] = $1 } END { for (name in seconds) print seconds[name], name }' \
+        <(test_classes ./*/src) "$recorded_times" - <<<"$measured" | LC_ALL=C sort -k 2 >"$logs/test-times"
+    cat "$logs/test-times" >"$recorded_times"
+    say "$recorded_times has the times of $(wc -l <"$recorded_times") classes, $(grep -c . <<<"$measured") of them from the last run."
 }
 
 # The module lab runs the lab tests of agent and messaging-app with its own, so that they share one queue.

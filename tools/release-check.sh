@@ -7,14 +7,14 @@ release_parts=(files install upgrade image arm64 arm64-image arm64-upgrade)
 declare -A about_release_part=(
     [files]="signature, checksums, bill of materials, and the links of the page"
     [install]="the page's commands until a ping by name: apt on Debian 11, the tarball on Debian 13; rules, chat, Ansible"
-    [upgrade]="from the release of version 0.4 under ping, with apt and with the tarball; removal, and what stays behind"
+    [upgrade]="from the release of version $previous_version under ping, with apt and with the tarball; removal, and what stays behind"
     [image]="the image under Podman"
     [arm64]="the page's commands until a ping by name, and removal, on an emulated arm64 machine"
     [arm64-image]="the index's image for arm64 on that machine"
-    [arm64-upgrade]="from the package of version 0.4 under ping, and removal, on that machine"
+    [arm64-upgrade]="from the package of version $previous_version under ping, and removal, on that machine"
 )
 release_check_seconds=5400
-former_release=target/release-0.4
+former_release=target/release-$previous_version
 arm64_machine=target/vm-arm64
 
 release_usage() {
@@ -28,16 +28,16 @@ release_usage() {
 make_former_release() {
     local work=$former_release.new
     as_root rm -rf "$work" && mkdir -p "$work/$systems" &&
-        unpack_version 0.4 "$work" &&
+        unpack_version "$previous_version" "$work" &&
         as_root cp -a "$systems"/image-{amd64,arm64}{,.done} "$work/$systems" &&
         env -u WEFT_SIGNING_KEY "$work/run" release && mv "$work/$downloads" "$former_release" && as_root rm -rf "$work"
 }
 
 require_former_release() {
     [[ ! -d $former_release ]] || return 0
-    has_version 0.4 ||
-        fail "the part \"upgrade\" needs version 0.4, which is not in this clone's history" "'git fetch --unshallow' brings it"
-    step "Making the release of version 0.4 (some minutes, once)" former-release "see the lines above" make_former_release
+    has_version "$previous_version" ||
+        fail "the part \"upgrade\" needs version $previous_version, which is not in this clone's history" "'git fetch --unshallow' brings it"
+    step "Making the release of version $previous_version (some minutes, once)" former-release "see the lines above" make_former_release
 }
 
 require_arm64_machine() {

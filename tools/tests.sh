@@ -11,16 +11,18 @@ short_seeds=15
 
 tests_usage() {
     cat <<'TEXT'
-Usage: ./run test [--quick | --all | --rest | --pass NAME | --prepare] [-D…]
+Usage: ./run test [--quick | --all | --rest | --pass NAME | --prepare | --record] [-D…]
 
 Without an option it runs the short tests: the quick unit tests, the simulators with few seeds, and real packets for each
 main job. Where no lab can be made, it runs the others and says so.
 
   --quick          the short tests without the lab; they need no root
-  --all            also the slow tests, with browsers, firewalls and earlier versions; -Dlab.long=true adds the longest labs
+  --all            also the slow tests, with browsers, firewalls and the previous version;
+                   -Dlab.long=true adds the longest labs and the versions before that
   --rest           what --all has beyond the short tests
   --pass NAME      one pass of --all: unit, simulator, lab or lab-timing; -Dtest narrows it
-  --prepare        only fetches the programs, and builds the earlier versions, that --all needs
+  --prepare        only fetches the programs, and builds the previous version, that --all needs
+  --record         only writes the labs' times of the last run into tools/test-times, which orders their queue
   -Dtest=NAME,…    these classes, one at a time
   -D…              other options of Maven; -Dsimulator.seed=N repeats one seed of the simulators
 
@@ -67,15 +69,25 @@ may_run() { # a regular expression
     return 1
 }
 
+runs_long_forms() { [[ $tier == selected || ${options[*]} == *-Dlab.long=true* ]]; }
+
 # It is a long form, and the only test that needs its programs.
 runs_https_lab() {
-    [[ $tier == selected || ${options[*]} == *-Dlab.long=true* ]] && [[ -z $only_pass || $only_pass == lab ]] && may_run HttpsLab
+    runs_long_forms && [[ -z $only_pass || $only_pass == lab ]] && may_run HttpsLab
+}
+
+build_versions_for_tests() {
+    if runs_long_forms && may_run 'EarlierVersion\.(weft|chat)\('; then
+        tool versions
+    elif may_run EarlierVersion; then
+        tool versions --previous
+    fi
 }
 
 # The compiler keeps only one processor busy, so the other one does what need not wait for it.
 build_for_tests() { # options of Maven
     local versions archives code=0
-    (! may_run EarlierVersion || tool versions) 2>"$logs/versions.log" &
+    build_versions_for_tests 2>"$logs/versions.log" &
     versions=$!
     quick_starts=false build_jar
     prepare_quick_starts 2>"$logs/archives.log" &
@@ -151,7 +163,7 @@ selected_passes() { # options of Maven, among them -Dtest, -Dgroups or -Dexclude
         esac
     done
     wanted+=${unwanted:+" & !($unwanted)"}
-    pass unit 1 "!lab${wanted//,/|}" "" "$@"
+    pass unit 1 "!lab${wanted//,/|}" "" -Dlab.long=true "$@"
     ! $has_lab || lab_pass lab 1 "lab${wanted//,/|}" "" -Dlab.long=true "$@"
 }
 
@@ -224,7 +236,7 @@ run_tests() { # options of Maven
 read_test_options() { # sets tier, only_pass, selection and options
     while (($# > 0)); do
         case $1 in
-            --quick | --all | --rest | --pass | --prepare)
+            --quick | --all | --rest | --pass | --prepare | --record)
                 [[ $tier == short ]] || fail "--$tier and $1 exclude each other" "./run test --help says what each runs"
                 tier=${1#--}
                 ;;&
@@ -233,7 +245,7 @@ read_test_options() { # sets tier, only_pass, selection and options
                 [[ $only_pass == @(unit|simulator|lab|lab-timing) ]] || fail "--pass needs one of: unit, simulator, lab, lab-timing"
                 shift
                 ;;
-            --quick | --all | --rest | --prepare) ;;
+            --quick | --all | --rest | --prepare | --record) ;;
             --help | -h) tests_usage; exit ;;
             -Dtest=*) selection=${1#*=} options+=("$1") ;;
             [A-Z]*Test) fail "a class needs an option" "./run test -Dtest=$1" ;;
@@ -249,6 +261,11 @@ tests() {
     [[ $jobs =~ ^[1-9][0-9]?$ ]] || fail "WEFT_TEST_JOBS is \"$jobs\"" "set it to a number from 1 to 99"
     [[ ${WEFT_TEST_STRICT:-false} == @(true|false) ]] || fail "WEFT_TEST_STRICT is \"$WEFT_TEST_STRICT\"" "set it to true or false"
     read_test_options "$@"
+    if [[ $tier == record ]]; then
+        require_build_tools
+        record_times
+        return
+    fi
     if [[ $tier != quick ]] && can_make_lab; then
         restart_as_root test "$@"
         has_lab=true
@@ -266,5 +283,5 @@ tests() {
         if runs_https_lab; then https_programs; fi
     fi
     trap give_back EXIT
-    if [[ $tier == prepare ]]; then tool versions; else locked run_tests "${options[@]}"; fi
+    if [[ $tier == prepare ]]; then build_versions_for_tests; else locked run_tests "${options[@]}"; fi
 }

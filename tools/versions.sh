@@ -1,13 +1,13 @@
 # shellcheck shell=bash
 # Earlier versions as programs, built from this repository's history: the tests named MixedVersions* let them talk with today's.
 
-declare -gA commit_of=(
-    [0.1]=6020012cc5490542cb2f9fc4c319af81fb8dab04
-    [0.2]=50f948f67dd5d26ff3ffb1969d34dcd7219aae76
-    [0.3]=dafcdcd40cea65dde1479381d901d3b8165dbd37
-    [0.4]=f4e3ecaa57db78fee529854f3e6ad00e26af32ef
-    [0.5]=19be77fefeab789eb5b7093fb0d395513c0e22a3
-)
+# The last line of that file is the previous version.
+declare -gA commit_of=()
+read_versions() {
+    local version commit
+    while read -r version commit; do commit_of[$version]=$commit previous_version=$version; done <"$root/tools/earlier-versions"
+}
+read_versions
 
 has_version() { git -c "safe.directory=$root" cat-file -e "${commit_of[$1]}^{commit}" 2>/dev/null; }
 
@@ -38,7 +38,7 @@ build_version() { # name
     (cd "$work" && cp --parents -r agent/src/main/dist agent/target/weft.jar messaging-app/target/weft-chat.jar built)
     mv "$work/built" "$folder"
     rm -rf "$work"
-    [[ $1 != @(0.3|0.4) ]] || (step "Preparing its quick starts" "prepare-$1" "all works without, only slower" prepare_version "$folder") || true
+    [[ $1 == @(0.1|0.2) ]] || (step "Preparing its quick starts" "prepare-$1" "all works without, only slower" prepare_version "$folder") || true
 }
 
 # The tests start the later versions hundreds of times.
@@ -48,10 +48,11 @@ prepare_version() { # folder
 }
 
 # It runs in the background, and so may outlive a run whose own build failed.
-versions() {
-    local version
+versions() { # nothing for all, or --previous
+    local version wanted=("${!commit_of[@]}")
+    [[ ${1:-} != --previous ]] || wanted=("$previous_version")
     mkdir -p "$logs"
     exec 8>"$logs/versions.lock"
     flock 8
-    for version in "${!commit_of[@]}"; do build_version "$version"; done
+    for version in "${wanted[@]}"; do build_version "$version"; done
 }

@@ -8,10 +8,10 @@ source "$repository/packaging/test/release-parts/former.sh"
 require_arm_machine
 boot_fresh witness trixie 5
 check "it installs the page's tools" paste_on witness tools
-check "and the tarball of version 0.4" installs_former_tarball witness
+check "and the tarball of version $former_version" installs_former_tarball witness
 check "and founds a network" paste_on witness init
 take_inventory arm >"$work/arm.before"
-check "the arm64 machine installs version 0.4 with apt" installs_former_package arm
+check "the arm64 machine installs version $former_version with apt" installs_former_package arm
 check "joins" joins arm witness
 check "and is reached by name" within 300 pings witness arm
 

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Two machines that installed version 0.4 as its manual said, one with apt and one from the tarball, follow the page under ping.
+# Two machines that installed the previous version as its manual said, one with apt and one from the tarball, follow the page under ping.
 
 # shellcheck source=/dev/null
 source "$repository/packaging/test/release-parts/former.sh"
@@ -9,7 +9,7 @@ for name in packaged unpacked; do
     check "it installs the page's tools" paste_on "$name" tools
     take_inventory "$name" >"$work/$name.before"
 done
-check "one installs version 0.4 with apt" installs_former_package packaged
+check "one installs version $former_version with apt" installs_former_package packaged
 check "and founds a network" paste_on packaged init
 check "the other installs its tarball" installs_former_tarball unpacked
 check "joins" joins unpacked packaged

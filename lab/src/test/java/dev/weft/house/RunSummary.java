@@ -51,7 +51,10 @@ final class RunSummary {
         }
     }
 
-    /** {@code failed FOLDER…} prints the classes that failed; {@code verdict FOLDER SECONDS} prints the last lines. */
+    /**
+     * {@code failed FOLDER…} prints the classes that failed, {@code times FOLDER} the seconds of those that ran, and
+     * {@code verdict FOLDER SECONDS} the last lines.
+     */
     public static void main(String[] arguments) throws IOException {
         if (arguments[0].equals("failed")) {
             List<Path> folders = Stream.of(arguments).skip(1).map(Path::of).toList();
@@ -59,6 +62,10 @@ final class RunSummary {
             return;
         }
         RunSummary summary = new RunSummary(List.of(Path.of(arguments[1])));
+        if (arguments[0].equals("times")) {
+            summary.times().forEach(System.out::println);
+            return;
+        }
         summary.lines(Long.parseLong(arguments[2])).forEach(System.out::println);
         System.exit(summary.hasPassed() ? 0 : 1);
     }
@@ -110,6 +117,20 @@ final class RunSummary {
         return with(Outcome.FAILED).map(Result::testClass).distinct().toList();
     }
 
+    /** A class whose tests were all skipped has no time. */
+    List<String> times() {
+        return slowestFirst()
+                .filter(entry -> results.stream()
+                        .anyMatch(result ->
+                                result.testClass().equals(entry.getKey()) && result.outcome() != Outcome.SKIPPED))
+                .map(entry -> (long) Math.ceil(entry.getValue()) + " " + entry.getKey())
+                .toList();
+    }
+
+    private Stream<Map.Entry<String, Double>> slowestFirst() {
+        return secondsByClass.entrySet().stream().sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()));
+    }
+
     boolean hasPassed() {
         return with(Outcome.PASSED).findAny().isPresent()
                 && with(Outcome.FAILED).allMatch(this::isFlake);
@@ -131,8 +152,7 @@ final class RunSummary {
         section(
                 lines,
                 "Slowest classes:",
-                secondsByClass.entrySet().stream()
-                        .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+                slowestFirst()
                         .limit(SLOWEST_SHOWN)
                         .map(entry ->
                                 String.format(Locale.ROOT, "%4.0f s  %s", entry.getValue(), simpleName(entry.getKey())))

@@ -29,6 +29,16 @@ class RunSummaryTest {
     }
 
     @Test
+    void timesAreThoseOfTheFirstTryOfClassesThatRan() throws IOException {
+        report("labs", "ALabTest", "0.2", passed("a"), skipped("b"));
+        report("labs", "BLabTest", "30", failed("a"));
+        report("labs", "LongLabTest", "0.1", skipped("a"));
+        report("second-try", "BLabTest", "20", passed("a"));
+
+        assertThat(summary().times()).containsExactly("30 dev.weft.BLabTest", "1 dev.weft.ALabTest");
+    }
+
+    @Test
     void aTestThatFailsTwiceIsNamedLast() throws IOException {
         report("labs", "ALabTest", "1", failed("a"), passed("b"));
         report("second-try", "ALabTest", "1", failed("a"), passed("b"));
