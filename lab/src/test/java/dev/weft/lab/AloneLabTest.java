@@ -28,7 +28,7 @@ class AloneLabTest {
     void lastKnownPeersAreAppliedBeforeAnyMemberIsHeard() throws IOException {
         assertThat(Deadline.of(SETTLED_LIMIT).eventually(() -> mesh.allAlive(ALL) && mesh.sameView(ALL)))
                 .isTrue();
-        List<String> addresses = mesh.addresses(1);
+        List<List<String>> addresses = ALL.stream().map(mesh::addresses).toList();
         List<PublicKey32> others = List.of(mesh.key(2), mesh.key(3));
         ALL.forEach(lab::cutPower);
         for (int node : ALL) {
@@ -38,7 +38,7 @@ class AloneLabTest {
 
         lab.start(List.of(1));
 
-        assertThat(mesh.addresses(1)).isEqualTo(addresses);
+        assertThat(mesh.addresses(1)).isEqualTo(addresses.get(0));
         assertThat(mesh.peers(1).keySet()).containsExactlyInAnyOrderElementsOf(others);
         assertThat(mesh.peers(1).values()).allSatisfy(peer -> {
             assertThat(peer.endpoint()).isPresent();
@@ -56,7 +56,10 @@ class AloneLabTest {
         lab.start(List.of(2, 3));
         assertThat(Deadline.of(SETTLED_LIMIT).eventually(() -> mesh.allAlive(ALL) && mesh.sameView(ALL)))
                 .isTrue();
-        assertThat(mesh.pingAllPairs(ALL, Duration.ofSeconds(20))).hasSize(ALL.size() * (ALL.size() - 1) * 2);
+        assertThat(mesh.pingAllPairs(ALL, Duration.ofSeconds(20)))
+                .hasSize(ALL.size() * (ALL.size() - 1) * 2)
+                .allMatch(Mesh.Ping::answered);
+        assertThat(ALL.stream().map(mesh::addresses).toList()).isEqualTo(addresses);
     }
 
     private static int lastLine(List<String> lines, String message) {

@@ -146,16 +146,6 @@ class FailClosedLabTest {
     }
 
     @Test
-    void aSignerIsToldWhomItsRulesDoNotBindAndWhichServicesAreNotPinned() {
-        assertThat(apply(2, "deny node3 to all")).contains("do not bind node1, node3");
-        assertThat(network.weft(1, "rules", "check", network.file("allow node1 to all", "allow all to service:wiki")))
-                .contains("line 2 opens whichever port a member announces");
-        assertThat(network.weft(1, "rules", "check", network.file(network.weft(1, "rules"))))
-                .as("the rules of another signer are printed as comments")
-                .doesNotContainPattern("node2 +node1");
-    }
-
-    @Test
     void announcedControlPortDoesNotBypassTheRules() {
         try {
             String underlay = network.lab.node(3).address();

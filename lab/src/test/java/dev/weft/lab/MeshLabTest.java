@@ -30,6 +30,7 @@ import org.junit.jupiter.api.TestMethodOrder;
  * Five real agents with five real WireGuard interfaces. Each test finds the mesh settled; the last one ends a member.
  */
 @WithLab(nodes = 5)
+@Tag("timing")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MeshLabTest {
     private static final List<Integer> ALL = List.of(1, 2, 3, 4, 5);
@@ -106,7 +107,6 @@ class MeshLabTest {
 
     @Test
     @Order(4)
-    @Tag("timing")
     void manuallyRemovedPeerIsPlannedAndRestoredOnItsOwn() {
         PublicKey32 removed = mesh.key(2);
         assertAnswered(mesh.pingAllPairs(ALL, PING_LIMIT));
@@ -137,7 +137,6 @@ class MeshLabTest {
 
     @Test
     @Order(5)
-    @Tag("timing")
     void addressesStayAndPairsPingAtOnceAfterACrash() {
         lab.end(List.of(3), true);
         lab.start(List.of(3));
@@ -148,7 +147,6 @@ class MeshLabTest {
 
     @Test
     @Order(6)
-    @Tag("timing")
     void addressesStayAndPairsPingAtOnceAfterAPowerCut() {
         lab.cutPower(4);
         lab.start(List.of(4));
@@ -159,20 +157,6 @@ class MeshLabTest {
 
     @Test
     @Order(7)
-    void addressesStayWhenAllStopAndStart() {
-        lab.end(ALL, false);
-        lab.start(ALL);
-
-        Deadline clock = Deadline.unlimited();
-        List<Mesh.Ping> pings = mesh.pingAllPairs(ALL, PING_LIMIT);
-        Figures.report("all stopped and started: all pairs ping after " + clock.elapsedMillis() + " ms");
-        assertAnswered(pings);
-        assertThat(ALL.stream().map(mesh::addresses).toList()).isEqualTo(addresses);
-    }
-
-    @Test
-    @Order(8)
-    @Tag("timing")
     void killedAgentIsShownDeadEverywhereWithinThreeSeconds() {
         List<Long> millis = new ArrayList<>();
         List<Integer> others = without(3);
@@ -191,8 +175,7 @@ class MeshLabTest {
     }
 
     @Test
-    @Order(9)
-    @Tag("timing")
+    @Order(8)
     void meshRecoversFromAPartitionByItself() {
         lab.changeFaults(faults -> faults.withGroups(new NodeNames(5).groups("1,2/3,4,5")));
         Deadline since = Deadline.of(PARTITION);
@@ -212,8 +195,7 @@ class MeshLabTest {
     }
 
     @Test
-    @Order(10)
-    @Tag("timing")
+    @Order(9)
     void aMemberThatLeavesIsNeverDead() {
         List<Integer> others = without(3);
         Set<String> seen = new TreeSet<>();

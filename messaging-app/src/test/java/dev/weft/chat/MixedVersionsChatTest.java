@@ -13,6 +13,7 @@ import dev.weft.chat.terminal.FileSaver;
 import dev.weft.chat.web.Await;
 import dev.weft.chat.web.WebServer;
 import dev.weft.controlplane.EarlierVersion;
+import dev.weft.controlplane.LongForm;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,12 +33,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A real chat of version 0.2, alpha, shares a mesh with two of this version. Then it is upgraded. {@code ./run test
- * --all} builds version 0.2 from the history of this repository.
- */
+/** A real chat of version 0.2, alpha, shares a mesh with two of this version. Then it is upgraded. */
 @Tag("slow")
 @Timeout(240)
+@LongForm
 class MixedVersionsChatTest {
     private static final String LONG =
             "one of many lines that are too long for one message\n".repeat(150).strip();

@@ -247,6 +247,20 @@ class TeamRulesCommandsTest {
     }
 
     @Test
+    void aSignerIsToldWhomItsRulesDoNotBindAndWhichServicesAreNotPinned() {
+        mesh.applyRules("");
+        mesh.setRole(mesh.id(second), Role.ADMIN);
+
+        assertThat(type(second, "rules apply -", "deny node3 to all")).contains("do not bind node1, node3");
+        assertThat(type(1, "rules check -", "allow node1 to all\nallow all to service:wiki"))
+                .contains("line 2 opens whichever port a member announces");
+        assertThat(type(1, "rules"))
+                .as("the rules of another signer are printed as comments")
+                .containsPattern("(?m)^# +deny node3 to all$")
+                .doesNotContainPattern("(?m)^deny");
+    }
+
+    @Test
     void promotionGivesNoForceToWhatWasSignedWithoutTheRight() {
         Runnable liftsTheRules = signApart(second, "");
         type(1, "role set node2 member");

@@ -145,9 +145,7 @@ public final class FakeControlPlane implements ControlPlane {
         @Override
         public CompletableFuture<View> sign(TrustChange change) {
             return change instanceof TrustChange.SignRules rules
-                    ? rules.onlyOwn()
-                            ? signOwnRules(rules.text(), 0)
-                            : decide(followed -> followed.sign(number, rules))
+                    ? decide(followed -> followed.sign(number, rules))
                     : change instanceof TrustChange.State<?> fact
                             ? state(fact)
                             : decide(followed -> followed.sign(change));
