@@ -49,7 +49,7 @@ final class ChatPosts {
         return disks.apply(node);
     }
 
-    /** The response body of the most recent refusal. */
+    /** The status and body of the most recent refusal; the status 000 means that no answer came. */
     String lastRefusal() {
         return lastRefusal;
     }
@@ -116,7 +116,7 @@ final class ChatPosts {
                 taken.add(new Taken(
                         node, texts.get(i).to, read(answer.body).path("id").asText(), texts.get(i).text));
             } else if (NOT_TAKEN.contains(answer.status)) {
-                lastRefusal = answer.body;
+                lastRefusal = "status " + answer.status + ": " + answer.body;
             } else {
                 throw new AssertionError("node%d answers %s: %s".formatted(node, answer.status, answer.body));
             }

@@ -209,8 +209,9 @@ final class ChatLoop {
         Session current = session;
         Command command;
         if (current == null) {
-            command = commands.poll(POSTPONED_MILLIS, TimeUnit.MILLISECONDS);
+            // This may fail, and a command that had been taken by then would be neither run nor refused.
             reopen();
+            command = commands.poll(POSTPONED_MILLIS, TimeUnit.MILLISECONDS);
         } else {
             ChatListener frontEnd = listener;
             if (commands.isEmpty() && (frontEnd == null || !frontEnd.isWatched())) {
@@ -329,8 +330,8 @@ final class ChatLoop {
     }
 
     private void reopen() {
-        Optional<NetworkId> network = folder.network();
-        if (network.isEmpty() || SystemTime.now().millis() < retryAtMillis) {
+        Optional<NetworkId> network = SystemTime.now().millis() < retryAtMillis ? Optional.empty() : folder.network();
+        if (network.isEmpty()) {
             return;
         }
         open(network.get());

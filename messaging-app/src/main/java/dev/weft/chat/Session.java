@@ -75,18 +75,23 @@ final class Session implements AutoCloseable {
             FileWorker worker)
             throws IOException {
         SqliteChatStore store = SqliteChatStore.open(file, config.network(), identity.chatId());
+        Session session = null;
         try {
             ChatCore core = new ChatCore(config, identity, crypto, random, store, SystemTime.now());
             LocalChat local = new LocalChat(config.network(), identity.key(), identity.signing(), core::startNumber);
             files.list().forEach(found -> core.files().found(found.file(), found.bytes(), found.isWhole()));
             files.unwanted().forEach(core.files()::unwanted);
             core.files().begin(SystemTime.now());
-            Session session =
-                    new Session(store, core, worker, events -> new ChatNetwork(crypto, local, port, random, events));
+            session = new Session(store, core, worker, events -> new ChatNetwork(crypto, local, port, random, events));
             session.carryOut();
             return session;
         } catch (IOException | RuntimeException e) {
-            store.close();
+            // On a full disk this is tried again and again, so it must leave no selector open.
+            if (session == null) {
+                store.close();
+            } else {
+                session.close();
+            }
             throw e;
         }
     }

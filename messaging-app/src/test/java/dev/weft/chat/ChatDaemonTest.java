@@ -2,6 +2,7 @@ package dev.weft.chat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.weft.chat.conversation.ConversationItem;
 import dev.weft.chat.conversation.MessageId;
@@ -11,6 +12,7 @@ import dev.weft.controlplane.identity.NetworkId;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -80,6 +82,24 @@ class ChatDaemonTest extends TwoDaemons {
         assertThat(alpha.counted("entries.live")).isEqualTo(1);
         alpha.send("three");
         assertThat(alpha.counted("entries.written")).isEqualTo(2);
+    }
+
+    /** The questions follow each other so closely that one of them meets the attempt to open the store again. */
+    @Test
+    void everyRequestIsAnsweredWhileTheStoreCannotBeOpened() throws Exception {
+        Path store = alpha.state.resolve("chat.db");
+        Files.setPosixFilePermissions(store, PosixFilePermissions.fromString("rw-r--r--"));
+        assertThatThrownBy(() -> alpha.ask(chat -> {
+                    throw new StoreException("the disk is full");
+                }))
+                .hasMessageContaining("the disk is full");
+        Await.until("the attempt has failed", () -> {
+            Throwable refusal = catchThrowable(() -> alpha.ask(chat -> true));
+            assertThat(refusal).hasMessageContaining("ChatException");
+            return String.valueOf(refusal.getMessage()).contains("chmod 600");
+        });
+        Files.setPosixFilePermissions(store, PosixFilePermissions.fromString("rw-------"));
+        Await.until("it has begun anew", () -> alpha.isReady() && alpha.reaches(beta.chatId()));
     }
 
     @Test
