@@ -45,6 +45,7 @@ final class MemberMapper {
                     member.id(),
                     member.name(),
                     member.status(),
+                    member.since().toEpochMilli(),
                     member.reason(),
                     member.entry(),
                     announcement(view, member).orElse(null)));

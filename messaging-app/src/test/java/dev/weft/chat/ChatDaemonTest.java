@@ -9,6 +9,7 @@ import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.web.Await;
 import dev.weft.controlplane.feed.StoreException;
 import dev.weft.controlplane.identity.NetworkId;
+import dev.weft.controlplane.identity.NodeId;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -152,6 +153,30 @@ class ChatDaemonTest extends TwoDaemons {
         beta.machine.becomes("alive", "it answered");
         Await.until("it is back", () -> memberships().size() == 2);
         assertThat(memberships().get(1).change()).isEqualTo(ConversationItem.Change.BACK);
+    }
+
+    @Test
+    void revokedMachineThatJoinsAgainGetsNothingFromADaemonThatWasOff() {
+        NodeId ops = alpha.ask(chat -> chat.core().rooms().make("ops", List.of(beta.chatId()), chat.now()))
+                .id();
+        alpha.sendTo(ops, "before");
+        beta.awaitTexts("before");
+        beta.stop();
+        alpha.sendTo(ops, "meanwhile");
+        MessageId.Direct waiting = alpha.sendTo(beta.chatId(), "waiting");
+        alpha.stop();
+        beta.becomes("revoked", "it was stolen");
+        try (TestDaemon visitor = beta.movedTo(mesh.join("visitor"))) {
+            alpha.start();
+            alpha.awaitConnection(visitor);
+            Await.until(
+                    "it knows that it is out",
+                    () -> visitor.ask(chat -> chat.view().rooms().get(0).isRemoved(beta.chatId())));
+            alpha.sendTo(ops, "afterwards");
+            alpha.sendTo(beta.chatId(), "hello, visitor");
+            visitor.awaitTexts("before", "hello, visitor");
+            assertThat(alpha.state(waiting)).isEqualTo("expired");
+        }
     }
 
     private List<ConversationItem.Membership> memberships() {

@@ -39,6 +39,13 @@ public final class TestDaemon implements AutoCloseable {
         return made;
     }
 
+    /** This stopped daemon's state folder, started on another member. */
+    TestDaemon movedTo(FakeMesh.Machine other) {
+        TestDaemon moved = new TestDaemon(other, state);
+        moved.start();
+        return moved;
+    }
+
     ChatSettings settings() {
         return new ChatSettings(state, machine.socket(), machine.port(), 1_000, 30);
     }

@@ -84,6 +84,7 @@ public final class ChatCore {
         parts.directOutbox.expireAndRetry(now);
         parts.directOutbox.flagNamesakes();
         parts.people.rosterCame();
+        parts.rooms.rosterCame(now);
         parts.attention.rosterChanged();
         parts.changed();
         context.outbox.viewChanged();

@@ -1,5 +1,6 @@
 package dev.weft.chat.core;
 
+import dev.weft.chat.conversation.Scope;
 import dev.weft.chat.core.attention.Additions;
 import dev.weft.chat.core.attention.Notifier;
 import dev.weft.chat.core.direct.DirectInbox;
@@ -21,7 +22,9 @@ import dev.weft.chat.core.rooms.Rooms;
 import dev.weft.chat.core.step.Connections;
 import dev.weft.chat.core.step.CoreContext;
 import dev.weft.chat.core.step.Peers;
+import dev.weft.chat.store.ChatStore;
 import dev.weft.chat.store.StoredState;
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.time.Moment;
 
 /** The parts of one core, in dependency order. */
@@ -64,7 +67,7 @@ final class Parts {
         pullServer = new PullServer(context, feeds, peers);
         gaps = new Gaps(context, feeds, peers, connections);
         ownFeed = new OwnFeed(context, feeds, parents, peers, connections, now);
-        rosterChanges = new RosterChanges(context, peers);
+        rosterChanges = new RosterChanges(context, peers, chatId -> lastGiven(context.store, chatId));
         directOutbox = new DirectOutbox(context, peers, connections, state, now);
         directInbox = new DirectInbox(context, peers);
         people = new People(context, peers, connections, state.claims(), this::peopleChanged);
@@ -72,7 +75,20 @@ final class Parts {
         attention = new Notifier(context.outbox, context.store, state.preferences(), views::self);
         additions = new Additions(context, peers);
         rooms = new Rooms(context, peers, connections);
-        files = new FileExchange(context, connections, rooms::mayRead);
+        files = new FileExchange(context, connections, this::mayRead);
+    }
+
+    private boolean mayRead(NodeId with, NodeId reader, long time) {
+        return with.equals(reader) ? !peers.hasLost(reader, time) : rooms.mayRead(with, reader, time);
+    }
+
+    /** The hybrid time of the chat's latest place in a room, link to a person, or direct message. */
+    private long lastGiven(ChatStore store, NodeId chatId) {
+        long direct = store.conversation(Scope.with(chatId), null, null, 1).items().stream()
+                .mapToLong(item -> item.position().time())
+                .max()
+                .orElse(0);
+        return Math.max(direct, Math.max(rooms.lastEntry(chatId), people.lastNamed(chatId)));
     }
 
     private void peopleChanged() {

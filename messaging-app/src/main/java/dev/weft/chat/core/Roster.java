@@ -22,6 +22,7 @@ public record Roster(boolean isAgentReachable, List<Member> members) {
      * @param id its node id in the mesh
      * @param name its display name
      * @param status its membership state
+     * @param sinceMillis when that state began, by the wall clock of whoever declared it
      * @param reason the agent's explanation of the status; may be empty
      * @param entry the agent's reference to the entry that caused the status; may be empty
      * @param chat its chat announcement, read by {@link Announcement#read}; null when it has none
@@ -30,7 +31,14 @@ public record Roster(boolean isAgentReachable, List<Member> members) {
             NodeId id,
             String name,
             MemberStatus status,
+            long sinceMillis,
             String reason,
             String entry,
-            @Nullable Announcement chat) {}
+            @Nullable Announcement chat) {
+        /** A member whose state counts from the moment that it is reported. */
+        public Member(
+                NodeId id, String name, MemberStatus status, String reason, String entry, @Nullable Announcement chat) {
+            this(id, name, status, Long.MAX_VALUE, reason, entry, chat);
+        }
+    }
 }

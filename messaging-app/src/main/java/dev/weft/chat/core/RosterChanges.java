@@ -9,8 +9,15 @@ import dev.weft.chat.core.step.Notice;
 import dev.weft.chat.core.step.Peers;
 import dev.weft.chat.store.StoreWrite;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.feed.HybridTime;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.time.Moment;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Applies the agent's member list and records the changes in the conversation. */
@@ -20,16 +27,60 @@ final class RosterChanges {
 
     private final CoreContext context;
     private final Peers peers;
+    private final ToLongFunction<NodeId> lastGiven;
 
-    RosterChanges(CoreContext context, Peers peers) {
+    /** @param lastGiven the hybrid time of the latest thing that a chat is known here to have been given */
+    RosterChanges(CoreContext context, Peers peers, ToLongFunction<NodeId> lastGiven) {
         this.context = context;
         this.peers = peers;
+        this.lastGiven = lastGiven;
     }
 
     void take(Roster roster, Moment now) {
         boolean isFirst = peers.members().isEmpty();
-        for (Roster.Member member : roster.members()) {
+        List<Roster.Member> members = new ArrayList<>(roster.members());
+        members.addAll(forgotten(roster));
+        // One list may hold both a member's end and the member that takes its chat over.
+        members.sort(Comparator.comparing(member -> !isGone(member.status())));
+        for (Roster.Member member : members) {
+            StoreWrite.MemberKnown before = peers.member(member.id());
             take(member, isFirst, now);
+            if (member.status() == MemberStatus.REVOKED) {
+                revoke(member, before == null || before.status() != MemberStatus.REVOKED, now);
+            }
+        }
+    }
+
+    /**
+     * The members that the agent no longer lists and whose chat another member announces. This chat has missed their
+     * end, so it assumes a revocation.
+     */
+    private List<Roster.Member> forgotten(Roster roster) {
+        Set<NodeId> listed = roster.members().stream().map(Roster.Member::id).collect(Collectors.toSet());
+        List<Roster.Member> forgotten = new ArrayList<>();
+        for (Roster.Member member : roster.members()) {
+            Announcement chat = member.chat();
+            if (chat != null) {
+                peers.get(chat.chatId())
+                        .map(peer -> peers.member(peer.member()))
+                        .filter(owner -> !listed.contains(owner.member()) && !isGone(owner.status()))
+                        .ifPresent(owner -> forgotten.add(new Roster.Member(
+                                owner.member(), owner.name(), MemberStatus.REVOKED, "it was forgotten", "", null)));
+            }
+        }
+        return forgotten;
+    }
+
+    /** Concerns every chat that the member has had, also one that it has replaced or passed on. */
+    private void revoke(Roster.Member member, boolean isNews, Moment now) {
+        Announcement chat = member.chat();
+        NodeId announced = chat == null ? null : chat.chatId();
+        long at = Math.max(1, HybridTime.of(Math.min(member.sinceMillis(), now.wallMillis())) - 1);
+        for (StoreWrite.PeerKnown peer : peers.all()) {
+            boolean isIts = peer.member().equals(member.id()) || peer.chatId().equals(announced);
+            if (isIts && (isNews || peers.revokedAt(peer.chatId()) == 0)) {
+                peers.revoke(peer.chatId(), at, at);
+            }
         }
     }
 
@@ -110,6 +161,10 @@ final class RosterChanges {
         StoreWrite.MemberKnown before = peers.member(owner);
         if (before == null || !isGone(before.status())) {
             return false;
+        }
+        if (before.status() == MemberStatus.REVOKED) {
+            // All that the chat was given so far was meant for the revoked machine.
+            peers.revoke(chatId, 1, lastGiven.applyAsLong(chatId));
         }
         if (chatId.equals(before.chatId())) {
             peers.put(new StoreWrite.MemberKnown(

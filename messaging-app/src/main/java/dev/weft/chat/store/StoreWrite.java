@@ -30,7 +30,8 @@ public sealed interface StoreWrite {
         OLD_DROPPED,
         PREFERRED,
         ROOM_CHANGED,
-        PERSON_CLAIMED
+        PERSON_CLAIMED,
+        REVOKED
     }
 
     Kind kind();
@@ -190,6 +191,20 @@ public sealed interface StoreWrite {
         @Override
         public Kind kind() {
             return Kind.PERSON_CLAIMED;
+        }
+    }
+
+    /**
+     * Stores that a chat's machine was revoked, replacing an earlier such record. Both times are hybrid times.
+     *
+     * @param at when it was revoked
+     * @param until what the chat was given up to then is lost; later than {@code at} if some of it was given in
+     *     ignorance of the revocation
+     */
+    record Revoked(NodeId chatId, long at, long until) implements StoreWrite {
+        @Override
+        public Kind kind() {
+            return Kind.REVOKED;
         }
     }
 }

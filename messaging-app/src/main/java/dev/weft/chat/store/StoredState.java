@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param heldElsewhere which of this chat's group messages each peer reports holding
  * @param preferences the user's notification preferences
  * @param claims each chat's latest signed claim about who uses its machine
+ * @param revoked the chats whose machines were revoked
  */
 public record StoredState(
         long startNumber,
@@ -35,7 +36,8 @@ public record StoredState(
         List<StoredDirect> askable,
         Map<NodeId, Ranges> heldElsewhere,
         Preferences preferences,
-        List<byte[]> claims) {
+        List<byte[]> claims,
+        List<StoreWrite.Revoked> revoked) {
     public static final int MAX_ASKABLE = 256;
 
     /**

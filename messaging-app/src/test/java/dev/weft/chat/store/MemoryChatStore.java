@@ -46,6 +46,7 @@ public final class MemoryChatStore implements ChatStore {
     private final List<byte[]> roomChanges = new ArrayList<>();
     /** By chat id as text. */
     private final Map<String, byte[]> claims = new TreeMap<>();
+    private final Map<String, StoreWrite.Revoked> revoked = new TreeMap<>();
 
     /** Returns a copy, like a disk backup. */
     public MemoryChatStore copy() {
@@ -67,6 +68,7 @@ public final class MemoryChatStore implements ChatStore {
         copy.evidence.addAll(evidence);
         copy.roomChanges.addAll(roomChanges);
         copy.claims.putAll(claims);
+        copy.revoked.putAll(revoked);
         return copy;
     }
 
@@ -108,7 +110,8 @@ public final class MemoryChatStore implements ChatStore {
                 expired.subList(Math.max(0, expired.size() - StoredState.MAX_ASKABLE), expired.size()),
                 elsewhere,
                 preferences,
-                List.copyOf(claims.values()));
+                List.copyOf(claims.values()),
+                List.copyOf(revoked.values()));
     }
 
     @Override
@@ -147,6 +150,8 @@ public final class MemoryChatStore implements ChatStore {
             roomChanges.add(changed.wire());
         } else if (write instanceof StoreWrite.PersonClaimed claimed) {
             claims.put(claimed.chatId().toString(), claimed.wire());
+        } else if (write instanceof StoreWrite.Revoked out) {
+            revoked.put(out.chatId().toString(), out);
         }
     }
 

@@ -148,7 +148,9 @@ class SameAsMemoryTest {
             }
             case 16 -> {
                 if (samples.random.nextBoolean()) {
-                    return new StoreWrite.PersonClaimed(author.id, new byte[] {(byte) samples.arrival});
+                    return samples.arrival % 2 == 0
+                            ? new StoreWrite.PersonClaimed(author.id, new byte[] {(byte) samples.arrival})
+                            : new StoreWrite.Revoked(author.id, samples.arrival, 2 * samples.arrival);
                 }
                 String muted = samples.random.nextBoolean() ? "group" : author.id.toString();
                 return new StoreWrite.Preferred(new Preferences(Set.of(muted, "b"), samples.random.nextLong()));

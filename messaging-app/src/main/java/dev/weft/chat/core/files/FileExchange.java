@@ -46,11 +46,11 @@ public final class FileExchange {
     private final Map<FileId, Download> downloads = new LinkedHashMap<>();
     private List<FileWork> work = new ArrayList<>();
 
-    /** @param roomReaders decides who may read a room's messages */
-    public FileExchange(CoreContext context, Connections connections, RoomReaders roomReaders) {
+    /** @param readers decides who may read a room's messages */
+    public FileExchange(CoreContext context, Connections connections, Readers readers) {
         this.context = context;
         this.connections = connections;
-        this.offers = new Offers(context.self, roomReaders);
+        this.offers = new Offers(context.self, readers);
         this.holders = new Holders(context, connections, offers);
         offers.load(context.store);
     }

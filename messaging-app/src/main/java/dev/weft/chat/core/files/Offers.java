@@ -28,16 +28,16 @@ final class Offers {
     static final int MAX_MESSAGES_PER_FILE = 20;
 
     private final NodeId self;
-    private final RoomReaders roomReaders;
+    private final Readers readers;
     private final Map<FileId, Offered> byFile = new LinkedHashMap<>();
     /** Deletions by anybody, because the message may arrive later. Only one by the message's author counts. */
     private final Set<Deletion> deletions = new LinkedHashSet<>();
 
     private record Deletion(String reference, NodeId by) {}
 
-    Offers(NodeId self, RoomReaders roomReaders) {
+    Offers(NodeId self, Readers readers) {
         this.self = self;
-        this.roomReaders = roomReaders;
+        this.readers = readers;
     }
 
     /** Loads the stored offers and deletions. */
@@ -52,9 +52,9 @@ final class Offers {
      * @param reference the message whose deletion withdraws the offer: itself, or the one that it edits
      */
     record Place(Scope with, Position at, boolean isOwn, String reference) {
-        boolean isFor(NodeId reader, RoomReaders roomReaders) {
+        boolean isFor(NodeId reader, Readers readers) {
             NodeId peer = with.peer();
-            return peer == null || peer.equals(reader) || roomReaders.mayRead(peer, reader, at.time());
+            return peer == null || readers.mayRead(peer, reader, at.time());
         }
     }
 
@@ -71,10 +71,10 @@ final class Offers {
         }
 
         /** Whether the file was ever offered to the peer. */
-        boolean wasFor(NodeId peer, RoomReaders roomReaders) {
+        boolean wasFor(NodeId peer, Readers readers) {
             return Stream.of(messages, takenBack)
                     .flatMap(places -> places.values().stream())
-                    .anyMatch(place -> place.isFor(peer, roomReaders));
+                    .anyMatch(place -> place.isFor(peer, readers));
         }
 
         /** The latest message that offers the file. */
@@ -87,10 +87,10 @@ final class Offers {
          * Whether the peer may download the file. This chat's own offers decide, or the first offer if it made none.
          * Otherwise a peer that knows only the hash could offer the file to itself.
          */
-        boolean isFor(NodeId peer, RoomReaders roomReaders) {
+        boolean isFor(NodeId peer, Readers readers) {
             List<Place> own = messages.values().stream().filter(Place::isOwn).toList();
             return (own.isEmpty() ? messages.values().stream().limit(1) : own.stream())
-                    .anyMatch(place -> place.isFor(peer, roomReaders));
+                    .anyMatch(place -> place.isFor(peer, readers));
         }
     }
 
@@ -178,12 +178,12 @@ final class Offers {
     }
 
     boolean wasFor(Offered offered, NodeId peer) {
-        return offered.wasFor(peer, roomReaders);
+        return offered.wasFor(peer, readers);
     }
 
     /** Whether the file is offered to the peer that requests it. */
     boolean isFor(FileId file, NodeId peer) {
         Offered offered = byFile.get(file);
-        return offered != null && offered.isFor(peer, roomReaders);
+        return offered != null && offered.isFor(peer, readers);
     }
 }

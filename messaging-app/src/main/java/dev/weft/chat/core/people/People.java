@@ -43,6 +43,8 @@ public final class People {
     private final Peers peers;
     private final Connections connections;
     private final Map<NodeId, PersonClaim> claims = new TreeMap<>();
+    /** The claims without the links that a revocation has ended. These are never sent. */
+    private final Map<NodeId, PersonClaim> counted = new TreeMap<>();
     /** By connection: both sides' digests when the peer was last sent all claims. */
     private final Map<Long, DigestPair> given = new HashMap<>();
 
@@ -74,10 +76,30 @@ public final class People {
     }
 
     private void replay() {
-        people = Claims.people(claims);
+        count();
         byte[][] wires = claims.values().stream().map(PersonClaim::encode).toArray(byte[][]::new);
         digest = Math.max(1, ByteBuffer.wrap(Hashes.sha256(wires)).getLong() >>> 1);
+    }
+
+    /** A revoked machine stays a person's until it is back, so that its earlier messages keep their author. */
+    private void count() {
+        claims.forEach((by, claim) -> {
+            List<NodeId> machines = claim.machines().stream()
+                    .filter(machine -> peers.isRevoked(machine) || !peers.hasLost(machine, claim.time()))
+                    .toList();
+            counted.put(by, new PersonClaim(claim.key(), claim.time(), claim.name(), machines, claim.signature()));
+        });
+        people = Claims.people(counted);
         context.own(own().map(Person::machines).orElse(Set.of()));
+    }
+
+    /** The hybrid time of the latest claim that names the machine; 0 if none does. */
+    public long lastNamed(NodeId machine) {
+        return claims.values().stream()
+                .filter(claim -> claim.machines().contains(machine))
+                .mapToLong(PersonClaim::time)
+                .max()
+                .orElse(0);
     }
 
     public List<Person> all() {
@@ -93,16 +115,16 @@ public final class People {
 
     /** Machines that this machine names but that do not name it in return. */
     public Set<NodeId> awaited() {
-        Set<NodeId> awaited = new TreeSet<>(Claims.named(context.self, claims));
-        awaited.removeAll(Claims.naming(context.self, claims));
+        Set<NodeId> awaited = new TreeSet<>(Claims.named(context.self, counted));
+        awaited.removeAll(Claims.naming(context.self, counted));
         return awaited;
     }
 
     /** Machines that name this machine but are not named in return, each with the person's name from its claim. */
     public Map<NodeId, String> asking() {
         Map<NodeId, String> asking = new TreeMap<>();
-        Set<NodeId> named = Claims.named(context.self, claims);
-        for (NodeId machine : Claims.naming(context.self, claims)) {
+        Set<NodeId> named = Claims.named(context.self, counted);
+        for (NodeId machine : Claims.naming(context.self, counted)) {
             if (!named.contains(machine)) {
                 asking.put(machine, nameAt(machine));
             }
@@ -119,7 +141,7 @@ public final class People {
 
     /** Sets the name of this machine's user. */
     public void setName(String typedName, Moment now) throws ChatRefusedException {
-        claim(Person.nameOf(typedName), Claims.named(context.self, claims), now);
+        claim(Person.nameOf(typedName), Claims.named(context.self, counted), now);
     }
 
     /**
@@ -141,7 +163,7 @@ public final class People {
             throw new ChatRefusedException(
                     Reason.RECEIVER_GONE, peers.nameOf(machine) + " can no longer confirm the link: " + gone);
         }
-        Set<NodeId> machines = Claims.named(context.self, claims);
+        Set<NodeId> machines = Claims.named(context.self, counted);
         Set<NodeId> more = new TreeSet<>(machines);
         more.add(machine);
         if (more.size() > ChatLimits.MAX_MACHINES_NAMED) {
@@ -167,7 +189,7 @@ public final class People {
 
     /** Withdraws the link to another machine, regardless of that machine's claim. */
     public void unlink(NodeId machine, Moment now) throws ChatRefusedException {
-        Set<NodeId> rest = new TreeSet<>(Claims.named(context.self, claims));
+        Set<NodeId> rest = new TreeSet<>(Claims.named(context.self, counted));
         if (!rest.remove(machine)) {
             throw new ChatRefusedException(
                     Reason.CONFLICT,
@@ -189,8 +211,10 @@ public final class People {
     private void claim(String name, Set<NodeId> machines, Moment now) {
         PersonClaim before = claims.get(context.self);
         long time = Math.max(context.nextTime(now), before == null ? 0 : before.time() + 1);
-        PersonClaim claim = PersonClaim.sign(
-                context.crypto, context.identity, context.config.network(), time, name, List.copyOf(machines));
+        List<NodeId> named =
+                machines.stream().filter(machine -> !peers.isRevoked(machine)).toList();
+        PersonClaim claim =
+                PersonClaim.sign(context.crypto, context.identity, context.config.network(), time, name, named);
         keep(claim);
         replay();
         changed.run();
@@ -222,6 +246,7 @@ public final class People {
 
     /** Called when the agent has reported the full member list. */
     public void rosterCame() {
+        count();
         if (isMissingSome) {
             isMissingSome = false;
             connections.all().forEach(connection -> sendClaims(connection, List.of()));

@@ -186,18 +186,13 @@ final class RoomExchange {
         List<byte[]> given = ids.stream()
                 .map(log::get)
                 .flatMap(Optional::stream)
-                .filter(message -> message.isToRoom() && message.wire().length > 0 && mayRead(from.peer, message))
+                .filter(message -> message.isToRoom() && message.wire().length > 0)
+                .filter(message -> registry.mayRead(message.to(), from.peer, message.time()))
                 .map(StoredDirect::wire)
                 .toList();
         if (!given.isEmpty()) {
             post.send(from, new RoomFrame.Messages(given));
         }
-    }
-
-    private boolean mayRead(NodeId peer, StoredDirect message) {
-        return registry.get(message.to())
-                .filter(room -> room.isMember(peer) && room.isIn(peer, message.time()))
-                .isPresent();
     }
 
     private void message(Connection from, byte[] wire, Moment now) throws MalformedException {

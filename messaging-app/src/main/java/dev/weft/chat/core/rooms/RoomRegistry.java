@@ -4,9 +4,11 @@ import dev.weft.chat.conversation.ChatLimits;
 import dev.weft.chat.conversation.Room;
 import dev.weft.chat.core.frame.RoomChange;
 import dev.weft.chat.core.step.CoreContext;
+import dev.weft.chat.core.step.Peers;
 import dev.weft.chat.store.StoreWrite;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.time.Moment;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -20,13 +22,15 @@ import java.util.TreeSet;
 /** The signed changes to all rooms that this chat is or was in. */
 final class RoomRegistry {
     private final CoreContext context;
+    private final Peers peers;
     /** By room, then by hash. */
     private final Map<NodeId, Map<NodeId, RoomChange>> changes = new TreeMap<>();
 
     private final Map<NodeId, Room> rooms = new TreeMap<>();
 
-    RoomRegistry(CoreContext context) {
+    RoomRegistry(CoreContext context, Peers peers) {
         this.context = context;
+        this.peers = peers;
         for (byte[] wire : context.store.rooms().changes()) {
             try {
                 RoomChange change = RoomChange.decode(wire);
@@ -44,6 +48,30 @@ final class RoomRegistry {
 
     Collection<Room> all() {
         return List.copyOf(rooms.values());
+    }
+
+    /** Whether {@code member} is in the room and may read what was written at {@code time}. */
+    boolean mayRead(NodeId id, NodeId member, long time) {
+        return get(id).filter(room -> room.isMember(member) && room.isIn(member, time))
+                // The removal of a revoked machine may not be signed yet, or may not fit into the room.
+                .filter(room -> !peers.hasLost(member, room.lastStay(member).from()))
+                .isPresent();
+    }
+
+    /** Signs and applies a change of this chat's own; returns the room's id. */
+    NodeId sign(Room.Kind kind, NodeId id, long time, String name, Collection<NodeId> members, Moment now) {
+        RoomChange change = RoomChange.sign(
+                context.crypto,
+                context.identity,
+                context.config.network(),
+                kind,
+                id,
+                time,
+                Math.max(0, now.wallMillis()),
+                name,
+                List.copyOf(new TreeSet<>(members)));
+        take(List.of(change));
+        return change.room();
     }
 
     int size(NodeId room) {

@@ -44,6 +44,7 @@ public final class Rooms {
     private final RoomPulls pulls;
     private final RoomExchange exchange;
     private final RoomGaps gaps;
+    private final RoomExpulsions expulsions;
     /** Connections over which the rooms were compared. */
     private final Set<Long> greeted = new HashSet<>();
 
@@ -54,12 +55,13 @@ public final class Rooms {
         this.context = context;
         this.peers = peers;
         this.connections = connections;
-        this.registry = new RoomRegistry(context);
+        this.registry = new RoomRegistry(context, peers);
         this.log = new RoomLog(context);
         this.post = new RoomTransport(context, peers, connections, registry);
         this.pulls = new RoomPulls(context, connections, post::send);
         this.exchange = new RoomExchange(context, connections, registry, log, pulls, post);
         this.gaps = new RoomGaps(context, peers, connections, registry, log, pulls);
+        this.expulsions = new RoomExpulsions(context, peers, registry, log, exchange::changed);
     }
 
     public Collection<Room> all() {
@@ -72,9 +74,15 @@ public final class Rooms {
 
     /** Whether {@code member} is in the room and may read messages written at {@code time}. */
     public boolean mayRead(NodeId room, NodeId member, long time) {
-        return registry.get(room)
-                .filter(known -> known.isMember(member) && known.isIn(member, time))
-                .isPresent();
+        return registry.mayRead(room, member, time);
+    }
+
+    /** The hybrid time at which the chat last entered a room; 0 if it never did. */
+    public long lastEntry(NodeId chatId) {
+        return registry.all().stream()
+                .mapToLong(room -> room.lastStay(chatId).from())
+                .max()
+                .orElse(0);
     }
 
     // ---- user commands ---------------------------------------------------------------------------
@@ -117,7 +125,11 @@ public final class Rooms {
         if (!room.isMember(member)) {
             throw new ChatRefusedException(Reason.CONFLICT, peers.nameOf(member) + " is not in '" + room.name() + "'");
         }
-        for (NodeId other : room.members()) {
+        Room rest = withoutRevoked(id, now);
+        if (!rest.isMember(member)) {
+            return rest;
+        }
+        for (NodeId other : rest.members()) {
             if (!other.equals(member) && !peers.knowsRemoval(other)) {
                 throw new ChatRefusedException(
                         Reason.CONFLICT,
@@ -129,7 +141,7 @@ public final class Rooms {
     }
 
     public Room add(NodeId id, Collection<NodeId> members, Moment now) throws ChatRefusedException {
-        Room room = own(id);
+        Room room = withoutRevoked(id, now);
         Set<NodeId> added = new TreeSet<>(members);
         added.removeAll(room.members());
         if (added.isEmpty()) {
@@ -199,6 +211,11 @@ public final class Rooms {
         return room;
     }
 
+    private Room withoutRevoked(NodeId id, Moment now) throws ChatRefusedException {
+        expulsions.expel(own(id).id(), now);
+        return own(id);
+    }
+
     private void requireFit(Collection<NodeId> members, int others) throws ChatRefusedException {
         if (new HashSet<>(members).size() + others > ChatLimits.MAX_ROOM_MEMBERS) {
             throw new ChatRefusedException(
@@ -228,18 +245,9 @@ public final class Rooms {
             throw new ChatRefusedException(
                     Reason.CONFLICT, "members of this room came and went too often: make a new room");
         }
-        RoomChange change = RoomChange.sign(
-                context.crypto,
-                context.identity,
-                context.config.network(),
-                kind,
-                id,
-                context.nextTime(now),
-                Math.max(0, now.wallMillis()),
-                name,
-                List.copyOf(new TreeSet<>(members)));
-        registry.take(List.of(change)).forEach(exchange::changed);
-        return registry.get(change.room()).orElseThrow();
+        NodeId room = registry.sign(kind, id, context.nextTime(now), name, members, now);
+        exchange.changed(room);
+        return registry.get(room).orElseThrow();
     }
 
     /**
@@ -249,7 +257,7 @@ public final class Rooms {
      */
     public ConversationItem.Direct write(NodeId id, String text, OptionalLong asOf, Moment now)
             throws ChatRefusedException {
-        own(id);
+        withoutRevoked(id, now);
         long time = asOf.orElseGet(() -> context.nextTime(now));
         RoomLog.Author written = log.author(id, context.self);
         RoomMessage message = new RoomMessage(
@@ -284,7 +292,15 @@ public final class Rooms {
         Optional<RoomFrame> frame = post.open(from, sealed);
         if (frame.isPresent()) {
             exchange.take(from, frame.get(), now);
+            if (frame.get() instanceof RoomFrame.Changes) {
+                expulsions.review(now);
+            }
         }
+    }
+
+    /** Called when the agent has reported the members. */
+    public void rosterCame(Moment now) {
+        expulsions.review(now);
     }
 
     public void disconnected(Connection gone, Moment now) {
@@ -299,6 +315,7 @@ public final class Rooms {
 
     /** Runs any work that is due. */
     public void runDueWork(Moment now) {
+        expulsions.runDueWork(now);
         for (Connection connection : connections.all()) {
             if (!greeted.contains(connection.id) && peers.knowsRooms(connection.peer)) {
                 greeted.add(connection.id);
@@ -322,6 +339,7 @@ public final class Rooms {
     }
 
     public long nextWakeMillis() {
-        return Math.min(compareAtMillis, Math.min(post.nextWakeMillis(), pulls.nextWakeMillis()));
+        long next = Math.min(compareAtMillis, expulsions.nextWakeMillis());
+        return Math.min(next, Math.min(post.nextWakeMillis(), pulls.nextWakeMillis()));
     }
 }

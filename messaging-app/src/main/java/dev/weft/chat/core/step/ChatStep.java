@@ -53,7 +53,8 @@ public record ChatStep(
                     OLD_DROPPED,
                     PREFERRED,
                     ROOM_CHANGED,
-                    PERSON_CLAIMED -> false;
+                    PERSON_CLAIMED,
+                    REVOKED -> false;
         };
     }
 

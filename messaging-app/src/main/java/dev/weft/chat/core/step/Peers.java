@@ -16,9 +16,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The known chat ids, the members that vouch for them, and the agent's latest report on those members. */
 public final class Peers {
+    /** Why nothing is delivered to the chat of a revoked machine. */
+    public static final String REMOVED = "its machine was removed from the network";
+
     private final CoreContext context;
     private final NavigableMap<NodeId, StoreWrite.PeerKnown> byChatId = new TreeMap<>();
     private final NavigableMap<NodeId, StoreWrite.MemberKnown> members = new TreeMap<>();
+    /** By chat id; at most one for each known chat. */
+    private final Map<NodeId, StoreWrite.Revoked> revoked = new HashMap<>();
 
     /** When each chat was last seen connected, or else first seen, on the monotonic clock. */
     private final Map<NodeId, Long> disconnectedSince = new HashMap<>();
@@ -32,6 +37,7 @@ public final class Peers {
         this.context = context;
         state.peers().forEach(peer -> byChatId.put(peer.chatId(), peer));
         state.members().forEach(member -> members.put(member.member(), member));
+        state.revoked().forEach(out -> revoked.put(out.chatId(), out));
     }
 
     public Optional<StoreWrite.PeerKnown> get(NodeId chatId) {
@@ -65,6 +71,38 @@ public final class Peers {
         context.outbox.write(peer);
     }
 
+    /** Records a revocation, or that more was lost by it. The times never go back. */
+    public void revoke(NodeId chatId, long at, long until) {
+        StoreWrite.Revoked before = revoked.getOrDefault(chatId, new StoreWrite.Revoked(chatId, 0, 0));
+        StoreWrite.Revoked after =
+                new StoreWrite.Revoked(chatId, Math.max(before.at(), at), Math.max(before.until(), Math.max(at, until)));
+        revoked.put(chatId, after);
+        context.outbox.write(after);
+    }
+
+    /** The hybrid time at which a machine with this chat was last revoked; 0 if none was. */
+    public long revokedAt(NodeId chatId) {
+        StoreWrite.Revoked out = revoked.get(chatId);
+        return out == null ? 0 : out.at();
+    }
+
+    /** Whether the chat still belongs to a member that was revoked. */
+    public boolean isRevoked(NodeId chatId) {
+        return get(chatId)
+                .map(peer -> members.get(peer.member()))
+                .filter(member -> member.status() == MemberStatus.REVOKED)
+                .isPresent();
+    }
+
+    /**
+     * Whether a revocation has taken from the chat what it was given at this hybrid time: a place in a room, a direct
+     * message, or a link to a person. A member that takes the chat over does not get these back.
+     */
+    public boolean hasLost(NodeId chatId, long givenAt) {
+        StoreWrite.Revoked out = revoked.get(chatId);
+        return out != null && (givenAt <= out.until() || isRevoked(chatId));
+    }
+
     /** The status that the agent reports for this chat's member; empty if the chat no longer belongs to a member. */
     Optional<MemberStatus> status(NodeId chatId) {
         return get(chatId)
@@ -89,7 +127,7 @@ public final class Peers {
         return status(chatId)
                 .map(status -> switch (status) {
                     case LEFT -> "its machine left the network";
-                    case REVOKED -> "its machine was removed from the network";
+                    case REVOKED -> REMOVED;
                     default -> "";
                 })
                 .orElse("");

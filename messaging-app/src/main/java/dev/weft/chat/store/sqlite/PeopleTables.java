@@ -3,15 +3,18 @@ package dev.weft.chat.store.sqlite;
 import dev.weft.chat.store.StoreWrite.MemberKnown;
 import dev.weft.chat.store.StoreWrite.PeerKnown;
 import dev.weft.chat.store.StoreWrite.PersonClaimed;
+import dev.weft.chat.store.StoreWrite.Revoked;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.sql.SQLException;
 import java.util.Base64;
 import java.util.List;
 
-/** Known chat nodes and members, and the claims about who uses their machines. */
+/** Known chat nodes and members, their revocations, and the claims about who uses their machines. */
 final class PeopleTables {
     private static final String CLAIM = "person.";
+    private static final String REVOKED = "revoked.";
 
     private final Sql sql;
 
@@ -80,5 +83,26 @@ final class PeopleTables {
                 "SELECT value FROM meta WHERE key LIKE ? ORDER BY key",
                 row -> Base64.getDecoder().decode(row.getString("value")),
                 CLAIM + "%");
+    }
+
+    /** In the {@code meta} table, for the same reason. */
+    void put(Revoked revoked) throws SQLException {
+        sql.update(
+                "INSERT OR REPLACE INTO meta VALUES (?, ?)",
+                REVOKED + revoked.chatId(),
+                revoked.at() + " " + revoked.until());
+    }
+
+    List<Revoked> revoked() throws SQLException {
+        return sql.query(
+                "SELECT key, value FROM meta WHERE key LIKE ? ORDER BY key",
+                row -> {
+                    String[] times = row.getString("value").split(" ", 2);
+                    return new Revoked(
+                            NodeId.parse(row.getString("key").substring(REVOKED.length())),
+                            Long.parseLong(times[0]),
+                            Long.parseLong(times[times.length - 1]));
+                },
+                REVOKED + "%");
     }
 }

@@ -112,7 +112,8 @@ public final class SqliteChatStore implements ChatStore {
                 directs.askable(),
                 evidence.heldElsewhere(),
                 Schema.preferences(sql),
-                people.claims()));
+                people.claims(),
+                people.revoked()));
     }
 
     @Override
@@ -177,6 +178,7 @@ public final class SqliteChatStore implements ChatStore {
             case MARKED_READ -> markRead((StoreWrite.MarkedRead) write);
             case PREFERRED -> Schema.preferences(sql, ((StoreWrite.Preferred) write).preferences());
             case PERSON_CLAIMED -> people.put((StoreWrite.PersonClaimed) write);
+            case REVOKED -> people.put((StoreWrite.Revoked) write);
             case ROOM_CHANGED -> rooms.add((StoreWrite.RoomChanged) write);
             case OLD_DROPPED -> {
                 StoreWrite.OldDropped old = (StoreWrite.OldDropped) write;
