@@ -2,15 +2,18 @@ package dev.weft.chat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.weft.chat.conversation.ConversationItem;
 import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.web.Await;
 import dev.weft.controlplane.feed.StoreException;
 import dev.weft.controlplane.identity.NetworkId;
+import dev.weft.controlplane.identity.NodeId;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -82,6 +85,24 @@ class ChatDaemonTest extends TwoDaemons {
         assertThat(alpha.counted("entries.written")).isEqualTo(2);
     }
 
+    /** The questions follow each other so closely that one of them meets the attempt to open the store again. */
+    @Test
+    void everyRequestIsAnsweredWhileTheStoreCannotBeOpened() throws Exception {
+        Path store = alpha.state.resolve("chat.db");
+        Files.setPosixFilePermissions(store, PosixFilePermissions.fromString("rw-r--r--"));
+        assertThatThrownBy(() -> alpha.ask(chat -> {
+                    throw new StoreException("the disk is full");
+                }))
+                .hasMessageContaining("the disk is full");
+        Await.until("the attempt has failed", () -> {
+            Throwable refusal = catchThrowable(() -> alpha.ask(chat -> true));
+            assertThat(refusal).hasMessageContaining("ChatException");
+            return String.valueOf(refusal.getMessage()).contains("chmod 600");
+        });
+        Files.setPosixFilePermissions(store, PosixFilePermissions.fromString("rw-------"));
+        Await.until("it has begun anew", () -> alpha.isReady() && alpha.reaches(beta.chatId()));
+    }
+
     @Test
     void offlinePeerGetsItsMessagesOnceWhenItReturns() {
         beta.stop();
@@ -132,6 +153,30 @@ class ChatDaemonTest extends TwoDaemons {
         beta.machine.becomes("alive", "it answered");
         Await.until("it is back", () -> memberships().size() == 2);
         assertThat(memberships().get(1).change()).isEqualTo(ConversationItem.Change.BACK);
+    }
+
+    @Test
+    void revokedMachineThatJoinsAgainGetsNothingFromADaemonThatWasOff() {
+        NodeId ops = alpha.ask(chat -> chat.core().rooms().make("ops", List.of(beta.chatId()), chat.now()))
+                .id();
+        alpha.sendTo(ops, "before");
+        beta.awaitTexts("before");
+        beta.stop();
+        alpha.sendTo(ops, "meanwhile");
+        MessageId.Direct waiting = alpha.sendTo(beta.chatId(), "waiting");
+        alpha.stop();
+        beta.becomes("revoked", "it was stolen");
+        try (TestDaemon visitor = beta.movedTo(mesh.join("visitor"))) {
+            alpha.start();
+            alpha.awaitConnection(visitor);
+            Await.until(
+                    "it knows that it is out",
+                    () -> visitor.ask(chat -> chat.view().rooms().get(0).isRemoved(beta.chatId())));
+            alpha.sendTo(ops, "afterwards");
+            alpha.sendTo(beta.chatId(), "hello, visitor");
+            visitor.awaitTexts("before", "hello, visitor");
+            assertThat(alpha.state(waiting)).isEqualTo("expired");
+        }
     }
 
     private List<ConversationItem.Membership> memberships() {
