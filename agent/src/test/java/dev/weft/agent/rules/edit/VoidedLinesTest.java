@@ -1,0 +1,71 @@
+package dev.weft.agent.rules.edit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.controlplane.Readmissions;
+import dev.weft.controlplane.TrustChange;
+import dev.weft.controlplane.ledger.Revocation;
+import dev.weft.controlplane.ledger.RulesVersion;
+import dev.weft.controlplane.ledger.inquiry.Reversal;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Which lines a cut of the owner node2 takes back, once node1 has signed the rules again. */
+class VoidedLinesTest {
+    private static final String HONEST = "allow laptop to server port 22\n";
+    private static final String STOLEN = "allow nas to server\n";
+
+    private final Team team = new Team();
+    private final TrustChange cut;
+
+    VoidedLinesTest() {
+        team.sign(1, HONEST);
+        cut = new TrustChange.Revoke(
+                team.mesh.id(2),
+                Revocation.lastEntryUntil(team.mesh.copy(), team.mesh.id(2), team.mesh.now()),
+                new Readmissions(Map.of(), Set.of(), Set.of("rules")));
+        team.sign(2, HONEST + STOLEN);
+    }
+
+    private List<String> notes() {
+        return Reversal.notes(team.mesh.preview(1, List.of(cut)));
+    }
+
+    private String rulesAfterTheCut() {
+        team.mesh.sign(cut);
+        return team.text(team.on(1).present());
+    }
+
+    @Test
+    void lineGoesHoweverManyVersionsHaveCarriedIt() {
+        team.sign(1, HONEST + STOLEN + "deny nas to laptop");
+        team.sign(2, HONEST + STOLEN + "deny nas to laptop\nallow node2 to all");
+        team.sign(1, STOLEN + "deny nas to laptop\nallow node2 to all\nallow laptop to server port 80");
+
+        assertThat(notes()).singleElement().asString().contains("allow nas to server", "allow node2 to all");
+        assertThat(rulesAfterTheCut()).isEqualTo("deny nas to laptop\nallow laptop to server port 80\n");
+    }
+
+    @Test
+    void lineThatAnOwnerHasRemovedAndWrittenAgainIsItsOwn() {
+        team.sign(1, HONEST);
+        team.sign(1, HONEST + STOLEN);
+
+        assertThat(notes()).isEmpty();
+        assertThat(rulesAfterTheCut()).isEqualTo(HONEST + STOLEN);
+    }
+
+    @Test
+    void lineIsNamedWhereTheHistoryCannotTell() {
+        for (int port = 1; port <= RulesVersion.MAX_KEPT + 2; port++) {
+            team.sign(1, HONEST + STOLEN + "deny nas to laptop port " + port);
+        }
+        team.mesh.after(Duration.ofHours(1)).checkpoint(1);
+
+        assertThat(notes()).singleElement().asString().contains("has a gap", "allow nas to server");
+        assertThat(rulesAfterTheCut()).startsWith(HONEST + STOLEN);
+    }
+}
