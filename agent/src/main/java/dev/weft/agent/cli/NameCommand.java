@@ -62,7 +62,9 @@ final class NameCommand extends WeftCommand {
                             ? new Table.Cell("taken by a member or guest", Style.YELLOW)
                             : name.addresses().isEmpty()
                                     ? new Table.Cell(
-                                            member == null ? "withheld: add it again, or remove it" : "its member is gone",
+                                            member == null
+                                                    ? "withheld: add it again, or remove it"
+                                                    : "its member is gone",
                                             Style.RED)
                                     : new Table.Cell("in use", Style.GREEN));
         }

@@ -113,7 +113,8 @@ final class PreviewRoutes {
             return json(rehearse(List.of(requests.role(request.role()))), List.of(), List.of());
         }
         Governance.Preview leave = rehearse(List.of(new TrustChange.Leave()));
-        return json(leave, List.of(), Aftermath.keyOfLeaver(leave.before()).stream().toList());
+        return json(
+                leave, List.of(), Aftermath.keyOfLeaver(leave.before()).stream().toList());
     }
 
     private static Stream<RevocationRequestJson> revocations(List<@Nullable RevocationRequestJson> given) {

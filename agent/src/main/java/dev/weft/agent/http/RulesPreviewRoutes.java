@@ -55,7 +55,10 @@ final class RulesPreviewRoutes {
         RulesCheckJson check = agent.rules().check(request);
         RulesEdit edit = request.edit(RulesHistoryRoutes.versions(agent, request.own()));
         if (edit.needsSigning()) {
-            edit.require(request.ifVersion(), Boolean.TRUE.equals(request.ifNobodyGains()), Instant.ofEpochSecond(agent.routing().epochSeconds()));
+            edit.require(
+                    request.ifVersion(),
+                    Boolean.TRUE.equals(request.ifNobodyGains()),
+                    Instant.ofEpochSecond(agent.routing().epochSeconds()));
         }
         List<String> notes = new ArrayList<>(check.warnings());
         notes.addAll(check.notes());

@@ -26,9 +26,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the {@link Resident residents} of the networks that this machine offers. Half of the evidence is not enough:
- * a laptop in a café announces an address of the same range, and a gateway that translates a member's packets lends
- * them its own. Silence ends nothing, so that no address opens because its member is offline.
+ * Finds the {@link Resident residents} of the networks that this machine offers. Half of the evidence is not enough: a
+ * laptop in a café announces an address of the same range, and a gateway that translates a member's packets lends them
+ * its own. Silence ends nothing, so that no address opens because its member is offline.
  */
 final class ResidentWatch {
     /** Each peer as it was when last heard from. Every machine notes it, so that a new route begins closed. */
@@ -108,12 +108,13 @@ final class ResidentWatch {
         Topology topology = inputs.topology();
         List<Offer> routes = topology.ownRoutes();
         Map<PublicKey32, List<Endpoint>> unproven = new HashMap<>();
-        for (Member member : routes.isEmpty() ? List.<Member>of() : inputs.snapshot().view().members()) {
+        for (Member member :
+                routes.isEmpty() ? List.<Member>of() : inputs.snapshot().view().members()) {
             List<Endpoint> claimed = member.endpoints().stream()
                     .filter(endpoint ->
                             routes.stream().anyMatch(route -> route.lan().contains(endpoint.address())))
-                    .filter(endpoint ->
-                            !topology.residents().contains(new Resident(member.id(), IpPrefix.host(endpoint.address()))))
+                    .filter(endpoint -> !topology.residents()
+                            .contains(new Resident(member.id(), IpPrefix.host(endpoint.address()))))
                     .toList();
             if (!claimed.isEmpty()
                     && MemberNames.isCurrent(member)

@@ -195,8 +195,8 @@ record Destination(
                                 ? ""
                                 : ", which translates it into " + Ranges.text(offer.lan()))
                         + (others.isEmpty() ? "" : "; also offered by " + others) + ".",
-                "Approval: " + offers + " (" + route.offered().shortText() + "), and "
-                        + names.label(approval.author()) + " approved it (" + approval.shortText() + ")."));
+                "Approval: " + offers + " (" + route.offered().shortText() + "), and " + names.label(approval.author())
+                        + " approved it (" + approval.shortText() + ")."));
         for (NodeId member : members.at(host)) {
             path.add("Member: " + router + " has found " + names.label(member)
                     + " at this address, so the signed rules for that member apply as well."

@@ -269,8 +269,7 @@ public final class SignedRulesControl implements RulesControl {
                 .orElseThrow(
                         () -> new ControlPlaneException("no rules of this machine are on trial now; a trial that is"
                                 + " over leaves nothing: apply them again"));
-        if (access.rulebook(snapshot).of(trial.author()).stream()
-                .anyMatch(other -> !other.equals(trial))) {
+        if (access.rulebook(snapshot).of(trial.author()).stream().anyMatch(other -> !other.equals(trial))) {
             throw new ControlPlaneException(
                     "other rules have been signed beside this trial, and keeping it would undo that: merge both with 'weft rules edit --trial 5m'");
         }

@@ -38,7 +38,9 @@ class LastingRemovalsTest {
     }
 
     private void expectConflict(String owner, String words) {
-        assertThat(network.attempt(owner, "status").all()).as(network::transcript).containsIgnoringWhitespaces(words);
+        assertThat(network.attempt(owner, "status").all())
+                .as(network::transcript)
+                .containsIgnoringWhitespaces(words);
     }
 
     @Test
@@ -53,7 +55,8 @@ class LastingRemovalsTest {
         expect(network.reaches("eve", SERVER, WEB), true);
         expect(network.reaches("eve", SERVER, SSH) || network.isAdmitted("bob", SERVER), false);
         expect(network.join("late", "late", token) && network.isAdmitted("late", SERVER), true);
-        assertThat(network.get(SERVER, "/v1/members/dora").path("status").asText()).isEqualTo("left");
+        assertThat(network.get(SERVER, "/v1/members/dora").path("status").asText())
+                .isEqualTo("left");
     }
 
     @Test
@@ -99,7 +102,12 @@ class LastingRemovalsTest {
         network.run("anna", "tag set bob carl");
         network.run("anna", "revoke tag:carl --yes");
 
-        expect(network.join("laptop", "bob", network.run("dora", "invite --replace bob --yes").out()), true);
+        expect(
+                network.join(
+                        "laptop",
+                        "bob",
+                        network.run("dora", "invite --replace bob --yes").out()),
+                true);
         network.add("eve", "dora", "--tag carl");
         network.connect("phone", "dora", "guest add phone --via server --tag carl");
 

@@ -57,8 +57,8 @@ class RegainedAccessTest {
         network.run("anna", "rules apply --yes " + rules);
 
         network.attempt(ROUTER, "route add " + Machines.LAN);
-        boolean isRouted = network.attempt("anna", "route approve router " + Machines.LAN)
-                .succeeded();
+        boolean isRouted =
+                network.attempt("anna", "route approve router " + Machines.LAN).succeeded();
 
         never(network.reachesInLan("bob", SERVER, SSH), "the contractor reaches the server at its LAN address");
         require(!isRouted || network.reachesInLan("anna", SERVER, SSH));
@@ -132,7 +132,10 @@ class RegainedAccessTest {
     void replacementWithoutARivalDecisionTakesThePlace() {
         network.run("anna", "tag set bob bob --declare");
 
-        require(network.join("laptop", "bob", network.run("anna", "invite --replace bob --yes").out()));
+        require(network.join(
+                "laptop",
+                "bob",
+                network.run("anna", "invite --replace bob --yes").out()));
 
         require(network.isLetIn("laptop", SERVER, "bob") && network.reaches("laptop", SERVER, WEB));
         never(network.reaches("bob", SERVER, WEB), "the replaced machine is still in");
@@ -169,7 +172,8 @@ class RegainedAccessTest {
         String[] lines = {"tag admins = anna, bob", "tag ci =", "allow tag:admins to server"};
         network.run("anna", "rules apply --yes --json " + network.file(lines));
         network.run("anna", "revoke bob");
-        require(network.join("runner", "bob", network.run("anna", "invite --tag ci").out()));
+        require(network.join(
+                "runner", "bob", network.run("anna", "invite --tag ci").out()));
         require(network.isLetIn("runner", SERVER, "ci"));
 
         String version = network.get("anna", "/v1/rules").path("version").asText();

@@ -96,7 +96,8 @@ class NamingCommandsTest {
         conflict(FactKind.DOMAIN, "domain", "own", Map.of("domain", "home.internal"));
         mesh.announce(old, "photos");
 
-        assertThat(HostNames.of(mesh.view()).taken()).contains("photos-" + mesh.id(old).shortText());
+        assertThat(HostNames.of(mesh.view()).taken())
+                .contains("photos-" + mesh.id(old).shortText());
         assertThat(print("name")).contains("photos.weft", "withheld");
         assertThat(refusal(1, "explain photos")).contains("stands for nobody");
         assertThat(print("dns")).contains("no server is asked about office.internal");

@@ -114,7 +114,8 @@ class ServerChoiceTest {
                 OwnDomain.TOPIC,
                 Samples.SELF,
                 OwnDomain.KEY,
-                FactKind.DOMAIN.stricter(OwnDomain.KEY, Map.of("domain", "a.internal"), Map.of("domain", "b.internal")));
+                FactKind.DOMAIN.stricter(
+                        OwnDomain.KEY, Map.of("domain", "a.internal"), Map.of("domain", "b.internal")));
 
         assertThat(List.of("wiki.office.internal", "nas.a.internal", "nas.b.internal"))
                 .allSatisfy(name -> assertThat(ask(asker, name)).isEqualTo("FAIL"));

@@ -32,7 +32,8 @@ class ResidentTest {
     private static List<Resident> residents(int first, int last) {
         return IntStream.rangeClosed(first, last)
                 .mapToObj(number -> new Resident(
-                        new NodeId(1, number), Ranges.parse("192.168." + (100 + number / 100) + "." + (100 + number % 100))))
+                        new NodeId(1, number),
+                        Ranges.parse("192.168." + (100 + number / 100) + "." + (100 + number % 100))))
                 .toList();
     }
 

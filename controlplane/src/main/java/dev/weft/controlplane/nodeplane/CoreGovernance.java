@@ -80,20 +80,24 @@ final class CoreGovernance implements Governance {
                 : loop.submit(now -> core.sign(change, now)));
     }
 
-    /** Signs what the core finds due. Call this on its thread. What is refused is tried again when the node restarts. */
+    /**
+     * Signs what the core finds due. Call this on its thread. What is refused is tried again when the node restarts.
+     */
     void signDue() {
         List<TrustChange> due = core.dueChanges();
         asked.retainAll(due);
         for (TrustChange change : due) {
             if (asked.add(change)) {
                 // The caller may hold locks that submitting a command would wait for.
-                CompletableFuture.completedFuture(change).thenComposeAsync(this::commit).exceptionally(refusal -> {
-                    LOG.atWarn()
-                            .setMessage("retirement.refused")
-                            .addKeyValue("reason", refusal.getMessage())
-                            .log();
-                    return Plan.of(List.of());
-                });
+                CompletableFuture.completedFuture(change)
+                        .thenComposeAsync(this::commit)
+                        .exceptionally(refusal -> {
+                            LOG.atWarn()
+                                    .setMessage("retirement.refused")
+                                    .addKeyValue("reason", refusal.getMessage())
+                                    .log();
+                            return Plan.of(List.of());
+                        });
             }
         }
     }

@@ -128,7 +128,9 @@ public final class AccessDifference {
         return receivers.entrySet().stream()
                 .map(each -> each.getKey()
                         .getKey()
-                        .row(each.getValue().stream().sorted().toList(), each.getKey().getValue()))
+                        .row(
+                                each.getValue().stream().sorted().toList(),
+                                each.getKey().getValue()))
                 .toList();
     }
 
@@ -159,8 +161,8 @@ public final class AccessDifference {
                     .filter(hosts -> route.isApproved() && staysMember(route.router()))
                     .toList();
             RoutedMembers members = RoutedMembers.of(route, view);
-            parts.forEach(hosts ->
-                    add.accept(behind(route.router(), hosts, parts, known), rules -> members.into(rules, offer, hosts)));
+            parts.forEach(hosts -> add.accept(
+                    behind(route.router(), hosts, parts, known), rules -> members.into(rules, offer, hosts)));
         }
         return receivers;
     }

@@ -54,7 +54,8 @@ public final class Expectations {
                         .map(tag -> Prospect.withTag(tag, ruleSet.author())))
                 .toList();
         this.standIns = tagged.stream().map(Prospect::id).collect(Collectors.toSet());
-        this.access = Access.with(Stream.concat(invited.stream(), tagged.stream()).toList(), view, rules.signed());
+        this.access =
+                Access.with(Stream.concat(invited.stream(), tagged.stream()).toList(), view, rules.signed());
         this.rulebook = access.rulebook;
         this.names = access.names;
         this.nameOf = Guest.withMembers(view).stream().collect(Collectors.toMap(Member::id, Member::name));

@@ -53,7 +53,9 @@ final class FormerNames {
     RuleFile parse(String text, boolean isDraft) {
         RuleFile typed = RuleFile.parse(text, new LineParser(this::find, known::host));
         Map<String, RuleFile.Name> kept = new HashMap<>();
-        recorded.stream().filter(name -> !isDraft && isStillMeant(name, typed)).forEach(name -> kept.putIfAbsent(name.name(), name));
+        recorded.stream()
+                .filter(name -> !isDraft && isStillMeant(name, typed))
+                .forEach(name -> kept.putIfAbsent(name.name(), name));
         used.addAll(kept.values());
         MemberFinder finder = word -> Optional.ofNullable(kept.get(known.label(word)))
                 .map(RuleFile.Name::member)
@@ -70,7 +72,9 @@ final class FormerNames {
      */
     private boolean isStillMeant(RuleFile.Name former, RuleFile typed) {
         NodeId namesake = named.get(former.name());
-        if (namesake == null || namesake.equals(former.member()) || typed.allMembers().contains(former.member())) {
+        if (namesake == null
+                || namesake.equals(former.member())
+                || typed.allMembers().contains(former.member())) {
             return false;
         }
         Set<String> inForce = signed.stream()
@@ -78,7 +82,8 @@ final class FormerNames {
                 .collect(Collectors.toSet());
         return typed.statements(NodeId::toString).stream()
                 .filter(statement -> !inForce.contains(statement))
-                .map(statement -> statement.replace(namesake.toString(), former.member().toString()))
+                .map(statement ->
+                        statement.replace(namesake.toString(), former.member().toString()))
                 .anyMatch(inForce::contains);
     }
 
@@ -94,7 +99,8 @@ final class FormerNames {
             List<RuleFile.Name> renamed = recorded.stream()
                     .filter(name -> name.name().equals(known.label(word)))
                     .filter(name -> view.member(name.member())
-                            .filter(member -> MemberNames.isCurrent(member) && !member.name().equals(name.name()))
+                            .filter(member -> MemberNames.isCurrent(member)
+                                    && !member.name().equals(name.name()))
                             .isPresent())
                     .filter(name -> known.alias(word).stream()
                             .allMatch(alias -> alias.member().equals(name.member())))

@@ -20,7 +20,11 @@ import org.jspecify.annotations.Nullable;
  * @param label how a sentence names it
  * @param place the former member whose successor it would be; null for none
  */
-public record Prospect(String label, NodeId inviter, List<String> tags, @Nullable NodeId place) {
+public record Prospect(
+        String label,
+        NodeId inviter,
+        List<String> tags,
+        @Nullable NodeId place) {
     /** A machine that replaces nobody. */
     public Prospect(String label, NodeId inviter, List<String> tags) {
         this(label, inviter, tags, null);

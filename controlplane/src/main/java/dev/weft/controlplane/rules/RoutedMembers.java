@@ -74,8 +74,8 @@ public final class RoutedMembers {
         private boolean bypassesRules(Rulebook rulebook) {
             return !forwarded.fromOthers().minus(own.fromOthers()).isEmpty()
                     || forwarded.and(own).named().stream()
-                            .anyMatch(sender ->
-                                    rulebook.isMember(sender) && !bypassed(sender).isEmpty());
+                            .anyMatch(sender -> rulebook.isMember(sender)
+                                    && !bypassed(sender).isEmpty());
         }
 
         /** Says what Weft cannot know, and how to be sure. */

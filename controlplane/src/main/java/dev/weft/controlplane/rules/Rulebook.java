@@ -173,7 +173,8 @@ public final class Rulebook {
                 .flatMap(ruleSet -> ruleSet.file().tags().keySet().stream())
                 .collect(Collectors.toSet());
         tags.addAll(inherited);
-        RuleFile file = new FormerNames(view, author, MemberFinder.in(view).orIdOf(known), wasMentioned).parse(text, isDraft);
+        RuleFile file =
+                new FormerNames(view, author, MemberFinder.in(view).orIdOf(known), wasMentioned).parse(text, isDraft);
         List<Fault> faults = new ArrayList<>(FileCheck.faults(file, tags));
         faults.addAll(unroutable(file, view));
         faults.addAll(beyondReach(file, author, new MemberNames(view)::of));

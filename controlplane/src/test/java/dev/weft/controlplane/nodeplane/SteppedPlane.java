@@ -101,7 +101,9 @@ public final class SteppedPlane implements ControlPlane {
 
     /** Shows what has arrived since the last call. */
     public void publish() {
-        core.dueChanges().forEach(change -> governance.commit(change).exceptionally(refusal -> null).join());
+        core.dueChanges()
+                .forEach(change ->
+                        governance.commit(change).exceptionally(refusal -> null).join());
         hasNews = false;
         publisher.publish();
         if (snapshot().standing() == Snapshot.Standing.MEMBER && folder.isJoining()) {
@@ -167,7 +169,9 @@ public final class SteppedPlane implements ControlPlane {
 
     @Override
     public CompletableFuture<Snapshot> revoke(NodeId node, OptionalLong cut) {
-        return governance.sign(new TrustChange.Revoke(node, cut, Readmissions.NONE)).thenApply(view -> snapshot());
+        return governance
+                .sign(new TrustChange.Revoke(node, cut, Readmissions.NONE))
+                .thenApply(view -> snapshot());
     }
 
     @Override

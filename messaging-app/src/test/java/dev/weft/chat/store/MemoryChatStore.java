@@ -46,6 +46,7 @@ public final class MemoryChatStore implements ChatStore {
     private final List<byte[]> roomChanges = new ArrayList<>();
     /** By chat id as text. */
     private final Map<String, byte[]> claims = new TreeMap<>();
+
     private final Map<String, StoreWrite.Revoked> revoked = new TreeMap<>();
 
     /** Returns a copy, like a disk backup. */

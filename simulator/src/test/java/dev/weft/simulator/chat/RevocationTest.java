@@ -44,7 +44,10 @@ class RevocationTest {
     void makeRoom() throws ChatRefusedException {
         circle.chats.values().forEach(chat -> chat.disk = new FileDisk());
         connect(alpha, beta, gamma, delta);
-        ops = alpha.core.rooms().make("ops", List.of(beta.id(), gamma.id()), circle.time()).id();
+        ops = alpha.core
+                .rooms()
+                .make("ops", List.of(beta.id(), gamma.id()), circle.time())
+                .id();
         done(alpha);
         say(alpha, "before");
         circle.pass(1_000);
@@ -108,7 +111,10 @@ class RevocationTest {
     @Test
     void additionThatDidNotKnowOfTheRevocationEndsToo() throws ChatRefusedException {
         goes(MemberStatus.REVOKED);
-        ops = delta.core.rooms().make("late", List.of(gamma.id()), circle.time()).id();
+        ops = delta.core
+                .rooms()
+                .make("late", List.of(gamma.id()), circle.time())
+                .id();
         say(delta, "meanwhile");
         delta.restart();
         returns(delta, gamma);

@@ -841,7 +841,8 @@ final class Reference {
     }
 
     /** The last sentence of rule 17. */
-    private static Map<String, String> fields(Outcome.Slot slot, Signed<Stated> head, List<Signed<Superseding>> namings) {
+    private static Map<String, String> fields(
+            Outcome.Slot slot, Signed<Stated> head, List<Signed<Superseding>> namings) {
         boolean repeatsOutcome = head.event().fields().isEmpty()
                 && namings.stream()
                         .anyMatch(naming -> naming.event().isMerge()

@@ -222,7 +222,9 @@ final class Walk {
                                     old.gateway(),
                                     old.expires(),
                                     old.tags(),
-                                    !old.exit(), old.firstKey()), false);
+                                    !old.exit(),
+                                    old.firstKey()),
+                            false);
                 default -> plan.set(name, 86_400L * random.nextInt(30), null);
             };
             stateAll(machine, changes);

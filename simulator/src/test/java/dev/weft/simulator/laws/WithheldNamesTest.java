@@ -52,8 +52,9 @@ class WithheldNamesTest {
         assertThat(ReservedNames.in(view).contains(PHOTOS)).as("is reserved").isTrue();
         assertThat(KnownNames.in(view).host(PHOTOS)).isEmpty();
         assertThat(Alias.in(view)).allMatch(alias -> alias.memberIn(view).isEmpty());
-        assertThat(DnsServers.in(view)).singleElement().satisfies(servers -> assertThat(servers.addresses(view))
-                .isEmpty());
+        assertThat(DnsServers.in(view))
+                .singleElement()
+                .satisfies(servers -> assertThat(servers.addresses(view)).isEmpty());
     }
 
     private void assertOlderAgentsAgree() {

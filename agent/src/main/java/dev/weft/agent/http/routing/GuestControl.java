@@ -60,9 +60,14 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine, Ru
         Snapshot snapshot = controlPlane.snapshot();
         List<Fact<Guest>> guests = Guest.in(snapshot.view());
         Map<PublicKey32, Long> handshakes = machine.guestHandshakes();
-        Map<NodeId, List<String>> tags = guests.isEmpty() ? Map.of() : rules.rulebook(snapshot).tags();
+        Map<NodeId, List<String>> tags =
+                guests.isEmpty() ? Map.of() : rules.rulebook(snapshot).tags();
         return guests.stream()
-                .map(guest -> json(guest, snapshot.view(), tags, handshakes.get(guest.value().key())))
+                .map(guest -> json(
+                        guest,
+                        snapshot.view(),
+                        tags,
+                        handshakes.get(guest.value().key())))
                 .toList();
     }
 
@@ -70,7 +75,8 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine, Ru
         return controlPlane.snapshot().view();
     }
 
-    private GuestJson json(Fact<Guest> fact, View view, Map<NodeId, List<String>> tags, @Nullable Long handshakeSeconds) {
+    private GuestJson json(
+            Fact<Guest> fact, View view, Map<NodeId, List<String>> tags, @Nullable Long handshakeSeconds) {
         Guest guest = fact.value();
         Instant expires = guest.expires();
         return new GuestJson(
@@ -91,13 +97,15 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine, Ru
 
     public GuestSetup adding(GuestsJson.Request request) {
         GuestPlan plan = plan();
-        return new GuestSetup(plan, plan.added(request.name(), terms(request)), null, request.tags() != null, request.endpoint());
+        return new GuestSetup(
+                plan, plan.added(request.name(), terms(request)), null, request.tags() != null, request.endpoint());
     }
 
     public GuestSetup renewing(String name, GuestsJson.Request request) {
         GuestPlan plan = plan();
         Guest before = plan.find(name).value();
-        return new GuestSetup(plan, plan.renewed(before, terms(request)), before, request.tags() != null, request.endpoint());
+        return new GuestSetup(
+                plan, plan.renewed(before, terms(request)), before, request.tags() != null, request.endpoint());
     }
 
     private static GuestPlan.Request terms(GuestsJson.Request request) {
@@ -109,7 +117,13 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine, Ru
     public GuestsJson.Added configure(GuestSetup setup, GuestsJson.Request request) {
         GuestSetup.Result result = setup.carryOut(controlPlane, !Boolean.FALSE.equals(request.dns()));
         return new GuestsJson.Added(
-                json(plan().find(setup.guest().name()), view(), rules.rulebook(controlPlane.snapshot()).tags(), null), result.configuration(), result.notes());
+                json(
+                        plan().find(setup.guest().name()),
+                        view(),
+                        rules.rulebook(controlPlane.snapshot()).tags(),
+                        null),
+                result.configuration(),
+                result.notes());
     }
 
     /** What {@link #set} would sign. */

@@ -123,7 +123,11 @@ public final class Versions {
 
     private Optional<Named> read(List<Item> items) {
         List<RulesMerge.Side> sides = items.stream()
-                .flatMap(item -> log().file(item).map(file -> side(item.signer(), item.version().text(), file)).stream())
+                .flatMap(
+                        item -> log()
+                                .file(item)
+                                .map(file -> side(item.signer(), item.version().text(), file))
+                                .stream())
                 .toList();
         return sides.size() < items.size()
                 ? Optional.empty()

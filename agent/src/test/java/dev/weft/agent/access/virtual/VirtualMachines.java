@@ -265,7 +265,8 @@ public final class VirtualMachines implements Machines {
             return false;
         }
         Guest guest = guests.get(device);
-        VirtualMachine sender = guest == null ? machine(device) : at(guest.gateway()).orElseThrow();
+        VirtualMachine sender =
+                guest == null ? machine(device) : at(guest.gateway()).orElseThrow();
         InetAddress source = guest == null ? sender.meshAddress().orElse(null) : guest.address();
         if (source == null || (guest != null && !sender.admits(GUESTS, guest.key(), source))) {
             return false;

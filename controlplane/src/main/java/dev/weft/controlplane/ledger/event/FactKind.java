@@ -164,6 +164,11 @@ public enum FactKind {
 
     /** Whether agents state it by themselves while all is well. */
     public boolean isRoutine() {
-        return this == GATEWAY || this == PORT_MAPPING || this == SEALED_KEY || this == TUNNELS || this == BAN || this == RESIDENTS;
+        return this == GATEWAY
+                || this == PORT_MAPPING
+                || this == SEALED_KEY
+                || this == TUNNELS
+                || this == BAN
+                || this == RESIDENTS;
     }
 }

@@ -59,8 +59,8 @@ public record Ban(FactHistory history) {
     /** Empty if there is none, or it has been lifted. */
     public static Optional<Ban> of(Ledger ledger, String key) {
         return Optional.of(new Ban(ledger.facts().history(slot(key))))
-                .filter(ban -> !ban.history.heads().isEmpty()
-                        && ban.history.fields().isEmpty());
+                .filter(ban ->
+                        !ban.history.heads().isEmpty() && ban.history.fields().isEmpty());
     }
 
     /** The bans that stand, each with the published invites that give its tag or its place. */
@@ -141,8 +141,11 @@ public record Ban(FactHistory history) {
     }
 
     /** A sentence for each decision that it has met recently, or has yet to undo. */
-    Stream<String> conflicts(Ledger ledger, List<Invite> invites, Predicate<Entry> isRecent, Function<NodeId, String> names) {
-        Entry ban = removals(history.heads()).findFirst().orElse(history.heads().get(0).entry());
+    Stream<String> conflicts(
+            Ledger ledger, List<Invite> invites, Predicate<Entry> isRecent, Function<NodeId, String> names) {
+        Entry ban = removals(history.heads())
+                .findFirst()
+                .orElse(history.heads().get(0).entry());
         Predicate<Entry> undoes = entry -> entry.time() > ban.time() && isRecent.test(entry);
         String unaware = " without knowing that " + names.apply(ban.author()) + " had revoked ";
         Stream<String> ofInvites = invites.stream().flatMap(invite -> {
@@ -160,17 +163,24 @@ public record Ban(FactHistory history) {
                             + intruders.stream().map(NodeId::toString).collect(Collectors.joining(" ")));
         });
         Stream<String> ofGuests = ledger.facts().histories().entrySet().stream()
-                .filter(each -> key().startsWith(ofTag("")) && each.getKey().equals(new Slot(Guest.TOPIC.name(), each.getKey().key(), null)))
+                .filter(each -> key().startsWith(ofTag(""))
+                        && each.getKey()
+                                .equals(new Slot(
+                                        Guest.TOPIC.name(), each.getKey().key(), null)))
                 .map(Map.Entry::getValue)
                 .filter(guest -> guest.fields().isEmpty()
                         ? removals(guest.heads()).anyMatch(undoes)
                                 && guest.statements().stream()
                                         .filter(earlier -> !earlier.stated().isRemoval())
                                         .limit(1)
-                                        .anyMatch(last -> hasTag(last.stated().key(), last.stated().fields()))
+                                        .anyMatch(last -> hasTag(
+                                                last.stated().key(),
+                                                last.stated().fields()))
                         : hasTag(guest.key(), guest.fields()))
                 .map(guest -> "an owner gave " + key() + " to the guest " + guest.key() + unaware + key()
-                        + (guest.fields().isEmpty() ? ": it is removed" : ". To remove it: weft revoke " + guest.key()));
+                        + (guest.fields().isEmpty()
+                                ? ": it is removed"
+                                : ". To remove it: weft revoke " + guest.key()));
         return Stream.concat(ofInvites, ofGuests);
     }
 

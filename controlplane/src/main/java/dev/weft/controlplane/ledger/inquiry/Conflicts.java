@@ -46,8 +46,9 @@ public final class Conflicts {
                         + deed(conflict.promotion().entry(), names)
                         + "; the lesser role holds, and 'weft role set' changes it");
         Stream<String> facts = ledger.facts().histories().entrySet().stream()
-                .filter(each ->
-                        each.getKey().member() == null && !Ban.isAbout(each.getKey()) && each.getValue().isConflict())
+                .filter(each -> each.getKey().member() == null
+                        && !Ban.isAbout(each.getKey())
+                        && each.getValue().isConflict())
                 .map(Map.Entry::getValue)
                 .filter(history ->
                         history.heads().stream().map(Statement::entry).anyMatch(isRecent))
@@ -55,7 +56,8 @@ public final class Conflicts {
         Stream<String> bans = Ban.standing(ledger).entrySet().stream()
                 .flatMap(ban -> ban.getKey().conflicts(ledger, ban.getValue(), isRecent, names));
         Stream<String> departures = ledger.records().stream()
-                .filter(record -> (record.status() == MemberStatus.LEFT || record.status() == MemberStatus.REVOKED) && (ledger.trust().joinedAsAdmin(record.id())
+                .filter(record -> (record.status() == MemberStatus.LEFT || record.status() == MemberStatus.REVOKED)
+                        && (ledger.trust().joinedAsAdmin(record.id())
                                 || ledger.rights().wasPromoted(record.id())))
                 .flatMap(record -> Departure.of(ledger, record.id()).stream()
                         .flatMap(departure -> afterLeave(ledger, record, departure, isRecent).stream()));
@@ -72,14 +74,17 @@ public final class Conflicts {
             // The leave counts, so whatever is held beyond the cut came after it.
             return ledger.overruledBy(member.id())
                     .filter(isRecent)
-                    .filter(cause -> ledger.feeds().heldCount(member.id()) > ledger.feeds().size(member.id()))
-                    .map(cause -> used + ": it is revoked, and only what it closed stays. See: weft ledger --author " + member.id());
+                    .filter(cause -> ledger.feeds().heldCount(member.id())
+                            > ledger.feeds().size(member.id()))
+                    .map(cause -> used + ": it is revoked, and only what it closed stays. See: weft ledger --author "
+                            + member.id());
         }
         return departure.laterDecisions(ledger).stream()
                 .filter(isRecent)
                 .findFirst()
-                .map(entry -> used + (member.isAdmin() ? "" : ", but has no rights any more") + ". To silence it: weft revoke " + member.id()
-                        + " --since " + ledger.times().at(departure.leave()));
+                .map(entry -> used + (member.isAdmin() ? "" : ", but has no rights any more")
+                        + ". To silence it: weft revoke " + member.id() + " --since "
+                        + ledger.times().at(departure.leave()));
     }
 
     private static String deed(Entry entry, Function<NodeId, String> names) {

@@ -165,8 +165,10 @@ public final class Difference {
         // An invite that opens or closes has a line of its own.
         List<Prospect> newcomers = new ArrayList<>(Invites.knownNewcomers(preview.before(), now));
         newcomers.retainAll(Invites.knownNewcomers(preview.after(), now));
-        Difference before = new Difference(preview.before(), rules.apply(preview.before().view()), newcomers, now);
-        Difference after = new Difference(preview.after(), rules.apply(preview.after().view()), newcomers, now);
+        Difference before =
+                new Difference(preview.before(), rules.apply(preview.before().view()), newcomers, now);
+        Difference after =
+                new Difference(preview.after(), rules.apply(preview.after().view()), newcomers, now);
         Set<Key> keys = new HashSet<>(before.items.keySet());
         keys.addAll(after.items.keySet());
         keys.removeIf(key -> isImplied(key, before.items.get(key), after.items.get(key)));

@@ -67,7 +67,8 @@ public final class Reversal {
 
     /** What to tell whoever makes the cut. */
     public static List<String> notes(Governance.Preview preview) {
-        if (preview.before().uncounted().cutOff().size() >= preview.after().uncounted().cutOff().size()) {
+        if (preview.before().uncounted().cutOff().size()
+                >= preview.after().uncounted().cutOff().size()) {
             return List.of();
         }
         Reversal reversal = new Reversal(preview.after());
@@ -82,7 +83,8 @@ public final class Reversal {
                             + "), so they are signed again without that");
                 }
                 if (!outcome.doubtful().isEmpty()) {
-                    notes.add("the history has a gap, so these lines in " + subject + " stay, although they may stem from "
+                    notes.add("the history has a gap, so these lines in " + subject
+                            + " stay, although they may stem from "
                             + outcome.revoked() + "; check them with 'weft rules edit': "
                             + outcome.doubtful().stream()
                                     .map(line -> line.statement(names::label))
@@ -144,11 +146,12 @@ public final class Reversal {
                     kept.add(tagLine(
                             tag.name(),
                             tag.members().stream()
-                                    .filter(holder -> wanted.contains(
-                                            tagLine(tag.name(), List.of(holder), "").statement(NodeId::toString)))
+                                    .filter(holder -> wanted.contains(tagLine(tag.name(), List.of(holder), "")
+                                            .statement(NodeId::toString)))
                                     .toList(),
                             line.comment()));
-                } else if (line.statement(NodeId::toString).isEmpty() || wanted.contains(line.statement(NodeId::toString))) {
+                } else if (line.statement(NodeId::toString).isEmpty()
+                        || wanted.contains(line.statement(NodeId::toString))) {
                     kept.add(line);
                 }
             }
@@ -161,7 +164,8 @@ public final class Reversal {
                     file,
                     new RuleFile(kept),
                     statements(file).entrySet().stream()
-                            .filter(each -> doubtful.contains(each.getKey()) && each.getValue().name() == null)
+                            .filter(each -> doubtful.contains(each.getKey())
+                                    && each.getValue().name() == null)
                             .map(Map.Entry::getValue)
                             .toList(),
                     ledger.nameOf(Collections.min(revoked)));
@@ -211,7 +215,8 @@ public final class Reversal {
                 // What a trial lacked is no reason to bring a line back.
                 boolean isTakenOver = !agreeing.isEmpty()
                         || sources.stream()
-                                .anyMatch(source -> signed(source).contains(statement) == has && (has || !source.isTrial()));
+                                .anyMatch(source ->
+                                        signed(source).contains(statement) == has && (has || !source.isTrial()));
                 boolean stands = !isTakenOver
                         || (agreeing.isEmpty() ? bases : agreeing)
                                 .stream().anyMatch(base -> clean(base).contains(statement) == has);
@@ -225,7 +230,10 @@ public final class Reversal {
             Set<Integer> held = Stream.concat(log.items().stream(), voided.stream())
                     .map(each -> each.edition().version())
                     .collect(Collectors.toSet());
-            int first = bases.stream().mapToInt(base -> base.edition().version()).max().orElse(0);
+            int first = bases.stream()
+                    .mapToInt(base -> base.edition().version())
+                    .max()
+                    .orElse(0);
             return !log.isPlaced(item)
                     || !IntStream.range(first + 1, item.edition().version()).allMatch(held::contains)
                     // The founder's first versions have no numbers.

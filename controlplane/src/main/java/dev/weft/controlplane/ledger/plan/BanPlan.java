@@ -45,7 +45,9 @@ final class BanPlan {
                 .filter(owner -> !owner.equals(ledger.self()))
                 .flatMap(owner -> view.member(owner).stream())
                 .allMatch(owner -> FeatureLevel.of(owner) >= FeatureLevel.BANS);
-        if (!allFollow || !view.owners().contains(ledger.self()) || Ban.of(ledger, key).isPresent()) {
+        if (!allFollow
+                || !view.owners().contains(ledger.self())
+                || Ban.of(ledger, key).isPresent()) {
             return List.of();
         }
         List<Event> events = new ArrayList<>();

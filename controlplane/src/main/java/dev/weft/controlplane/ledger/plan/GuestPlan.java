@@ -132,7 +132,12 @@ public record GuestPlan(View view, NodeId self, long epochSeconds) {
     /** One declaration serves all the guests, since each would replace the one before it. */
     static List<TrustChange> removals(List<Guest> guests, NodeId self, View view) {
         List<TrustChange> changes = new ArrayList<>();
-        Tags.declaration(guests.stream().flatMap(guest -> guest.tags().stream()).distinct().toList(), view)
+        Tags.declaration(
+                        guests.stream()
+                                .flatMap(guest -> guest.tags().stream())
+                                .distinct()
+                                .toList(),
+                        view)
                 .filter(rules -> view.owners().contains(self))
                 .ifPresent(rules -> changes.add(new TrustChange.SignRules(rules, 0, false)));
         guests.forEach(guest -> changes.add(new TrustChange.State<>(Guest.TOPIC, guest.name(), null)));

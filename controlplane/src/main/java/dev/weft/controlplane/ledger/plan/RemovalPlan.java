@@ -130,7 +130,9 @@ public record RemovalPlan(
                     .sorted(Comparator.comparing(names::label))
                     .toList();
             holders.addAll(tagged);
-            tagged.stream().filter(holder -> rulebook.isMember(holder) || keepsItsKey(holder)).forEach(removed::add);
+            tagged.stream()
+                    .filter(holder -> rulebook.isMember(holder) || keepsItsKey(holder))
+                    .forEach(removed::add);
         }
 
         /** A backup of a machine that has left can still sign. */

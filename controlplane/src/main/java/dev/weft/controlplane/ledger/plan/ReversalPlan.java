@@ -120,7 +120,8 @@ final class ReversalPlan {
         for (Fact<Guest> guest : Guest.in(ledger.view())) {
             Slot slot = new Slot(Guest.TOPIC.name(), guest.key(), null);
             FactHistory history = ledger.facts().history(slot);
-            Set<Entry> counting = history.statements().stream().map(Statement::entry).collect(Collectors.toSet());
+            Set<Entry> counting =
+                    history.statements().stream().map(Statement::entry).collect(Collectors.toSet());
             if (before.facts().history(slot).statements().stream()
                     .anyMatch(each -> !counting.contains(each.entry()) && isCarriedOn(each.stated(), history))) {
                 removals.put(guest.key(), FactPlan.replacing(slot, Map.of(), history));
@@ -140,6 +141,8 @@ final class ReversalPlan {
                 && history.heads().stream().anyMatch(head -> head.stated().version() > voided.version())
                 && Stream.concat(voided.fields().keySet().stream(), earlier.keySet().stream())
                         .anyMatch(field -> !Objects.equals(voided.fields().get(field), earlier.get(field))
-                                && Objects.equals(voided.fields().get(field), history.fields().get(field)));
+                                && Objects.equals(
+                                        voided.fields().get(field),
+                                        history.fields().get(field)));
     }
 }

@@ -157,7 +157,8 @@ final class RevocationPlan {
         closings.values().forEach(draft::write);
         closings.putAll(restatements.removals());
         ReversalPlan reversal = new ReversalPlan(draft.ledger(), wallMillis);
-        reversal.guests(ledger).forEach((name, removal) -> closings.putIfAbsent(Guest.TOPIC.name() + ":" + name, removal));
+        reversal.guests(ledger)
+                .forEach((name, removal) -> closings.putIfAbsent(Guest.TOPIC.name() + ":" + name, removal));
         closings.keySet().removeAll(restored);
         closings.put(
                 Restatements.RULES,

@@ -152,8 +152,8 @@ public record TagPlan(View view, Rulebook rulebook) {
                         newTags.stream(),
                         without(before.tags(), after.tags()).stream().filter(Tags.inRules(view)::contains))
                 .toList();
-        List<TrustChange> changes = new ArrayList<>(
-                rules(file -> untagging(assigning(file, after.id(), after.tags(), List.of()), after.id(), List.of())
+        List<TrustChange> changes = new ArrayList<>(rules(
+                file -> untagging(assigning(file, after.id(), after.tags(), List.of()), after.id(), List.of())
                         .declaring(toDeclare)));
         changes.add(new TrustChange.State<>(Guest.TOPIC, after.name(), after));
         return changes;

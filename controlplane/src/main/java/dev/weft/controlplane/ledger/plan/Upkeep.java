@@ -167,7 +167,8 @@ public final class Upkeep {
     /** Whoever cut a thief may not have heard yet of the rules that this node had built on the thief's. */
     private Stream<Event> rulesBuiltOnVoidOnes(long wallMillis) {
         List<Cut> cuts = ledger.rights().appointed().stream()
-                .filter(owner -> ledger.feeds().heldCount(owner) > ledger.feeds().size(owner))
+                .filter(owner ->
+                        ledger.feeds().heldCount(owner) > ledger.feeds().size(owner))
                 .map(owner -> ledger.trust().fate(owner))
                 .filter(Trust.Fate::isCut)
                 .map(Trust.Fate::end)

@@ -31,7 +31,8 @@ public final class FactHistory {
         this.newestFirst =
                 statements.stream().sorted(Statement.ORDER.reversed()).toList();
         this.heads = findHeads();
-        this.fields = heads.stream().map(Statement::fields).reduce(this::stricter).orElse(Map.of());
+        this.fields =
+                heads.stream().map(Statement::fields).reduce(this::stricter).orElse(Map.of());
     }
 
     /** Rule 16. Applies {@link Statement#replaces} in one pass, since a key may have thousands of statements. */

@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides which nodes count, and up to which entry, by the rules of {@code docs/6-understand/authority.md}. Admissions
  * form a tree with the founder at its root, and authority flows down it. So {@link Ownership} settles the owners first,
- * the other fates are settled from the root downwards, and the order in which entries arrive does not matter.
- * The comments count the lines of rule 12 as its table has them.
+ * the other fates are settled from the root downwards, and the order in which entries arrive does not matter. The
+ * comments count the lines of rule 12 as its table has them.
  */
 public final class Trust {
     private final NodeId self;

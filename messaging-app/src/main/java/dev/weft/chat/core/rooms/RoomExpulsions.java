@@ -94,7 +94,8 @@ final class RoomExpulsions {
                                 .mapToLong(event -> event.position().time()))
                 .max()
                 .orElseThrow();
-        long bothIn = Math.max(room.lastStay(member).from(), room.lastStay(context.self).from());
+        long bothIn = Math.max(
+                room.lastStay(member).from(), room.lastStay(context.self).from());
         long earliest = Math.max(bothIn, Math.min(lastAct, context.nextTime(now))) + 1;
         return Math.min(ChatLimits.MAX_TIME, Math.max(peers.revokedAt(member), earliest));
     }

@@ -74,8 +74,8 @@ public final class Peers {
     /** Records a revocation, or that more was lost by it. The times never go back. */
     public void revoke(NodeId chatId, long at, long until) {
         StoreWrite.Revoked before = revoked.getOrDefault(chatId, new StoreWrite.Revoked(chatId, 0, 0));
-        StoreWrite.Revoked after =
-                new StoreWrite.Revoked(chatId, Math.max(before.at(), at), Math.max(before.until(), Math.max(at, until)));
+        StoreWrite.Revoked after = new StoreWrite.Revoked(
+                chatId, Math.max(before.at(), at), Math.max(before.until(), Math.max(at, until)));
         revoked.put(chatId, after);
         context.outbox.write(after);
     }
