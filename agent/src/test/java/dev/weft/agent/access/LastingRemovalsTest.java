@@ -181,7 +181,7 @@ class LastingRemovalsTest {
         expect(network.reaches("bob", SERVER, SSH) || network.reaches("bob", SERVER, WEB), false);
         expect(network.isLetIn("bob", SERVER, "carl"), false);
         assertThat(network.get("anna", "/v1/rules/draft").path("text").asText())
-                .contains("the version without what dora signed after its cut");
+                .contains("the version without the voided changes of dora");
     }
 
     @Test
@@ -189,7 +189,7 @@ class LastingRemovalsTest {
         network.run("anna", "revoke dora --since " + steal() + " --yes");
 
         assertThat(network.get("anna", "/v1/rules/draft").path("text").asText())
-                .contains("the version with what dora signed after its cut");
+                .contains("the version with the voided changes of dora");
     }
 
     @Test

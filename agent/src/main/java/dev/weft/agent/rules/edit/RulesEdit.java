@@ -3,6 +3,8 @@ package dev.weft.agent.rules.edit;
 import dev.weft.agent.rules.edit.Versions.Named;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.FeatureLevel;
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
@@ -29,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +44,7 @@ public final class RulesEdit {
     private final View view;
     private final NodeId self;
     private final long trialMillis;
+    private final boolean isDraft;
     private final AuthorRules draft;
     private final RuleFile file;
     private final Named lasting;
@@ -55,8 +59,9 @@ public final class RulesEdit {
         this.view = versions.snapshot.view();
         this.self = versions.snapshot.self();
         this.trialMillis = trialMillis;
+        this.isDraft = givenBase != null;
         RuleFile typed = versions.rulebook.parse(
-                text, versions.author, view, id -> versions.log().mentions(id), givenBase != null);
+                text, versions.author, view, id -> versions.log().mentions(id), isDraft);
         this.draft = new AuthorRules(versions.author, RuleFile.parseSigned(SignedText.write(typed, view)), null);
         this.file = versions.editable(typed);
         this.lasting = versions.lasting();
@@ -196,12 +201,27 @@ public final class RulesEdit {
                                 .toList()));
             }
         }
+        newNamesakes().forEach(name -> warnings.add("'" + name + "' means a machine that the rules have not mentioned so far,"
+                + " and not the former member of that name; any machine can take a name"));
         trials().filter(trial -> trialMillis == 0 || !trial.signer().equals(self))
                 .forEach(trial -> warnings.add("this ends the trial of " + versions.names.label(trial.signer())
                         + (trialMillis == 0 && !undone(trial.file()).isEmpty()
                                 ? ", and makes changes from it permanent"
                                 : "")));
         return warnings;
+    }
+
+    /** A file may be older than the machine that has one of its names. */
+    private Stream<String> newNamesakes() {
+        Set<NodeId> added = isDraft ? new TreeSet<>() : file.members();
+        added.removeAll(lasting.file().members());
+        return added.stream()
+                .flatMap(id -> view.member(id).filter(MemberNames::isCurrent).stream())
+                .filter(member -> view.members().stream()
+                        .anyMatch(former -> former.status() == MemberStatus.REVOKED
+                                && former.name().equals(member.name())
+                                && !view.successors().containsKey(former.id())))
+                .map(Member::name);
     }
 
     /** The expectations that it would break. An empty or a stale text is also held to those that it lacks. */

@@ -42,6 +42,7 @@ public final class RulesLog {
 
     private final View view;
     private final List<Item> items = new ArrayList<>();
+    private final List<RulesVersion> withoutRight = new ArrayList<>();
     private final Map<Long, Item> byHash = new HashMap<>();
     private final Map<NodeId, Long> forkedAt = new HashMap<>();
 
@@ -85,9 +86,14 @@ public final class RulesLog {
                             .findFirst()
                             .ifPresent(at -> forkedAt.put(signer, feed.get(at).sequence()));
                     // A demotion upholds only the last of an owner's texts.
-                    RulesVersion.in(feed).stream()
-                            .dropWhile(version -> ofNetwork
-                                    && ledger.uncounted().withoutRight().contains(version.last()))
+                    List<RulesVersion> versions = RulesVersion.in(feed);
+                    List<RulesVersion> late = versions.stream()
+                            .takeWhile(version ->
+                                    ofNetwork && ledger.uncounted().withoutRight().contains(version.last()))
+                            .toList();
+                    withoutRight.addAll(late);
+                    versions.stream()
+                            .skip(late.size())
                             .limit(MAX_PER_SIGNER)
                             .forEach(version -> version.text()
                                     .filter(text -> ofNetwork
@@ -101,10 +107,11 @@ public final class RulesLog {
                 .reversed());
     }
 
-    /** The network's versions among entries that do not count. They are not listed, but others can name them. */
+    /** The versions beyond a cut, and those that a demotion has not upheld. They are not listed, but can be named. */
     List<Item> learnOf(List<Entry> cutOff) {
-        return cutOff.stream().collect(Collectors.groupingBy(Entry::author)).values().stream()
-                .flatMap(feed -> RulesVersion.in(feed).stream())
+        Stream<RulesVersion> cut = cutOff.stream().collect(Collectors.groupingBy(Entry::author)).values().stream()
+                .flatMap(feed -> RulesVersion.in(feed).stream());
+        return Stream.concat(cut, withoutRight.stream())
                 .flatMap(version -> version.text().map(text -> item(version, text)).stream())
                 .toList();
     }

@@ -79,8 +79,8 @@ final class Restatements {
     }
 
     /**
-     * The removals of the facts that would return. One that has merely changed is {@link FactKind#closed closed}: its
-     * earlier form may hold a lost key, and its present form may be a thief's.
+     * The statements that {@link FactKind#closed close} the facts that would return. One that has merely changed is
+     * closed too: its earlier form may hold a lost key, and its present form may be a thief's.
      */
     SortedMap<String, List<Event>> removals() {
         Map<Slot, Map<String, String>> present = ownersFacts(now);
@@ -92,7 +92,7 @@ final class Restatements {
                 FactKind kind = FactKind.of(history.heads().get(0).stated());
                 events.put(
                         word(slot),
-                        FactPlan.replacing(slot, changed == null ? Map.of() : kind.closed(changed, fields), history));
+                        FactPlan.replacing(slot, kind.closed(Objects.requireNonNullElse(changed, Map.of()), fields), history));
             }
         });
         // Where replaced statements would meet again, their authors may release one, and the other would return.

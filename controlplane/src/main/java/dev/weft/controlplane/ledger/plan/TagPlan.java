@@ -73,7 +73,10 @@ public record TagPlan(View view, Rulebook rulebook) {
         tags.stream()
                 .filter(tag -> !used.contains(tag))
                 .forEach(tag -> notes.add("no rule uses tag:" + tag + " yet, so it opens and closes no port"));
-        if (changes.stream().anyMatch(TrustChange.SignRules.class::isInstance)) {
+        if (changes.stream()
+                .anyMatch(change -> change instanceof TrustChange.SignRules rules
+                        && files(network(rulebook)).stream()
+                                .noneMatch(RuleFile.parseSigned(rules.text())::equals))) {
             notes.add(
                     "this edits the tag lines of the network's rules, so applying an older copy of them would undo it");
         }
@@ -155,6 +158,15 @@ public record TagPlan(View view, Rulebook rulebook) {
         List<TrustChange> changes = new ArrayList<>(rules(
                 file -> untagging(assigning(file, after.id(), after.tags(), List.of()), after.id(), List.of())
                         .declaring(toDeclare)));
+        List<AuthorRules> network = network(rulebook);
+        if (changes.isEmpty()
+                && !after.tags().containsAll(before.tags())
+                && network.size() == 1
+                && network.equals(network(RulesInForce.lasting(view)))
+                && Tags.read(Objects.requireNonNull(network.get(0).signed())).findAny().isPresent()) {
+            // As for a member: rules that another owner signs meanwhile then apply beside these, and give nothing back.
+            changes.add(signing(network.get(0).file()));
+        }
         changes.add(new TrustChange.State<>(Guest.TOPIC, after.name(), after));
         return changes;
     }
@@ -197,8 +209,11 @@ public record TagPlan(View view, Rulebook rulebook) {
         if (files.size() > 1) {
             throw refusal("have several versions: merge them with 'weft rules edit'");
         }
-        return List.of(
-                new TrustChange.SignRules(SignedText.write(edit.apply(files.get(0)), view), 0, false, view.rules()));
+        return List.of(signing(edit.apply(files.get(0))));
+    }
+
+    private TrustChange signing(RuleFile file) {
+        return new TrustChange.SignRules(SignedText.write(file, view), 0, false, view.rules());
     }
 
     private static List<AuthorRules> network(Rulebook rules) {

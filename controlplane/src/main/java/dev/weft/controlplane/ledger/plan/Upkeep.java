@@ -1,7 +1,6 @@
 package dev.weft.controlplane.ledger.plan;
 
 import dev.weft.controlplane.Role;
-import dev.weft.controlplane.feed.Cut;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.identity.NodeId;
@@ -22,7 +21,6 @@ import dev.weft.controlplane.ledger.trust.FactHistory;
 import dev.weft.controlplane.ledger.trust.PublishedFacts.Slot;
 import dev.weft.controlplane.ledger.trust.Replacements;
 import dev.weft.controlplane.ledger.trust.Statement;
-import dev.weft.controlplane.ledger.trust.Trust;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,7 +40,7 @@ public final class Upkeep {
 
     private long promisesReadAt;
 
-    /** The rules and the owners' cuts when they were last compared, which takes a copy of the ledger. */
+    /** The rules and the former owners when they were last compared, which takes a copy of the ledger. */
     private List<?> comparedRules = List.of();
 
     public Upkeep(Ledger ledger) {
@@ -164,20 +162,17 @@ public final class Upkeep {
                 .flatMap(each -> FactPlan.merging(each.getKey(), each.getValue().fields(), each.getValue()).stream());
     }
 
-    /** Whoever cut a thief may not have heard yet of the rules that this node had built on the thief's. */
+    /** Whoever removed an owner may not have heard of the rules that this node had built on that owner's. */
     private Stream<Event> rulesBuiltOnVoidOnes(long wallMillis) {
-        List<Cut> cuts = ledger.rights().appointed().stream()
-                .filter(owner ->
-                        ledger.feeds().heldCount(owner) > ledger.feeds().size(owner))
-                .map(owner -> ledger.trust().fate(owner))
-                .filter(Trust.Fate::isCut)
-                .map(Trust.Fate::end)
+        List<?> formerOwners = ledger.rights().appointed().stream()
+                .filter(owner -> !ledger.rights().may(owner, Act.GOVERN))
+                .map(owner -> List.of(ledger.trust().fate(owner).end(), ledger.rights().role(owner)))
                 .toList();
-        if (cuts.isEmpty() || comparedRules.equals(List.of(cuts, ledger.rules()))) {
+        if (formerOwners.isEmpty() || comparedRules.equals(List.of(formerOwners, ledger.rules()))) {
             return Stream.empty();
         }
         List<Event> events = new ReversalPlan(ledger, wallMillis).beside(self::equals);
-        comparedRules = events.isEmpty() ? List.of(cuts, ledger.rules()) : List.of();
+        comparedRules = events.isEmpty() ? List.of(formerOwners, ledger.rules()) : List.of();
         return events.stream();
     }
 
