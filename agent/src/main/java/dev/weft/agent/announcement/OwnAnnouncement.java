@@ -16,6 +16,7 @@ import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.routing.Gateway;
+import dev.weft.controlplane.routing.Resident;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
@@ -125,8 +126,8 @@ public final class OwnAnnouncement {
     }
 
     /**
-     * States what others must know of the data plane: the port and key for guests, which tunnels are standing, and what
-     * it cannot forward.
+     * States what others must know of the data plane: the port and key for guests, which tunnels are standing, what it
+     * cannot forward, and which members are in the networks that it routes.
      */
     public void stateFacts() {
         try {
@@ -147,6 +148,9 @@ public final class OwnAnnouncement {
             }
             faults.update(controlPlane, routing.faults(), Clock.system().epochSeconds());
             guestsKey.seal(snapshot, this::state);
+            Resident.toState(routing.topology().residents(), snapshot.self(), snapshot.view())
+                    .forEach((key, residents) -> Statements.state(
+                            controlPlane, Resident.TOPIC, key, residents.isEmpty() ? null : residents));
         } catch (RuntimeException e) {
             LOG.debug("cannot announce the data plane's facts yet", e);
         }

@@ -110,7 +110,10 @@ final class RoutingRoutes {
                 "/v1" + path,
                 RoutesJson.Request.class,
                 (context, request) -> routes().sign(new Guard(agent, context).pass(decision.apply(request))));
-        preview(routes, path, RoutesJson.Request.class, (context, request) -> decision.apply(request));
+        post(routes, DryRun.PATH + path, RoutesJson.Request.class, (context, request) -> {
+            List<TrustChange> changes = decision.apply(request);
+            return DryRun.of(agent, changes, routes().bypassesAfter(changes));
+        });
     }
 
     private <T> void preview(

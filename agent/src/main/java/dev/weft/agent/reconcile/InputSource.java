@@ -19,6 +19,7 @@ final class InputSource {
     private final AccessControl access;
     private final HostNetwork underlay;
     private final TunnelKeeper tunnels;
+    private final ResidentWatch residents;
     private final NetworkNotes notes;
     private final SteadyTime clock;
     private Set<IpPrefix> attached = Set.of();
@@ -29,6 +30,7 @@ final class InputSource {
             AccessControl access,
             HostNetwork underlay,
             TunnelKeeper tunnels,
+            ResidentWatch residents,
             NetworkNotes notes,
             SteadyTime clock) {
         this.machine = machine;
@@ -36,6 +38,7 @@ final class InputSource {
         this.access = access;
         this.underlay = underlay;
         this.tunnels = tunnels;
+        this.residents = residents;
         this.notes = notes;
         this.clock = clock;
     }
@@ -45,6 +48,7 @@ final class InputSource {
      * method here writes to the state folder.
      */
     boolean follow(Snapshot snapshot) {
+        residents.follow(snapshot.view(), snapshot.self());
         Topology topology = topology(snapshot);
         settings.follow(snapshot, topology);
         settings.rules().save(snapshot);
@@ -61,7 +65,8 @@ final class InputSource {
 
     Topology topology(Snapshot snapshot) {
         return Topology.of(snapshot.view(), snapshot.self(), clock.systemSeconds())
-                .without(settings.choices().get().declined());
+                .without(settings.choices().get().declined())
+                .with(residents.residents(snapshot.view(), snapshot.self()));
     }
 
     Inputs read(Snapshot snapshot, ActualKernel actual, Inputs.Failures failures, boolean hasNft) {

@@ -61,6 +61,7 @@ final class PathMover {
     /** One for each peer that has a session over UDP. */
     private Map<PublicKey32, BetterPath> paths = Map.of();
 
+    private Map<PublicKey32, List<Endpoint>> unproven = Map.of();
     private List<Route> routes = List.of();
     private Uplinks uplinks = new Uplinks(List.of(), List.of(), address -> Optional.empty());
     private long dueMillis = Long.MAX_VALUE;
@@ -78,6 +79,11 @@ final class PathMover {
         this.applier = applier;
         this.underlay = underlay;
         this.clock = clock;
+    }
+
+    /** Takes the endpoints at which the next runs are to look for each peer. */
+    void doubt(Map<PublicKey32, List<Endpoint>> endpoints) {
+        unproven = endpoints;
     }
 
     /** Whether {@link #run} has work although no peer has changed. */
@@ -149,6 +155,7 @@ final class PathMover {
             BetterPath path = Objects.requireNonNullElseGet(paths.get(peer.key()), BetterPath::new);
             kept.put(peer.key(), path);
             path.observe(peer, wanted.endpoints(), own, uplinks, millis);
+            path.doubt(unproven.getOrDefault(peer.key(), List.of()));
             if (due.size() < MAX_MOVES_AT_ONCE) {
                 path.take(millis).ifPresent(move -> due.add(new Moving(wanted, path, move)));
             }

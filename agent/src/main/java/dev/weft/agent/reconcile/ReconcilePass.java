@@ -75,6 +75,7 @@ public final class ReconcilePass {
     private final Derivation derivation = new Derivation();
     private final RefusedTables refusedTables = new RefusedTables();
     private final Enforcement enforcement = new Enforcement();
+    private final ResidentWatch residents = new ResidentWatch();
 
     /** What the last pass left; null before the first. */
     private volatile @Nullable PassResult last;
@@ -100,7 +101,7 @@ public final class ReconcilePass {
         log = new ChangeLog(interfaceName);
         underlay = new HostNetwork(machine, interfaceName, clock);
         tunnels = new TunnelKeeper(machine, settings.mesh(), reader.mesh(), applier, underlay, log, clock);
-        inputs = new InputSource(machine, settings, access, underlay, tunnels, notes, clock);
+        inputs = new InputSource(machine, settings, access, underlay, tunnels, residents, notes, clock);
         status = new StatusKeeper(machine, health, !settings.rules().isEmpty(), clock);
     }
 
@@ -239,15 +240,19 @@ public final class ReconcilePass {
             ActualKernel before = read(snapshot);
             settledLink = before.of(interfaceName);
             guard.check(snapshot, settledLink);
+            residents.begin(settledLink.peers());
             inputs.follow(snapshot);
             PassResult previous = last;
             if (previous == null || !isNothingToPlan(previous, snapshot, before)) {
                 result = reconcile(snapshot, before);
-            } else if (status.needsUpdates()) {
-                result = previous;
+                residents.end(result.mesh().peers());
             } else {
-                log.worked();
-                return;
+                residents.end(settledLink.peers());
+                if (!status.needsUpdates()) {
+                    log.worked();
+                    return;
+                }
+                result = previous;
             }
         } catch (RuntimeException e) {
             status.interrupted(String.valueOf(e.getMessage()));
@@ -308,6 +313,7 @@ public final class ReconcilePass {
             result = converge(snapshot, round(snapshot, result.actual(), false));
         }
         if (result.mesh().failure().isEmpty()) {
+            tunnels.doubt(ResidentWatch.unproven(result.desired().routing().inputs()));
             tunnels.end(view, result.desired().mesh(), before, result.mesh(), result.isInPlace(Feature.MESH));
         }
         if (result.isInPlace(Feature.MESH)) {

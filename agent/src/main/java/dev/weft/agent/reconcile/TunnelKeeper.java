@@ -311,6 +311,11 @@ final class TunnelKeeper {
         tries.applied(plan, desired.peers(), before, clock.monotonicMillis());
     }
 
+    /** See {@link PathMover#doubt}. */
+    void doubt(Map<PublicKey32, List<Endpoint>> endpoints) {
+        mover.doubt(endpoints);
+    }
+
     /** Ends a pass. */
     void end(View view, DesiredInterface desired, ActualInterface before, ActualInterface after, boolean hasSucceeded) {
         if (hasSucceeded) {

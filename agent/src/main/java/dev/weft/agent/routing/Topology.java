@@ -9,6 +9,7 @@ import dev.weft.controlplane.routing.GuestState;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.OfferedRoute;
 import dev.weft.controlplane.routing.Ranges;
+import dev.weft.controlplane.routing.Resident;
 import java.net.InetAddress;
 import java.util.Collection;
 import java.util.Comparator;
@@ -17,7 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,14 +31,17 @@ import java.util.stream.Stream;
  * @param guestRanges the same for the guests
  * @param routes the approved ones, exits included, in the order of preference
  * @param guests those that have not expired and whose gateway is a member, with their addresses
+ * @param residents the members in the networks that this machine offers
  */
 public record Topology(
         NodeId self,
         List<IpPrefix> mesh,
         List<IpPrefix> guestRanges,
         List<OfferedRoute> routes,
-        Map<Guest, List<IpPrefix>> guests) {
+        Map<Guest, List<IpPrefix>> guests,
+        SortedSet<Resident> residents) {
 
+    /** Without residents, which only the machine itself can find. */
     public static Topology of(View view, NodeId self, long epochSeconds) {
         Map<Guest, List<IpPrefix>> guests = new TreeMap<>(Comparator.comparing(Guest::name));
         for (Fact<Guest> fact : Guest.in(view)) {
@@ -51,7 +57,12 @@ public record Topology(
                 Ranges.mesh(view),
                 Ranges.guests(view),
                 OfferedRoute.in(view).stream().filter(OfferedRoute::isApproved).toList(),
-                new LinkedHashMap<>(guests));
+                new LinkedHashMap<>(guests),
+                new TreeSet<>());
+    }
+
+    public Topology with(SortedSet<Resident> found) {
+        return new Topology(self, mesh, guestRanges, routes, guests, found);
     }
 
     /** None if it is no member. */
@@ -64,7 +75,7 @@ public record Topology(
 
     /** For a machine that must not take part, since it is not a member or cannot enforce the rules. */
     public Topology empty() {
-        return new Topology(self, mesh, guestRanges, List.of(), Map.of());
+        return new Topology(self, mesh, guestRanges, List.of(), Map.of(), residents);
     }
 
     /** Without the routes of other members to these ranges. */
@@ -77,7 +88,8 @@ public record Topology(
                         .filter(route -> route.router().equals(self)
                                 || !declined.contains(route.offer().range()))
                         .toList(),
-                guests);
+                guests,
+                residents);
     }
 
     /** The networks that this machine routes; not its exit. */

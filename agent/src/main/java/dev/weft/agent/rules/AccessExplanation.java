@@ -6,6 +6,7 @@ import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.routing.Ranges;
 import dev.weft.controlplane.rules.AccessMatrix;
 import dev.weft.controlplane.rules.Applied;
 import dev.weft.controlplane.rules.AuthorRules;
@@ -15,6 +16,7 @@ import dev.weft.controlplane.rules.MemberFinder;
 import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.rules.PortSet;
 import dev.weft.controlplane.rules.Protocol;
+import dev.weft.controlplane.rules.RoutedMembers;
 import dev.weft.controlplane.rules.Rule;
 import dev.weft.controlplane.rules.Rulebook;
 import java.util.ArrayList;
@@ -96,8 +98,14 @@ final class AccessExplanation {
         // The first port that decides the answer provides the explanation.
         PortSet deciding = allowed ? granted : asked;
         Protocol first = deciding.tcp().isEmpty() ? Protocol.UDP : Protocol.TCP;
-        List<Incoming.Reason> reasons =
-                incoming.why(sender, first, deciding.ranges(first).get(0).first());
+        int number = deciding.ranges(first).get(0).first();
+        List<Incoming.Reason> reasons = incoming.why(sender, first, number);
+        // A line about an address does not open the member that has it.
+        String closed = destination.residents().stream()
+                .filter(member -> !rulebook.into(member).from(sender).contains(first, number))
+                .map(names::of)
+                .findFirst()
+                .orElse(destination.name());
         return new AccessJson(
                 names.of(sender),
                 destination.name(),
@@ -106,7 +114,7 @@ final class AccessExplanation {
                 allowed,
                 AccessMatrix.text(incoming.from(sender)),
                 reasons.stream().map(this::json).distinct().toList(),
-                remedy(reasons, port == 0 ? "" : " port " + asked),
+                remedy(reasons, closed + (port == 0 ? "" : " port " + asked)),
                 caveats(asked),
                 destination.path(),
                 "");
@@ -124,7 +132,7 @@ final class AccessExplanation {
                 rule != null ? rule.text(names::of) : reason.allows() ? "no line denies it" : "no line allows it");
     }
 
-    private String remedy(List<Incoming.Reason> reasons, String onPort) {
+    private String remedy(List<Incoming.Reason> reasons, String toOpen) {
         Incoming.Reason refusal =
                 reasons.stream().filter(reason -> !reason.allows()).findFirst().orElse(null);
         if (refusal == null) {
@@ -137,8 +145,7 @@ final class AccessExplanation {
         }
         return rule != null
                 ? "take line " + rule.line() + " out of the rules of " + author
-                : "add to the rules of " + author + ": allow " + names.of(sender) + " to " + destination.name()
-                        + onPort;
+                : "add to the rules of " + author + ": allow " + names.of(sender) + " to " + toOpen;
     }
 
     private List<String> caveats(PortSet asked) {
@@ -173,6 +180,12 @@ final class AccessExplanation {
                         .anyMatch(endpoint -> refused.contains(Protocol.UDP, endpoint.port()))) {
             caveats.add("the UDP port on which its agent listens stays open to all members");
         }
+        RoutedMembers.claims(snapshot.view(), rulebook).stream()
+                .filter(claim -> destination.path().isEmpty()
+                        ? claim.member().equals(receiver)
+                        : Ranges.text(claim.host()).equals(destination.name()))
+                .filter(claim -> !claim.bypassed(sender).intersect(asked).isEmpty())
+                .forEach(claim -> caveats.add(claim.warning(names)));
         return caveats.stream().distinct().toList();
     }
 }

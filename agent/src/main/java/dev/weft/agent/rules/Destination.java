@@ -14,7 +14,9 @@ import dev.weft.controlplane.rules.Incoming;
 import dev.weft.controlplane.rules.KnownNames;
 import dev.weft.controlplane.rules.MemberFinder;
 import dev.weft.controlplane.rules.MemberNames;
+import dev.weft.controlplane.rules.RoutedMembers;
 import dev.weft.controlplane.rules.Rulebook;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param name as a rule would name it
  * @param enforcer the member that applies the rules: the receiver itself, or its router or gateway
  * @param path how packets get there; empty for a member
+ * @param residents the members that the router has found at that address
  * @param obstacle null unless no packet gets there, whatever the rules say
  */
 record Destination(
@@ -37,7 +40,12 @@ record Destination(
         NodeId enforcer,
         Incoming incoming,
         List<String> path,
+        List<NodeId> residents,
         @Nullable Obstacle obstacle) {
+    Destination(String name, NodeId enforcer, Incoming incoming, List<String> path, @Nullable Obstacle obstacle) {
+        this(name, enforcer, incoming, path, List.of(), obstacle);
+    }
+
     /** Why no packet gets there, and the command that changes that. */
     record Obstacle(String cause, String remedy) {
         /** Empty unless the node is a guest that cannot connect. */
@@ -96,6 +104,7 @@ record Destination(
                         enforcer,
                         incoming,
                         Stream.concat(path.stream(), Stream.of(note)).toList(),
+                        residents,
                         obstacle);
     }
 
@@ -173,24 +182,30 @@ record Destination(
                 .filter(other -> other.isApproved() && other.offer().range().equals(offer.range()))
                 .map(other -> names.label(other.router()))
                 .collect(Collectors.joining(", "));
+        RoutedMembers members = RoutedMembers.of(route, view);
+        List<String> path = new ArrayList<>(List.of(
+                "Path: through " + router
+                        + (offer.isExit()
+                                ? ", if " + names.label(sender)
+                                        + " uses that exit, and unless the address is in one of the exit's own networks"
+                                : own.isEmpty()
+                                        ? ", unless that is its own address, for which the rules of the member apply"
+                                        : "")
+                        + (offer.range().equals(offer.lan())
+                                ? ""
+                                : ", which translates it into " + Ranges.text(offer.lan()))
+                        + (others.isEmpty() ? "" : "; also offered by " + others) + ".",
+                "Approval: " + offers + " (" + route.offered().shortText() + "), and "
+                        + names.label(approval.author()) + " approved it (" + approval.shortText() + ")."));
+        for (NodeId member : members.at(host)) {
+            path.add("Member: " + router + " has found " + names.label(member)
+                    + " at this address, so the signed rules for that member apply as well."
+                    + (rulebook.isMember(member)
+                            ? ""
+                            : " It is no member any more; if another host has the address now, remove the route on "
+                                    + router + " and add it again."));
+        }
         return new Destination(
-                Ranges.text(host),
-                route.router(),
-                rulebook.behind(route.router(), offer, host),
-                List.of(
-                        "Path: through " + router
-                                + (offer.isExit()
-                                        ? ", if " + names.label(sender)
-                                                + " uses that exit, and unless the address is in one of the exit's own networks"
-                                        : own.isEmpty()
-                                                ? ", unless that is its own address, for which the rules of the member apply"
-                                                : "")
-                                + (offer.range().equals(offer.lan())
-                                        ? ""
-                                        : ", which translates it into " + Ranges.text(offer.lan()))
-                                + (others.isEmpty() ? "" : "; also offered by " + others) + ".",
-                        "Approval: " + offers + " (" + route.offered().shortText() + "), and "
-                                + names.label(approval.author()) + " approved it (" + approval.shortText() + ")."),
-                null);
+                Ranges.text(host), route.router(), members.into(rulebook, offer, host), path, members.at(host), null);
     }
 }

@@ -17,6 +17,7 @@ import dev.weft.controlplane.rules.HostLines;
 import dev.weft.controlplane.rules.KnownNames;
 import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.rules.Party;
+import dev.weft.controlplane.rules.RoutedMembers;
 import dev.weft.controlplane.rules.Rule;
 import dev.weft.controlplane.rules.Rulebook;
 import dev.weft.controlplane.rules.SignedText;
@@ -166,6 +167,7 @@ final class RuleNotes {
                         + Ranges.text(to.range()) + "; a network with '--as' is named by that range");
             }
         }
+        notes.addAll(RoutedMembers.warnings(view, rulebook));
         List<Member> bound = view.members().stream()
                 .filter(member -> MemberNames.isCurrent(member)
                         && rulebook.into(member.id()).ruleSets().contains(draft))

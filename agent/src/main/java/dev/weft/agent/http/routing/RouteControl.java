@@ -21,6 +21,8 @@ import dev.weft.controlplane.ledger.plan.RoutePlan;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.OfferedRoute;
 import dev.weft.controlplane.routing.Ranges;
+import dev.weft.controlplane.rules.RoutedMembers;
+import dev.weft.controlplane.rules.RulesInForce;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -46,6 +48,7 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
                 .forEach(notes::add);
         if (!routes.isEmpty()) {
             OldMembers.routingNote(view).ifPresent(notes::add);
+            notes.addAll(bypasses(view));
         }
         RouteChoices choices = machine.choices();
         return new RoutesJson(
@@ -54,6 +57,17 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
                 choices.declined().stream().map(Ranges::text).toList(),
                 choices.preferred().stream().map(Ranges::text).toList(),
                 notes);
+    }
+
+    /** Where a route would lead past a member's rules after these changes. */
+    public List<String> bypassesAfter(List<TrustChange> changes) {
+        return bypasses(Statements.await(controlPlane.governance().preview(changes))
+                .after()
+                .view());
+    }
+
+    private List<String> bypasses(View view) {
+        return RoutedMembers.warnings(view, new RulesInForce().at(view, machine.epochSeconds() * 1_000, 0));
     }
 
     /** Signs what {@link #offer}, {@link #approve} or {@link #remove} has returned. */

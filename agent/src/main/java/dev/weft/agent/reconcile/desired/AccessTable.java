@@ -72,7 +72,7 @@ public record AccessTable(
                 .flatMap(Rulebook::namedRanges)
                 .distinct()
                 .toList();
-        List<Receiver> receivers = Receiver.all(topology, ranges);
+        List<Receiver> receivers = Receiver.all(view, topology, ranges);
         List<RulesInForce.TrialEnd> ends = trialEnds.stream()
                 .dropWhile(end -> receivers.stream()
                         .map(Receiver::rules)

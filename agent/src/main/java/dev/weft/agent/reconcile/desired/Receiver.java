@@ -1,12 +1,14 @@
 package dev.weft.agent.reconcile.desired;
 
 import dev.weft.agent.routing.Topology;
+import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.Ranges;
 import dev.weft.controlplane.rules.Incoming;
+import dev.weft.controlplane.rules.RoutedMembers;
 import dev.weft.controlplane.rules.Rulebook;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -35,13 +37,15 @@ record Receiver(Kind kind, List<IpPrefix> addresses, Function<Rulebook, Incoming
      *
      * @param named the ranges that rules name
      */
-    static List<Receiver> all(Topology topology, Collection<IpPrefix> named) {
+    static List<Receiver> all(View view, Topology topology, Collection<IpPrefix> named) {
         NodeId self = topology.self();
         List<Receiver> all = new ArrayList<>(List.of(new Receiver(Kind.SELF, List.of(), rules -> rules.into(self))));
         for (Guest guest : topology.ownGuests()) {
             all.add(new Receiver(Kind.GUEST, topology.addresses(List.of(guest)), rules -> rules.into(guest.id())));
         }
-        Stream.concat(named.stream(), topology.ownRoutes().stream().map(Offer::range))
+        RoutedMembers members = new RoutedMembers(view, self, topology.ownRoutes(), topology.residents());
+        Stream.of(named.stream(), members.hosts(), topology.ownRoutes().stream().map(Offer::range))
+                .flatMap(Function.identity())
                 .distinct()
                 .sorted(Comparator.comparingInt(IpPrefix::prefixLength)
                         .reversed()
@@ -52,7 +56,7 @@ record Receiver(Kind kind, List<IpPrefix> addresses, Function<Rulebook, Incoming
                             .max(Comparator.comparingInt(own -> own.range().prefixLength()));
                     if (route.isPresent()) {
                         all.add(new Receiver(
-                                Kind.ROUTED, List.of(hosts), rules -> rules.behind(self, route.get(), hosts)));
+                                Kind.ROUTED, List.of(hosts), rules -> members.into(rules, route.get(), hosts)));
                     } else if (topology.isExit() && !Ranges.isPrivate(hosts)) {
                         all.add(internet(self, hosts));
                     }

@@ -5,15 +5,18 @@ import dev.weft.controlplane.Endpoint;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when one tunnel that has a session should take another path: to the peer's address in a shared LAN, by the
  * interface that the routes now prefer, or away from a LAN that this machine has left. All LANs rank the same, so the
- * two ends never pull in different directions.
+ * two ends never pull in different directions. A router also tries the addresses whose owner it has to know.
  */
 public final class BetterPath {
     /**
@@ -59,6 +62,17 @@ public final class BetterPath {
     private final List<Endpoint> escapes = new ArrayList<>();
 
     private long receivedBytes;
+
+    /** The trials of each endpoint that has yet to be shown to be the peer's. */
+    private final Map<Endpoint, Proof> proofs = new LinkedHashMap<>();
+
+    private record Proof(int trials, long dueMillis) {}
+
+    /** Takes the announced endpoints of which only a trial can tell whether the peer is there. */
+    public void doubt(List<Endpoint> unproven) {
+        proofs.keySet().retainAll(unproven);
+        unproven.forEach(each -> proofs.putIfAbsent(each, new Proof(0, Long.MIN_VALUE)));
+    }
 
     /**
      * Takes the tunnel's state.
@@ -172,6 +186,10 @@ public final class BetterPath {
 
     /** When {@link #take} may have a move; {@link Long#MAX_VALUE} while only a change can bring one. */
     public long dueMillis() {
+        return proofs.values().stream().mapToLong(Proof::dueMillis).reduce(betterPathMillis(), Math::min);
+    }
+
+    private long betterPathMillis() {
         boolean hasTrial = (seeksLan() || isOnOldUplink) && trials <= RETRY_MILLIS.size();
         return hasTrial || !escapes.isEmpty() ? nextMillis : NEVER;
     }
@@ -182,6 +200,9 @@ public final class BetterPath {
         Endpoint from = endpoint;
         if (now == null || from == null || nowMillis < dueMillis()) {
             return Optional.empty();
+        }
+        if (nowMillis < betterPathMillis()) {
+            return prove(from, now, nowMillis);
         }
         if (!escapes.isEmpty()) {
             // Those without a route wait for one, since a machine may be between two networks.
@@ -200,6 +221,17 @@ public final class BetterPath {
         nextMillis = nowMillis + RETRY_MILLIS.get(Math.min(trials, RETRY_MILLIS.size() - 1));
         trials++;
         return now.sourceTo(to.address()).map(own -> new Move(from, to, own, true));
+    }
+
+    private Optional<Move> prove(Endpoint from, Uplinks now, long nowMillis) {
+        Map.Entry<Endpoint, Proof> next = Collections.min(
+                proofs.entrySet(), Map.Entry.comparingByValue(Comparator.comparingLong(Proof::dueMillis)));
+        Endpoint to = next.getKey();
+        int made = next.getValue().trials();
+        proofs.put(to, new Proof(made + 1, made < RETRY_MILLIS.size() ? nowMillis + RETRY_MILLIS.get(made) : NEVER));
+        return now.sourceTo(to.address())
+                .filter(own -> !to.equals(from) && now.ownerOf(to.address()).isEmpty())
+                .map(own -> new Move(from, to, own, true));
     }
 
     /** The peer has answered the last trial. */

@@ -11,6 +11,7 @@ import dev.weft.controlplane.naming.OwnDomain;
 import dev.weft.controlplane.routing.Gateway;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
+import dev.weft.controlplane.routing.Resident;
 import dev.weft.controlplane.routing.SealedKey;
 import dev.weft.controlplane.routing.StrandedGuests;
 import dev.weft.controlplane.rules.ReservedNames;
@@ -61,6 +62,7 @@ public enum FactKind {
     PORT_MAPPING("port-mapping", false, EntryTopic.PHONES),
     SEALED_KEY(SealedKey.TOPIC.name(), false, EntryTopic.BOOKKEEPING),
     TUNNELS("tunnels", false, EntryTopic.BOOKKEEPING),
+    RESIDENTS(Resident.TOPIC.name(), false, EntryTopic.BOOKKEEPING),
     UNKNOWN("", false, EntryTopic.BOOKKEEPING);
 
     private final String stated;
@@ -142,6 +144,6 @@ public enum FactKind {
 
     /** Whether agents state it by themselves while all is well. */
     public boolean isRoutine() {
-        return this == GATEWAY || this == PORT_MAPPING || this == SEALED_KEY || this == TUNNELS;
+        return this == GATEWAY || this == PORT_MAPPING || this == SEALED_KEY || this == TUNNELS || this == RESIDENTS;
     }
 }

@@ -11,6 +11,7 @@ import dev.weft.controlplane.routing.Gateway;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.Ranges;
+import dev.weft.controlplane.routing.Resident;
 import dev.weft.controlplane.routing.StrandedGuests;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -75,6 +76,11 @@ public final class FactText {
                 yield "asked for standing tunnels with "
                         + (with.equals("all") ? "all members" : each(with, id -> names.apply(NodeId.parse(id))));
             }
+            case RESIDENTS ->
+                "reported that its routes lead to "
+                        + Phrases.list(read(Resident.TOPIC, fact).stream()
+                                .map(found -> names.apply(found.member()) + " at " + Ranges.text(found.address()))
+                                .toList());
             default -> described(fact);
         };
     }
@@ -93,6 +99,7 @@ public final class FactText {
             case PORT_MAPPING -> "withdrew its report about the port for guests";
             case SEALED_KEY -> "removed the encrypted copy of its key for guests";
             case TUNNELS -> "stopped asking for standing tunnels";
+            case RESIDENTS -> "withdrew a report of members that its routes lead to";
             default -> described(fact);
         };
     }
