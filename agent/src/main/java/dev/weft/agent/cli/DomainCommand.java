@@ -31,6 +31,7 @@ final class DomainCommand extends WeftCommand {
         } else if (state.domain() == null) {
             command.out()
                     .println("The network has no domain beside .weft: " + command.command() + " domain set DOMAIN");
+            FactChange.printNotes(state.notes(), command);
         } else {
             command.out()
                     .println("The network's domain is " + state.domain() + ", beside .weft. This machine "

@@ -61,7 +61,9 @@ final class NameCommand extends WeftCommand {
                     name.hidden()
                             ? new Table.Cell("taken by a member or guest", Style.YELLOW)
                             : name.addresses().isEmpty()
-                                    ? new Table.Cell("its member is gone", Style.RED)
+                                    ? new Table.Cell(
+                                            member == null ? "withheld: add it again, or remove it" : "its member is gone",
+                                            Style.RED)
                                     : new Table.Cell("in use", Style.GREEN));
         }
         table.print(output.screen(command));

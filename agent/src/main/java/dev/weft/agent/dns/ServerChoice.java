@@ -30,6 +30,9 @@ final class ServerChoice {
     private final List<IpPrefix> machine;
     private final List<DnsServers> facts;
     private final Optional<DomainName> ownDomain;
+    /** The own domain, or those that are withheld in its place. */
+    private final List<DomainName> kept;
+
     private final List<OfferedRoute> routes;
     private final List<DnsServers> usedHere;
 
@@ -42,6 +45,7 @@ final class ServerChoice {
         this.machine = machine;
         facts = DnsServers.in(view);
         ownDomain = OwnDomain.in(view);
+        kept = ownDomain.map(List::of).orElseGet(() -> OwnDomain.withheld(view));
         routes = facts.isEmpty()
                 ? List.of()
                 : OfferedRoute.in(view).stream()
@@ -59,7 +63,7 @@ final class ServerChoice {
 
     /** The domains beside {@code .weft} about which this machine's programs should ask the agent. */
     List<DomainName> domains() {
-        return Stream.concat(ownDomain.filter(settings.consent()::accepts).stream(), forwardedDomains().stream())
+        return Stream.concat(kept.stream().filter(settings.consent()::accepts), forwardedDomains().stream())
                 .distinct()
                 .toList();
     }
@@ -94,11 +98,10 @@ final class ServerChoice {
         Optional<DnsServers> longest = facts.stream()
                 .filter(fact -> covers(fact.domain(), name) && applies.test(fact.domain()))
                 .max(Comparator.comparingInt(fact -> fact.domain().labels().size()));
-        if (ownDomain
+        if (kept.stream()
                 .filter(own -> covers(own, name) && applies.test(own))
-                .filter(own -> longest.isEmpty() || longest.get().domain().contains(own))
-                .isPresent()) {
-            return Handling.of(Action.ANSWER_FROM_ZONE);
+                .anyMatch(own -> longest.isEmpty() || longest.get().domain().contains(own))) {
+            return Handling.of(ownDomain.isPresent() ? Action.ANSWER_FROM_ZONE : Action.FAIL);
         }
         return longest.filter(mayAsk)
                 .map(fact -> new Handling(

@@ -77,7 +77,13 @@ final class DomainRoutes {
     private DomainJson showDomain(View view) {
         return OwnDomain.in(view)
                 .map(domain -> new DomainJson(domain.text(), agent.consent().accepts(domain), notes(List.of(domain))))
-                .orElse(new DomainJson(null, false, List.of()));
+                .orElse(new DomainJson(
+                        null,
+                        false,
+                        OwnDomain.withheld(view).stream()
+                                .map(domain -> "queries for " + domain + " fail until an owner decides: run 'weft"
+                                        + " domain set DOMAIN', or 'weft domain remove'")
+                                .toList()));
     }
 
     private DnsJson showServers(View view) {
@@ -87,6 +93,7 @@ final class DomainRoutes {
                         .map(stated -> new DnsJson.ZoneJson(
                                 stated.domain().text(),
                                 stated.servers().stream()
+                                        .filter(server -> !stated.isWithheld())
                                         .map(server -> json(server, view))
                                         .toList(),
                                 agent.consent().accepts(stated.domain())))

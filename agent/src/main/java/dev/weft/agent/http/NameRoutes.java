@@ -81,7 +81,9 @@ final class NameRoutes {
                         fact.value().memberIn(view).stream()
                                 .flatMap(member -> Stream.<InetAddress>concat(
                                         Stream.ofNullable(member.meshIp4()), Stream.of(member.meshIp6()))),
-                        NamedNodeJson.of(view.inPlaceOf(fact.value().member()), view),
+                        fact.value().isWithheld()
+                                ? null
+                                : NamedNodeJson.of(view.inPlaceOf(fact.value().member()), view),
                         view));
         return new NamesJson(
                 Stream.concat(hosts, aliases)

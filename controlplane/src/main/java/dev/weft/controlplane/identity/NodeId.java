@@ -13,6 +13,9 @@ public record NodeId(long high, long low) implements Comparable<NodeId> {
     public static final int BYTES = Id128.BYTES;
     public static final int SHORT_LENGTH = 8;
 
+    /** No key has this id, so agents of every version take it for a member that is gone. */
+    public static final NodeId NOBODY = new NodeId(0, 0);
+
     public static NodeId of(PublicKey32 publicKey) {
         return fromBytes(Hashes.sha256(publicKey.toBytes()));
     }

@@ -23,6 +23,9 @@ public record Alias(String name, NodeId member) {
             alias -> Map.of(MEMBER, alias.member.toString()),
             (name, fields) -> new Alias(name, NodeId.parse(Topic.required(fields, MEMBER))));
 
+    /** The fields of a name that stays reserved and stands for nobody, until an owner gives or removes it. */
+    public static final Map<String, String> WITHHELD = Map.of(MEMBER, NodeId.NOBODY.toString());
+
     public Alias {
         name = NodeName.check(name);
     }
@@ -32,6 +35,11 @@ public record Alias(String name, NodeId member) {
         return view.facts().of(TOPIC).stream()
                 .map(fact -> new Alias(fact.key(), view.inPlaceOf(fact.value().member)))
                 .toList();
+    }
+
+    /** See {@link #WITHHELD}. */
+    public boolean isWithheld() {
+        return member.equals(NodeId.NOBODY);
     }
 
     /** Empty once the member has left or was revoked. */

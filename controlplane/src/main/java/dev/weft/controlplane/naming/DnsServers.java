@@ -27,6 +27,9 @@ public record DnsServers(DomainName domain, List<Server> servers) {
     /** The key of a fact is the domain. */
     public static final Topic<DnsServers> TOPIC = new Topic<>("dns", true, DnsServers::fields, DnsServers::read);
 
+    /** The fields of a domain whose queries get no server, until an owner names some or removes it. */
+    public static final Map<String, String> WITHHELD = Map.of("servers", NodeId.NOBODY.toString());
+
     /** A member, or a host that is known by its address. */
     public sealed interface Server {
         /** Empty for a member that has left or was revoked. */
@@ -100,6 +103,11 @@ public record DnsServers(DomainName domain, List<Server> servers) {
                 .toList();
     }
 
+    /** See {@link #WITHHELD}. */
+    public boolean isWithheld() {
+        return fields().equals(WITHHELD);
+    }
+
     /** Where to ask, in order; empty if all servers were members that are gone. */
     public List<InetAddress> addresses(View view) {
         return servers.stream()
@@ -120,7 +128,9 @@ public record DnsServers(DomainName domain, List<Server> servers) {
 
     /** Such as "pi, then 192.168.1.1". */
     public String text(Function<NodeId, String> names) {
-        return servers.stream().map(server -> server.text(names)).collect(Collectors.joining(", then "));
+        return isWithheld()
+                ? "nobody"
+                : servers.stream().map(server -> server.text(names)).collect(Collectors.joining(", then "));
     }
 
     private Map<String, String> fields() {

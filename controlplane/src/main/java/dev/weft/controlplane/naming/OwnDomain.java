@@ -1,29 +1,79 @@
 package dev.weft.controlplane.naming;
 
 import dev.weft.controlplane.Fact;
+import dev.weft.controlplane.Facts;
 import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeName;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The owners' decision that every name in {@code .weft} also exists in a domain of their own. */
 public final class OwnDomain {
     /** Leaves room for the longest name of a member. */
     public static final int MAX_LENGTH = DomainName.MAX_LENGTH - NodeName.MAX_LENGTH - 1;
 
+    private static final String DOMAIN = "domain";
+
     public static final String KEY = "own";
     public static final Topic<DomainName> TOPIC =
-            new Topic<>("domain", true, domain -> Map.of("domain", domain.text()), OwnDomain::read);
+            new Topic<>("domain", true, domain -> Map.of(DOMAIN, domain.text()), OwnDomain::read);
 
     /** Covers example.org and example.co.uk. The full list of public suffixes changes too often to be shipped. */
     private static final String REGISTERED = "[^.]+\\.([^.]+|(ac|co|com|edu|gov|me|ne|net|or|org)\\.[a-z]{2})";
+
+    /** Takes the place of the field with the domain, so that agents before version 0.6 find none. */
+    private static final String WITHHELD = "withheld";
+
+    /** A fact has room for so many of the longest. */
+    private static final int MAX_WITHHELD = 3;
 
     private OwnDomain() {}
 
     /** The domain in force, whether or not this machine accepts it. */
     public static Optional<DomainName> in(View view) {
         return view.facts().of(TOPIC).stream().findFirst().map(Fact::value);
+    }
+
+    /** The domains between which an owner has yet to decide. Their queries fail, and do not leave the network. */
+    public static List<DomainName> withheld(View view) {
+        return view.facts().shelves().getOrDefault(new Facts.Shelf(TOPIC.name(), true), List.of()).stream()
+                .filter(fact -> fact.key().equals(KEY))
+                .flatMap(fact -> withheldBy(fact.value()).stream())
+                .toList();
+    }
+
+    /** The same for the fields of one statement. */
+    public static List<DomainName> withheldBy(Map<String, String> fields) {
+        return fields.containsKey(DOMAIN)
+                ? List.of()
+                : named(fields).limit(MAX_WITHHELD).toList();
+    }
+
+    /** The fields that withhold the domains of both statements; none if neither has one. */
+    public static Map<String, String> withholding(Map<String, String> one, Map<String, String> other) {
+        String domains = Stream.concat(named(one), named(other))
+                .map(DomainName::text)
+                .distinct()
+                .sorted()
+                .limit(MAX_WITHHELD)
+                .collect(Collectors.joining(","));
+        return domains.isEmpty() ? Map.of() : Map.of(WITHHELD, domains);
+    }
+
+    private static Stream<DomainName> named(Map<String, String> fields) {
+        try {
+            return Stream.of(fields.getOrDefault(DOMAIN, fields.getOrDefault(WITHHELD, ""))
+                            .split(",", -1))
+                    .map(text -> check(new DomainName(text)))
+                    .toList()
+                    .stream();
+        } catch (IllegalArgumentException removedOrUnreadable) {
+            return Stream.empty();
+        }
     }
 
     /** @throws IllegalArgumentException unless the network can have the domain to itself */
@@ -47,6 +97,6 @@ public final class OwnDomain {
         if (!key.equals(KEY)) {
             throw new IllegalArgumentException("an unknown kind of domain");
         }
-        return check(new DomainName(Topic.required(fields, "domain")));
+        return check(new DomainName(Topic.required(fields, DOMAIN)));
     }
 }

@@ -231,7 +231,10 @@ public final class KnownNames {
         Named other = best(word, named -> true).stream().findFirst().orElse(null);
         String none = "no member is called '" + word + "'";
         Alias alias = aliases.get(word);
-        if (alias != null) {
+        if (alias != null && alias.isWithheld()) {
+            return "'" + word + "' stands for nobody until an owner decides: 'weft name add " + word
+                    + "' gives it again, and 'weft name remove " + word + "' frees it";
+        } else if (alias != null) {
             return "'" + word + "' is an alias of "
                     + alias.memberIn(view)
                             .map(member -> new MemberNames(view).of(member.id())

@@ -35,7 +35,7 @@ public enum FactKind {
             new FactDescription<>(
                     Alias.TOPIC,
                     key -> "the alias " + NodeName.check(key),
-                    (alias, names) -> names.apply(alias.member()),
+                    (alias, names) -> alias.isWithheld() ? "nobody" : names.apply(alias.member()),
                     (one, other) -> Optional.empty(),
                     key -> "weft name add " + key + " --to MEMBER")),
     DOMAIN(
@@ -112,7 +112,7 @@ public enum FactKind {
 
     /**
      * Where two statements about one key meet, if neither knew of the other. The result allows no more than either.
-     * Unless the topic has a finer rule, any difference removes the fact.
+     * Unless the topic has a finer rule, any difference {@link #closed closes} the fact.
      *
      * @return no fields if the fact is removed
      */
@@ -120,10 +120,24 @@ public enum FactKind {
         if (one.equals(other)) {
             return one;
         }
-        return switch (this) {
+        Map<String, String> common = switch (this) {
             case GUEST -> stricter(Guest.TOPIC, Guest::stricter, key, one, other);
             case RENDEZVOUS -> stricter(Rendezvous.TOPIC, Rendezvous::stricter, key, one, other);
             default -> description == null ? Map.of() : description.merge(key, one, other);
+        };
+        return common.isEmpty() ? closed(one, other) : common;
+    }
+
+    /**
+     * What stands where neither of two statements may hold. Most facts grant something, and are removed. A removed name
+     * would go to any member that claims it, and a removed domain to the public resolvers, so those are withheld.
+     */
+    public Map<String, String> closed(Map<String, String> one, Map<String, String> other) {
+        return switch (this) {
+            case NAME, ALIAS -> Alias.WITHHELD;
+            case DNS -> DnsServers.WITHHELD;
+            case DOMAIN -> OwnDomain.withholding(one, other);
+            default -> Map.of();
         };
     }
 

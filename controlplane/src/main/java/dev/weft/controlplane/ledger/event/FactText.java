@@ -7,6 +7,8 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.NodeName;
 import dev.weft.controlplane.invite.Rendezvous;
 import dev.weft.controlplane.ledger.event.Event.Stated;
+import dev.weft.controlplane.naming.DomainName;
+import dev.weft.controlplane.naming.OwnDomain;
 import dev.weft.controlplane.routing.Gateway;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
@@ -52,6 +54,12 @@ public final class FactText {
                 before == null || before.isRemoval() || before.fields().equals(fact.fields())
                         ? "gave the name " + NodeName.check(fact.key()) + " to " + addresses(fact)
                         : "moved the name " + NodeName.check(fact.key()) + " to " + addresses(fact);
+            case DOMAIN -> {
+                List<String> withheld = OwnDomain.withheldBy(fact.fields()).stream()
+                        .map(DomainName::text)
+                        .toList();
+                yield withheld.isEmpty() ? described(fact) : "let nobody answer for " + Phrases.list(withheld);
+            }
             case RENDEZVOUS ->
                 "switched on the rendezvous " + read(Rendezvous.TOPIC, fact).text(names);
             case HOST_KEY -> "published " + (fact.followsVersion(0) ? "its" : "a new") + " SSH host key";

@@ -72,23 +72,31 @@ public final class Conflicts {
         FactKind kind = FactKind.of(newest);
         String subject = switch (kind) {
             case GUEST -> "the guest " + key;
-            case NAME -> "the name " + key;
+            case NAME, ALIAS -> "the name " + key;
             case RENDEZVOUS -> "the rendezvous";
             case APPROVAL -> "the approval of " + key.substring(key.indexOf(' ') + 1);
             default -> described(kind, key).orElse("the fact " + newest.topic() + " " + key);
         };
-        String outcome = history.fields().isEmpty()
-                ? (kind == FactKind.RENDEZVOUS ? "it is switched off" : "it is removed")
-                : "0".equals(history.fields().get("expires"))
-                        ? "its tags differed, so it is expired until you run: weft guest set " + key
-                                + " --tag TAG --expires TIME"
-                        : kind.description().isPresent()
-                                ? "what both have in common holds"
-                                : "the stricter of each setting holds";
-        return subject + " was changed twice, each time without knowledge of the other change: " + outcome
+        return subject + " was changed twice, each time without knowledge of the other change: "
+                + outcome(kind, key, history.fields())
                 + ". See who did what: weft ledger "
                 + (kind.givesName()
                         ? "--about " + key
                         : "--topic " + kind.topic().word());
+    }
+
+    private static String outcome(FactKind kind, String key, Map<String, String> fields) {
+        if (fields.isEmpty()) {
+            return kind == FactKind.RENDEZVOUS ? "it is switched off" : "it is removed";
+        } else if ("0".equals(fields.get("expires"))) {
+            return "its tags differed, so it is expired until you run: weft guest set " + key
+                    + " --tag TAG --expires TIME";
+        } else if (fields.equals(kind.closed(fields, fields))) {
+            return "nobody answers for it until you remove it or run: "
+                    + kind.description()
+                            .map(description -> description.command().apply(key))
+                            .orElse("weft name add " + key + " ADDRESS");
+        }
+        return kind.description().isPresent() ? "what both have in common holds" : "the stricter of each setting holds";
     }
 }

@@ -94,6 +94,10 @@ public record DomainPlan(View view) {
 
     /** What keeps members from these servers, as far as the ledger tells. Guests ask through their gateways. */
     public Stream<String> obstacles(DnsServers stated, Rulebook rulebook) {
+        if (stated.isWithheld()) {
+            return Stream.of("no server is asked about " + stated.domain() + " until an owner decides: run"
+                    + " 'weft dns add " + stated.domain() + " SERVER', or 'weft dns remove " + stated.domain() + "'");
+        }
         return stated.servers().stream().flatMap(server -> obstacle(stated.domain(), server, rulebook).stream());
     }
 

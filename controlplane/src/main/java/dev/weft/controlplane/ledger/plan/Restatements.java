@@ -7,7 +7,9 @@ import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.RoleSet;
 import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.event.FactKind;
 import dev.weft.controlplane.ledger.event.RulesText;
+import dev.weft.controlplane.ledger.trust.FactHistory;
 import dev.weft.controlplane.ledger.trust.PublishedFacts.Slot;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.rules.MemberNames;
@@ -76,17 +78,20 @@ final class Restatements {
     }
 
     /**
-     * The removals of the facts that would return. One that has merely changed goes too: its earlier form may hold a
-     * lost key, and its present form may be a thief's.
+     * The removals of the facts that would return. One that has merely changed is {@link FactKind#closed closed}: its
+     * earlier form may hold a lost key, and its present form may be a thief's.
      */
     SortedMap<String, List<Event>> removals() {
         Map<Slot, Map<String, String>> present = ownersFacts(now);
         SortedMap<String, List<Event>> events = new TreeMap<>();
         ownersFacts(then).forEach((slot, fields) -> {
-            if (!fields.equals(present.get(slot))) {
+            Map<String, String> changed = present.get(slot);
+            if (!fields.equals(changed)) {
+                FactHistory history = then.facts().history(slot);
+                FactKind kind = FactKind.of(history.heads().get(0).stated());
                 events.put(
                         word(slot),
-                        FactPlan.replacing(slot, Map.of(), then.facts().history(slot)));
+                        FactPlan.replacing(slot, changed == null ? Map.of() : kind.closed(changed, fields), history));
             }
         });
         // Where replaced statements would meet again, their authors may release one, and the other would return.

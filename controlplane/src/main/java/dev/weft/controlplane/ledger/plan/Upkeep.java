@@ -13,6 +13,7 @@ import dev.weft.controlplane.ledger.event.Event.RoleSet;
 import dev.weft.controlplane.ledger.event.Event.Stated;
 import dev.weft.controlplane.ledger.event.Event.TermsMet;
 import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.event.FactKind;
 import dev.weft.controlplane.ledger.event.RulesText;
 import dev.weft.controlplane.ledger.trust.Act;
 import dev.weft.controlplane.ledger.trust.FactHistory;
@@ -147,9 +148,14 @@ public final class Upkeep {
                 .filter(each -> each.getValue().dividesAgents()
                         && each.getValue().nextVersion() < Stated.MAX_VERSION
                         && mayState(each.getKey())
-                        && each.getValue().heads().stream()
-                                .anyMatch(head -> head.author().equals(self)))
+                        && isPartyTo(each.getValue()))
                 .flatMap(each -> FactPlan.merging(each.getKey(), each.getValue().fields(), each.getValue()).stream());
+    }
+
+    /** The removal with which an agent of version 0.5 ends a conflict has replaced the statements of the parties. */
+    private boolean isPartyTo(FactHistory history) {
+        return (history.heads().stream().anyMatch(Statement::isMisread) ? history.statements() : history.heads())
+                .stream().anyMatch(statement -> statement.author().equals(self));
     }
 
     private boolean mayState(Slot slot) {
@@ -195,9 +201,9 @@ public final class Upkeep {
                             ? Stream.empty()
                             : FactPlan.merging(
                                     each.getKey(),
-                                    isRemoved
-                                            ? Map.of()
-                                            : history.stricter(
+                                    FactKind.of(lost.stated())
+                                            .stricter(
+                                                    each.getKey().key(),
                                                     history.fields(),
                                                     lost.stated().fields()),
                                     history,

@@ -31,13 +31,10 @@ public final class FactHistory {
         this.newestFirst =
                 statements.stream().sorted(Statement.ORDER.reversed()).toList();
         this.heads = findHeads();
-        this.fields = heads.stream()
-                .map(head -> (Map<String, String>) head.stated().fields())
-                .reduce(this::stricter)
-                .orElse(Map.of());
+        this.fields = heads.stream().map(Statement::fields).reduce(this::stricter).orElse(Map.of());
     }
 
-    /** Applies {@link Statement#replaces} in one pass, since a key may have thousands of statements. */
+    /** Rule 16. Applies {@link Statement#replaces} in one pass, since a key may have thousands of statements. */
     private List<Statement> findHeads() {
         Map<Long, Long> namedAtVersion = new HashMap<>();
         List<Statement> candidates = new ArrayList<>();
@@ -59,8 +56,8 @@ public final class FactHistory {
                 .toList();
     }
 
-    /** Where two values of this fact meet. It needs a statement, which tells the topic. */
-    public Map<String, String> stricter(Map<String, String> one, Map<String, String> other) {
+    /** Rule 17. Where two values of this fact meet. It needs a statement, which tells the topic. */
+    private Map<String, String> stricter(Map<String, String> one, Map<String, String> other) {
         return FactKind.of(newestFirst.get(0).stated()).stricter(key, one, other);
     }
 
@@ -112,7 +109,7 @@ public final class FactHistory {
                 .toList();
         Set<Entry> kept = new HashSet<>();
         for (Statement head : heads) {
-            if (head.author().equals(author) && (!head.stated().isRemoval() || heads.size() > 1)) {
+            if (head.author().equals(author) && (!head.fields().isEmpty() || heads.size() > 1)) {
                 kept.add(head.entry());
                 kept.addAll(head.isMerge() ? head.namings().keySet() : Set.of());
             }

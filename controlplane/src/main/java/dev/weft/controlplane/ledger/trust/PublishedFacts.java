@@ -100,7 +100,7 @@ public final class PublishedFacts {
         return histories().getOrDefault(slot, FactHistory.NONE);
     }
 
-    /** The slot of a statement by this author. Of a member's own facts, only the offers pass to its heir. */
+    /** Rule 13. The slot of a statement by this author. Of a member's own facts, only the offers pass to its heir. */
     public Slot slot(NodeId author, Stated stated) {
         return stated.byOwners()
                 ? new Slot(stated.topic(), Replacements.inText(stated.key(), heirs), null)
@@ -133,7 +133,7 @@ public final class PublishedFacts {
                 .toList();
     }
 
-    /** The facts in force. */
+    /** Rule 18. The facts in force. */
     public Facts all() {
         Map<Slot, FactHistory> all = histories();
         Facts current = facts;
@@ -158,7 +158,7 @@ public final class PublishedFacts {
         return current;
     }
 
-    /** Beyond a member's limit, its older facts stand. */
+    /** Rule 18. Beyond a member's limit, its older facts stand. */
     private Set<Entry> excess(Map<Slot, FactHistory> all) {
         return all.entrySet().stream()
                 .filter(each -> each.getKey().member() != null

@@ -4,6 +4,7 @@ import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event.Stated;
 import dev.weft.controlplane.ledger.event.Event.Superseding;
+import dev.weft.controlplane.ledger.event.FactKind;
 import java.util.Comparator;
 import java.util.Map;
 
@@ -33,6 +34,18 @@ public record Statement(Entry entry, Stated stated, Map<Entry, Superseding> nami
         return namings.values().stream().anyMatch(Superseding::isMerge);
     }
 
+    /** Rule 17. What it puts in force; no fields for a removal that an owner has decided. */
+    Map<String, String> fields() {
+        // Version 0.5 repeats the outcome of a conflict about a name as a removal.
+        return stated.isRemoval() && isMerge() ? FactKind.of(stated).closed(Map.of(), Map.of()) : stated.fields();
+    }
+
+    /** Whether its signer's agent takes it for a removal, and this one does not. */
+    public boolean isMisread() {
+        return stated.isRemoval() && !fields().isEmpty();
+    }
+
+    /** Rule 16. */
     boolean replaces(Statement other) {
         return isByOlderAgent()
                 ? ORDER.compare(this, other) > 0
