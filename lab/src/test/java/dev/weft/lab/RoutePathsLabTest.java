@@ -221,6 +221,29 @@ class RoutePathsLabTest {
     }
 
     @Test
+    void routeDoesNotReopenAClosedMemberAtItsLanAddress() throws IOException {
+        routeThroughNode2();
+        assertPage(1, "192.168.1.3", "node3 sees 192.168.1.2");
+        try {
+            network.weft(1, "rules", "apply", network.file("deny node1 to node3 port 80"));
+            sites.awaitClosed(1, "192.168.1.3");
+            Eventually.holds(() -> assertThat(network.weft(1, "explain", "node1", "--to", "192.168.1.3:80"))
+                    .contains("deny node1 to node3 port 80"));
+
+            // The router starts anew, and hears nothing from the member.
+            network.powerOff(3);
+            sites.serve(3, "node3", 80);
+            network.powerOff(2);
+            network.start(2);
+            assertPage(1, NAS_ADDRESS, "nas sees 192.168.1.2");
+            assertPage(2, "192.168.1.3", "node3 sees 192.168.1.2");
+            assertThat(sites.fetch(1, "192.168.1.3")).isEmpty();
+        } finally {
+            network.weft(1, "rules", "apply", network.file(""));
+        }
+    }
+
+    @Test
     void memberInsideASiteIsReachedAtItsLanAddress() {
         routing.offer(2, LAN, false);
         routing.offer(1, "192.168.4.0/24", false);

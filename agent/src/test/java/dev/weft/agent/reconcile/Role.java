@@ -95,7 +95,7 @@ enum Role {
         return LargeViews.current(Worlds.member(number, status));
     }
 
-    private static Snapshot owned(Snapshot snapshot) {
+    static Snapshot owned(Snapshot snapshot) {
         View view = snapshot.view();
         Owners owners = new Owners(SELF, List.of(SELF), null, false, false, false);
         return new Snapshot(
