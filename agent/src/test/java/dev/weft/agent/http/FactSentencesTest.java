@@ -9,6 +9,7 @@ import dev.weft.agent.routing.GuestMapping;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Topic;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.invite.Rendezvous;
 import dev.weft.controlplane.ledger.event.EntryText;
@@ -20,6 +21,7 @@ import dev.weft.controlplane.naming.OwnDomain;
 import dev.weft.controlplane.routing.Gateway;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
+import dev.weft.controlplane.routing.Resident;
 import dev.weft.controlplane.routing.SealedKey;
 import dev.weft.controlplane.routing.StrandedGuests;
 import java.io.IOException;
@@ -96,6 +98,11 @@ class FactSentencesTest {
                     Gateway.KEY,
                     new SealedKey("A".repeat(16), "A".repeat(64)),
                     "stored an encrypted copy of its key for guests"),
+            new Sample(
+                    "residents",
+                    "2",
+                    List.of(new Resident(NAS, IpPrefix.parse("192.168.1.5"))),
+                    "reported that its routes lead to nas at 192.168.1.5"),
             new Sample(
                     "tunnels",
                     StandingWish.KEY,

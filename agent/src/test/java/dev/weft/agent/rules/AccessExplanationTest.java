@@ -8,9 +8,11 @@ import dev.weft.agent.hosts.NamedHost;
 import dev.weft.agent.testing.MadeUpMesh;
 import dev.weft.agent.testing.SampleLedger;
 import dev.weft.agent.testing.Samples;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.Ranges;
+import dev.weft.controlplane.routing.Resident;
 import dev.weft.controlplane.rules.MemberFinder;
 import dev.weft.controlplane.rules.Rulebook;
 import dev.weft.controlplane.rules.RulesInForce;
@@ -78,6 +80,47 @@ class AccessExplanationTest {
 
         mesh.state(1, Offer.APPROVED, Offer.EXIT.approvalKey(mesh.id(router)), null);
         assertBlocked(explain("phone", "44.0.0.9"), "node2 is no approved exit", "weft exit approve node2");
+    }
+
+    /** node3 announces 198.18.0.4. */
+    @ParameterizedTest
+    @ValueSource(strings = {"198.18.0", "10.201.1"})
+    void anAddressThatAMemberOnlyAnnouncesIsWarnedOfUntilTheRemedyIsSigned(String shownAs) {
+        mesh.route(router, new Offer(Ranges.parse(shownAs + ".0/24"), Ranges.parse("198.18.0.0/24"), true));
+        mesh.applyRules("deny node1 to node3");
+        String remedy = "deny all to " + shownAs + ".4";
+
+        assertThat(explain("node1", shownAs + ".4").allowed()).isTrue();
+        assertThat(List.of("node3", shownAs + ".4"))
+                .allSatisfy(to -> assertThat(explain("node1", to).caveats()).anyMatch(note -> note.contains(remedy)));
+        assertThat(explain("node1", shownAs + ".20").caveats()).noneMatch(note -> note.contains("deny all"));
+
+        mesh.applyRules("deny node1 to node3\n" + remedy);
+        assertThat(explain("node1", shownAs + ".4").allowed()).isFalse();
+        assertThat(explain("node1", "node3").caveats()).noneMatch(note -> note.contains("deny all"));
+    }
+
+    @Test
+    void anAddressAtWhichTheRouterHasFoundAMemberNeedsTheConsentOfBothRules() {
+        IpPrefix lan = Ranges.parse("198.18.0.0/24");
+        mesh.route(router, new Offer(lan, lan, true));
+        List<Resident> found = List.of(new Resident(mesh.id(third), Ranges.parse("198.18.0.4")));
+        addPhone(null, false);
+        mesh.applyRules("allow node1 to node3");
+
+        mesh.state(third, Resident.TOPIC, "0", found);
+        assertThat(explain("phone", "198.18.0.4").allowed())
+                .as("only the router's word counts")
+                .isTrue();
+
+        mesh.state(router, Resident.TOPIC, "0", found);
+        AccessJson refused = explain("phone", "198.18.0.4");
+        assertThat(refused.allowed()).isFalse();
+        assertThat(refused.wayOut()).endsWith("allow phone to node3");
+        assertThat(explain("node1", "198.18.0.4").allowed()).isTrue();
+
+        mesh.applyRules("allow node1 to node3\ndeny node1 to 198.18.0.0/24");
+        assertThat(explain("node1", "198.18.0.4").allowed()).isFalse();
     }
 
     /** The router announces 198.18.0.3. */

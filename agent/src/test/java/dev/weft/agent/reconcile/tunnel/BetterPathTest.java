@@ -80,6 +80,17 @@ class BetterPathTest {
     }
 
     @Test
+    void aRouterTriesAnAddressInDoubtFourTimes() {
+        uplinks = uplinks(CABLE);
+        open = Set.of(OUTER);
+        path.doubt(List.of(LAN));
+
+        assertThat(run(HOUR)).containsExactly("0 try " + LAN, "3 try " + LAN, "33 try " + LAN, "333 try " + LAN);
+        path.doubt(List.of(LAN));
+        assertThat(path.dueMillis()).isEqualTo(Long.MAX_VALUE);
+    }
+
+    @Test
     void aPeerBehindTheSameRouterIsTried() {
         uplinks = uplinks(CABLE);
         own = List.of(new Endpoint(OUTER.address(), 51820));
