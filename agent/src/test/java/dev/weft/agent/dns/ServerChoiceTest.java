@@ -14,6 +14,7 @@ import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.event.FactKind;
 import dev.weft.controlplane.naming.DnsServers;
 import dev.weft.controlplane.naming.DomainName;
 import dev.weft.controlplane.naming.OwnDomain;
@@ -96,6 +97,31 @@ class ServerChoiceTest {
                         .map(server -> server.address().getHostAddress() + " " + server.via() + " ")
                         .collect(Collectors.joining())
                 + handling.otherwise();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"self", "guest", "user"})
+    void queriesFailAfterAConflictAboutTheirDomain(String asker) {
+        snapshot = SampleFacts.with(
+                Samples.snapshot(),
+                DnsServers.TOPIC,
+                Samples.SELF,
+                "office.internal",
+                FactKind.DNS.stricter(
+                        "office.internal", Map.of("servers", "192.168.1.53"), Map.of("servers", "192.168.1.54")));
+        snapshot = SampleFacts.with(
+                snapshot,
+                OwnDomain.TOPIC,
+                Samples.SELF,
+                OwnDomain.KEY,
+                FactKind.DOMAIN.stricter(OwnDomain.KEY, Map.of("domain", "a.internal"), Map.of("domain", "b.internal")));
+
+        assertThat(List.of("wiki.office.internal", "nas.a.internal", "nas.b.internal"))
+                .allSatisfy(name -> assertThat(ask(asker, name)).isEqualTo("FAIL"));
+        assertThat(ask(asker, "nas.c.internal")).startsWith("ASK");
+        assertThat(choice().domains())
+                .extracting(DomainName::text)
+                .containsExactlyInAnyOrder("office.internal", "a.internal", "b.internal");
     }
 
     @ParameterizedTest
