@@ -3,14 +3,17 @@ package dev.weft.agent.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weft.agent.hosts.HostNames;
 import dev.weft.agent.http.AgentServer;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.MadeUpMesh;
 import dev.weft.agent.testing.SampleLedger;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.FeatureLevel;
+import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.identity.JoinTerms;
+import dev.weft.controlplane.ledger.event.FactKind;
 import dev.weft.controlplane.naming.DnsServers;
 import dev.weft.controlplane.naming.DomainName;
 import dev.weft.controlplane.routing.Guest;
@@ -18,6 +21,7 @@ import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.Ranges;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,6 +82,31 @@ class NamingCommandsTest {
         assertThat(print("domain remove")).contains("no domain");
         assertThat(print("ledger"))
                 .contains("removed the list of DNS", "removed the name photos", "removed the network's domain");
+    }
+
+    private void conflict(FactKind kind, String topic, String key, Map<String, String> one) {
+        Topic<Map<String, String>> raw = new Topic<>(topic, true, fields -> fields, (same, fields) -> fields);
+        mesh.state(1, raw, key, kind.stricter(key, one, Map.of()));
+    }
+
+    @Test
+    void whatIsWithheldIsShownUntilAnOwnerDecides() {
+        conflict(FactKind.NAME, "name", "photos", Map.of("addresses", "192.168.1.20"));
+        conflict(FactKind.DNS, "dns", "office.internal", Map.of("servers", "192.168.1.53"));
+        conflict(FactKind.DOMAIN, "domain", "own", Map.of("domain", "home.internal"));
+        mesh.announce(old, "photos");
+
+        assertThat(HostNames.of(mesh.view()).taken()).contains("photos-" + mesh.id(old).shortText());
+        assertThat(print("name")).contains("photos.weft", "withheld");
+        assertThat(refusal(1, "explain photos")).contains("stands for nobody");
+        assertThat(print("dns")).contains("no server is asked about office.internal");
+        assertThat(print("domain")).contains("queries for home.internal fail");
+        assertThat(print("ledger"))
+                .contains("photos to nobody", "office.internal to nobody", "let nobody answer for home.internal");
+
+        assertThat(print("name add photos --to nas")).contains("those of nas");
+        assertThat(print("dns remove office.internal")).contains("no DNS servers");
+        assertThat(print("domain remove")).doesNotContain("home.internal");
     }
 
     @Test

@@ -30,6 +30,12 @@ record Outcome(
         List<NodeId> owners,
         Set<Rules> rules,
         Map<Slot, Map<String, String>> facts) {
+    private static final String NOBODY = new NodeId(0, 0).toString();
+
+    /** The fields of a withheld fact, by topic, as {@code ledger.md} gives them. */
+    static final Map<String, Map<String, String>> WITHHELD =
+            Map.of("name", Map.of("member", NOBODY), "dns", Map.of("servers", NOBODY));
+
     enum Standing {
         MEMBER,
         REVOKED,
@@ -121,7 +127,7 @@ record Outcome(
 
     /** Whether a fact with these fields allows nothing that one with those forbids. No fields are a removal. */
     static boolean allowsNoMore(Map<String, String> these, Map<String, String> those) {
-        if (these.isEmpty() || these.equals(those)) {
+        if (these.isEmpty() || WITHHELD.containsValue(these) || these.equals(those)) {
             return true;
         }
         return those.containsKey("gateway")

@@ -793,7 +793,7 @@ final class Reference {
             List<Signed<Stated>> heads = new ArrayList<>(statements);
             statements.forEach(each -> heads.removeIf(replacedBy(each, namings)));
             Map<String, String> fields = heads.stream()
-                    .<Map<String, String>>map(head -> head.event().fields())
+                    .map(head -> fields(slot, head, namings))
                     .reduce((one, other) -> stricter(slot, one, other))
                     .orElse(Map.of());
             if (!fields.isEmpty()) {
@@ -840,10 +840,24 @@ final class Reference {
                 && named.contains(other.entry().shortHash());
     }
 
-    /** Rule 17. */
+    /** The last sentence of rule 17. */
+    private static Map<String, String> fields(Outcome.Slot slot, Signed<Stated> head, List<Signed<Superseding>> namings) {
+        boolean repeatsOutcome = head.event().fields().isEmpty()
+                && namings.stream()
+                        .anyMatch(naming -> naming.event().isMerge()
+                                && naming.event().statement() == head.event().digest()
+                                && naming.author().equals(head.author()));
+        return repeatsOutcome && slot.member() == null
+                ? Outcome.WITHHELD.getOrDefault(slot.topic(), Map.of())
+                : head.event().fields();
+    }
+
+    /** Rule 17, for the values that histories have: lists of DNS servers share none, and no domain is set. */
     private static Map<String, String> stricter(Outcome.Slot slot, Map<String, String> one, Map<String, String> other) {
         if (one.equals(other)) {
             return one;
+        } else if (slot.member() == null && Outcome.WITHHELD.containsKey(slot.topic())) {
+            return Objects.requireNonNull(Outcome.WITHHELD.get(slot.topic()));
         } else if (!slot.topic().equals("guest")
                 || slot.member() != null
                 || Stream.of("key", "first-key", "number", "gateway")

@@ -60,11 +60,14 @@ class SignedHistoriesTest {
         stage.heal();
         for (Machine each : List.of(founder, anna, boris)) {
             assertThat(OwnDomain.in(each.ledger.view())).isEmpty();
-            assertThat(Alias.in(each.ledger.view())).isEmpty();
+            assertThat(OwnDomain.withheld(each.ledger.view()))
+                    .extracting(DomainName::text)
+                    .containsExactly("one.internal", "other.internal");
+            assertThat(Alias.in(each.ledger.view())).singleElement().matches(Alias::isWithheld);
             assertThat(DnsServers.in(each.ledger.view())).containsExactly(servers(List.of(boris)));
         }
         assertThat(String.join("\n", Conflicts.of(anna.ledger, world.now())))
-                .containsPattern("the network's domain was changed twice.*it is removed")
+                .containsPattern("the network's domain was changed twice.*weft domain set")
                 .containsPattern("photos was changed twice.*--about photos")
                 .containsPattern("DNS servers for everything was changed twice.*in common");
     }
