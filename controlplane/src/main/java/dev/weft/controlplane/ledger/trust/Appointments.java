@@ -49,6 +49,7 @@ final class Appointments {
                 note(demotion);
             }
         }
+        // Rule 9.
         Deque<NodeId> open = new ArrayDeque<>();
         List<RoleChange> recoveries =
                 new ArrayList<>(held.changesBy(held.recovery().signer()));
@@ -141,7 +142,7 @@ final class Appointments {
         return wasAppointed(node) && (history == null || history.demotion().isEmpty());
     }
 
-    /** The role that a decision has given the node; empty if its invite decides. */
+    /** Rule 10. The role that a decision has given the node; empty if its invite decides. */
     Optional<Role> role(NodeId node) {
         return isOwner(node)
                 ? Optional.of(Role.OWNER)
@@ -165,7 +166,7 @@ final class Appointments {
                 .collect(Collectors.toSet());
     }
 
-    /** Whether the node's demotion leaves this decision of it in force. */
+    /** Rule 6. Whether the node's demotion leaves this decision of it in force. */
     boolean upholds(NodeId node, long hash) {
         return lesserRole(node)
                 .filter(change -> change.set().upheld().contains(hash))
@@ -177,6 +178,7 @@ final class Appointments {
         return fates.computeIfAbsent(node, this::computeFate);
     }
 
+    /** Rule 4. */
     private Fate computeFate(NodeId node) {
         Fate revoked = cuts.getOrDefault(node, Fate.MEMBER);
         return revoked.cut() > 1 && !revoked.end().isExact() && held.isContradicted(node, revoked.cut())
@@ -184,7 +186,7 @@ final class Appointments {
                 : revoked;
     }
 
-    /** Whether the entry has the authority of an owner. */
+    /** Rules 5, 6 and 8. Whether the entry has the authority of an owner. */
     boolean mayDecide(Entry entry) {
         NodeId author = entry.author();
         return author.equals(held.recovery().signer())

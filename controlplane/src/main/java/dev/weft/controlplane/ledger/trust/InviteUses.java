@@ -138,12 +138,6 @@ final class InviteUses {
         return line != null && line.isOverfull();
     }
 
-    /** Whether another admission with the invite would exceed its uses or displace an existing one. */
-    boolean isFull(Invite invite) {
-        Line line = lines.get(invite);
-        return (line == null ? 0 : line.admissions.size()) >= usesLeft(invite);
-    }
-
     /** The admission that took the invite's last use, if the already recorded invitee comes after it. */
     Optional<Entry> before(NodeId invitee, Invite invite, Predicate<NodeId> takesUse) {
         Line line = lines.get(invite);

@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Settles who the owners are. Any owner may revoke or demote any other, so these removals can void each other. They
- * take effect one at a time, in an order that depends only on the set of entries:
+ * Rule 11. Settles who the owners are. Any owner may revoke or demote any other, so these removals can void each other.
+ * They take effect one at a time, in an order that depends only on the set of entries:
  *
  * <ol>
  *   <li>those of the recovery key;
@@ -73,6 +73,7 @@ final class Ownership {
         if ((entry.sequence() == 1 && !isNewcomer) || event instanceof RoleSet || mayRemove) {
             settled = null;
         }
+        // Rule 9: nobody can set its own role.
         if (event instanceof RoleSet set && !set.target().equals(entry.author())) {
             changes.computeIfAbsent(
                             entry.author(),
@@ -105,6 +106,7 @@ final class Ownership {
         return changes.getOrDefault(author, Collections.emptySortedSet());
     }
 
+    /** Rule 4, which by rule 12 also strikes an owner with two admissions. */
     boolean isContradicted(NodeId node, long upTo) {
         return isAdmittedTwice.test(node) || feeds.isFullOfForks(node, upTo);
     }

@@ -45,6 +45,7 @@ public final class RecoveryKeys {
                 .array();
     }
 
+    /** Rule 8. */
     void taken(Entry entry, Event event) {
         if (event instanceof Genesis founding && entry.sequence() == 1) {
             genesis = entry;

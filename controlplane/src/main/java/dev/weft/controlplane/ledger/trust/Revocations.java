@@ -56,7 +56,7 @@ final class Revocations {
     }
 
     /**
-     * The node's fate. The lowest cut wins; ties go to an exact cut, then to the earliest entry.
+     * Rule 3. The node's fate. The lowest cut wins; ties go to an exact cut, then to the earliest entry.
      *
      * @param counts whether its author may do so, and the entry is not beyond a cut
      */

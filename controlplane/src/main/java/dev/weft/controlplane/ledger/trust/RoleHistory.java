@@ -32,6 +32,7 @@ public final class RoleHistory {
      */
     public record Conflict(RoleChange demotion, RoleChange promotion, boolean dividesAgents) {}
 
+    /** Rule 10. */
     void add(RoleChange change) {
         changes.add(change);
         (change.isByOlderAgent()

@@ -103,7 +103,7 @@ final class RulesSuccession {
         return replaced;
     }
 
-    /** The texts that no permanent text replaces, oldest first. */
+    /** Rule 15. The texts that no permanent text replaces, oldest first. */
     List<Text> standing() {
         return standing;
     }

@@ -8,11 +8,9 @@ import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.ledger.event.Event;
-import dev.weft.controlplane.ledger.event.Event.InviteIssued;
 import dev.weft.controlplane.ledger.event.Event.InviteWithdrawn;
 import dev.weft.controlplane.ledger.event.Event.Revoked;
 import dev.weft.controlplane.ledger.event.EventCodec;
-import dev.weft.controlplane.ledger.event.ForgettingCodec;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -34,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * Decides which nodes count, and up to which entry, by the rules of {@code docs/6-understand/authority.md}. Admissions
  * form a tree with the founder at its root, and authority flows down it. So {@link Ownership} settles the owners first,
  * the other fates are settled from the root downwards, and the order in which entries arrive does not matter.
+ * The comments count the lines of rule 12 as its table has them.
  */
 public final class Trust {
     private final NodeId self;
@@ -53,28 +52,15 @@ public final class Trust {
     /** The entries about replacements, with or without the right. */
     private final List<Entry> termsMet = new ArrayList<>();
 
-    /** Those who have signed an entry about tombstones, with or without the right. */
-    private final Set<NodeId> forgetters = new HashSet<>();
-
-    /**
-     * Whether other entries about tombstones may be in force now. Finding them takes long, and most entries are
-     * admissions.
-     */
-    private boolean areTombstonesStale;
-
-    /** The held nodes that have a tombstone. */
-    private Map<NodeId, Entry> forgotten = Map.of();
+    // These only save time.
+    private final TombstoneKeeper tombstoneKeeper;
+    private final IssuedKeys issued;
+    private final SettlementWatch watch;
 
     private Appointments appointments;
 
     private Map<NodeId, Fate> fates = new HashMap<>();
-    private boolean active;
     private long judgements;
-
-    /** A cache for {@link #wasIssuedBefore}, emptied whenever an entry arrives or fates are settled. */
-    private final Map<CutFeed, Predicate<PublicKey32>> issued = new HashMap<>();
-
-    private record CutFeed(NodeId author, Cut cut) {}
 
     /** How a node joined. */
     record Admitted(
@@ -137,6 +123,9 @@ public final class Trust {
         this.revocations = new Revocations();
         this.withdrawals = new Withdrawals();
         this.ownership = new Ownership(feeds, revocations, admittedTwice::containsKey, limits);
+        this.tombstoneKeeper = new TombstoneKeeper(feeds, tombstones, inviteUses, tree.keySet());
+        this.issued = new IssuedKeys(feeds);
+        this.watch = new SettlementWatch(feeds, revocations, ownership);
         this.appointments = ownership.settle();
     }
 
@@ -148,7 +137,7 @@ public final class Trust {
         return ownership.limits();
     }
 
-    /** Whether the node has joined, and is neither void, revoked nor gone by its own leave. */
+    /** Rule 12, line 8. Whether the node has joined, and is neither void, revoked nor gone by its own leave. */
     public boolean isMember(NodeId node) {
         return tree.containsKey(node) && !fate(node).isCut() && !hasLeft.test(node);
     }
@@ -169,6 +158,7 @@ public final class Trust {
                 && revocations.against(node, rights()::isByOwner).isCut();
     }
 
+    /** Rule 13. */
     public Replacements replacements() {
         return new Replacements(
                 termsMet.stream().filter(rights()::isByOwner).toList(),
@@ -238,14 +228,16 @@ public final class Trust {
         Invite before = known == null ? null : known.invite();
         if (before != null && invite != null) {
             admittedTwice.computeIfAbsent(node, twice -> new HashSet<>()).addAll(Set.copyOf(List.of(before, invite)));
-            active = true;
+            watch.contested();
         }
         if (known == null || Long.compareUnsigned(known.admissionHash(), entry.shortHash()) > 0) {
             tree.put(node, new Admitted(node, entry.shortHash(), entry.time(), invite));
         }
         if (invite != null) {
             childrenOf(invite.inviterId()).add(node);
-            active |= inviteUses.isOverfull(invite);
+            if (inviteUses.isOverfull(invite)) {
+                watch.contested();
+            }
         }
     }
 
@@ -269,92 +261,14 @@ public final class Trust {
         }
         if (event instanceof Revoked revoked) {
             revocations.add(entry, revoked);
-            active = true;
         }
         if (event instanceof InviteWithdrawn withdrawn) {
             withdrawals.add(entry, withdrawn);
-            active = true;
         }
-        if (changesTombstones(entry, event)) {
-            active = true;
-            return true;
-        }
-        if (event instanceof Event.Decision && appointments.deciders().contains(entry.author())) {
-            active = true;
-            return true;
-        }
-        if (revocations.isAgainst(entry.author()) && ownership.isOutdated()) {
-            // The entry completes the cut of a revocation that has had no effect so far.
-            return true;
-        }
-        boolean overrules = event instanceof Revoked || event instanceof InviteWithdrawn;
+        Fate fate = fate(entry.author());
         boolean isInviter = !children.getOrDefault(entry.author(), Set.of()).isEmpty();
-        if (overrules && isInviter) {
-            // Only inviters are ancestors, so such entries from other nodes that are no owners cost nothing.
-            return true;
-        }
-        active |= feeds.isFullOfForks(entry.author());
-        return active
-                && (entry.sequence() == 1
-                        || feeds.isFullOfForks(entry.author())
-                        || (fate(entry.author()).isCut() && mayChangeOthers(entry.author(), isInviter)));
-    }
-
-    /**
-     * Whether a further entry of a cut feed can change a fate. Only inviters and owners decide about others, and an
-     * exact cut goes by its number until all that it names is held.
-     */
-    private boolean mayChangeOthers(NodeId author, boolean isInviter) {
-        boolean isIncomplete = fate(author).end().isExact() && !feeds.isSettled(author);
-        return appointments.deciders().contains(author)
-                ? !isIncomplete || ownership.isOutdated()
-                : isInviter && !isIncomplete;
-    }
-
-    /** A newcomer gets hundreds of lists that concern nobody whom it holds, and settles nothing for those. */
-    private boolean changesTombstones(Entry entry, Event event) {
-        NodeId author = entry.author();
-        if (Tombstones.isAbout(entry)) {
-            forgetters.add(author);
-        }
-        areTombstonesStale |= event instanceof Event.Decision
-                || event instanceof Event.RecoveryBegun
-                || fate(author).isCut();
-        if (!forgetters.contains(author) || !appointments.deciders().contains(author)) {
-            return false;
-        }
-        if (event instanceof Event.Forgotten list
-                && ForgettingCodec.isFull(entry)
-                && !fate(author).isCut()
-                && !feeds.isTooFar(author, entry.sequence())
-                && appointments.mayDecide(entry)) {
-            tombstones.add(entry);
-            active = true;
-            return list.members().stream().anyMatch(gone -> tree.containsKey(gone.node()))
-                    || inviteUses.hasInvitees(
-                            list.members().stream().map(Event.Gone::invite).collect(Collectors.toSet()));
-        }
-        boolean changes = Tombstones.isAbout(entry)
-                || entry.kind() == EventCodec.CHECKPOINT
-                || feeds.forkedAt(author).isPresent();
-        areTombstonesStale |= changes;
-        return changes;
-    }
-
-    private void settleTombstones() {
-        if (areTombstonesStale && !forgetters.isEmpty()) {
-            areTombstonesStale = false;
-            tombstones.set(
-                    appointments.deciders().stream()
-                            .filter(forgetters::contains)
-                            .flatMap(author -> feeds
-                                    .counting(author, appointments.fate(author).end())
-                                    .stream())
-                            .filter(entry -> Tombstones.isAbout(entry) && appointments.mayDecide(entry))
-                            .collect(Collectors.toSet()),
-                    tree::containsKey);
-        }
-        forgotten = tombstones.among(tree.keySet());
+        TombstoneKeeper.Effect onTombstones = tombstoneKeeper.taken(entry, event, fate.isCut(), appointments);
+        return watch.isDue(entry, event, onTombstones, fate, isInviter, appointments);
     }
 
     /**
@@ -364,7 +278,7 @@ public final class Trust {
      * @return the dropped nodes
      */
     public List<NodeId> dropForgotten() {
-        List<NodeId> dropped = forgotten.keySet().stream()
+        List<NodeId> dropped = tombstoneKeeper.forgotten().keySet().stream()
                 .filter(node -> !node.equals(self)
                         && fate(node).isVoid()
                         && children.getOrDefault(node, Set.of()).isEmpty())
@@ -402,20 +316,18 @@ public final class Trust {
         return voided;
     }
 
-    /** What a newcomer's fate would be. */
+    /** What a newcomer's fate would be, by rule 12 without its lines 1 and 5. */
     public Fate fateOf(Entry admission, Invite invite) {
         Optional<Entry> tombstone = tombstoneOfStranger(admission.author());
         if (tombstone.isPresent()) {
             return Fate.cutAt(Cut.at(0), tombstone.get());
         }
-        return active || inviteUses.isFull(invite)
-                ? voidBelow(admission.author(), invite, fates)
-                        .or(() -> usedUpBefore(admission, invite).map(last -> Fate.cutAt(Cut.at(0), last)))
-                        .orElseGet(() -> revokedBelow(admission.author(), fates))
-                : Fate.MEMBER;
+        return voidBelow(admission.author(), invite, fates)
+                .or(() -> usedUpBefore(admission, invite).map(last -> Fate.cutAt(Cut.at(0), last)))
+                .orElseGet(() -> revokedBelow(admission.author(), fates));
     }
 
-    /** The admission that took the invite's last use, if the newcomer's comes after it. */
+    /** Rule 12, line 6. The admission that took the invite's last use, if the newcomer's comes after it. */
     public Optional<Entry> usedUpBefore(Entry admission, Invite invite) {
         return inviteUses.before(admission, invite, takesUse(invite, fates));
     }
@@ -438,9 +350,10 @@ public final class Trust {
         Appointments before = appointments;
         appointments = ownership.settle();
         issued.clear();
-        settleTombstones();
+        tombstoneKeeper.settle(appointments);
         Map<NodeId, Fate> settled = new HashMap<>();
         inviteUses.invalidateLastUses();
+        // Rule 12, line 1: void, unless one of its admissions turns out to be valid.
         for (NodeId node : admittedTwice.keySet()) {
             if (!appointments.wasAppointed(node)) {
                 settled.put(node, Fate.cutAt(Cut.at(0), feeds.first(node).orElse(null)));
@@ -467,6 +380,7 @@ public final class Trust {
             NodeId node = open.poll();
             judgements++;
             Admitted admitted = tree.get(node);
+            // Rule 12: an owner depends on rules 4 and 11 alone.
             Fate fate = appointments.wasAppointed(node)
                     ? appointments.fate(node)
                     : admitted == null || admittedTwice.containsKey(node)
@@ -480,7 +394,7 @@ public final class Trust {
                         .anyMatch(invite -> invite.inviterId().equals(node)
                                 && voidWith(child, invite, settled).isEmpty());
                 if (isShown && !appointments.wasAppointed(child)) {
-                    // Its invitees are void in any case.
+                    // Rule 12, line 1: revoked. Its invitees are void in any case.
                     settled.put(child, new Fate(1, Cut.NONE, feeds.first(child).orElse(null)));
                 }
                 if (seen.add(child)) {
@@ -519,30 +433,32 @@ public final class Trust {
         admittedTwice.remove(node);
         tree.remove(node);
         fates.remove(node);
-        forgetters.remove(node);
+        tombstoneKeeper.forget(node);
         termsMet.removeIf(entry -> entry.author().equals(node));
         withdrawals.forget(node);
         ownership.forget(node);
         revocations.forget(node);
     }
 
+    /** Rule 12, lines 2 to 7. */
     private Fate fateBelow(NodeId node, @Nullable Invite invite, Map<NodeId, Fate> above) {
         Optional<Fate> nothing = invite == null ? Optional.empty() : voidWith(node, invite, above);
         return nothing.orElseGet(() -> revokedBelow(node, above));
     }
 
+    /** Rule 12, line 7. */
     private Fate revokedBelow(NodeId node, Map<NodeId, Fate> above) {
         Fate revoked =
                 revocations.against(node, entry -> rights().permits(entry, Act.revoke(node)) && counts(entry, above));
 
-        // A cut at the first entry leaves no room for forks, except another first entry. Nor does an exact cut;
-        // otherwise the revoked node could still retract those entries by forking.
+        // Rule 4. A cut at the first entry leaves no room for forks, except another first entry. Nor does an exact
+        // cut; otherwise the revoked node could still retract those entries by forking.
         return revoked.cut() > 1 && !revoked.end().isExact() && feeds.isFullOfForks(node, revoked.cut())
                 ? new Fate(1, revoked.visible(), feeds.first(node).orElse(null))
                 : revoked;
     }
 
-    /** The void fate of a known node, if its admission with that invite does not count. */
+    /** Rule 12, lines 2 to 6. The void fate of a known node, if its admission with that invite does not count. */
     private Optional<Fate> voidWith(NodeId node, Invite invite, Map<NodeId, Fate> above) {
         return voidBelow(node, invite, above)
                 .or(() -> voidByRole(node, invite))
@@ -552,8 +468,8 @@ public final class Trust {
     }
 
     /**
-     * A newcomer may have a demotion and not yet the promotion after it. So a node never judges itself by this, or
-     * those without whom it would be out: it would fall silent before the rest arrives.
+     * Rule 12, line 5. A newcomer may have a demotion and not yet the promotion after it. So a node never judges itself
+     * by this, or those without whom it would be out: it would fall silent before the rest arrives.
      */
     private Optional<Fate> voidByRole(NodeId node, Invite invite) {
         NodeId inviter = invite.inviterId();
@@ -570,13 +486,16 @@ public final class Trust {
                                 .orElse(null)));
     }
 
-    /** Like {@link #voidWith}, but ignores how many nodes have used the invite. */
+    /** Rule 12, lines 2 to 4: those that ignore the inviter's role, and how many nodes have used the invite. */
     private Optional<Fate> voidBelow(NodeId node, Invite invite, Map<NodeId, Fate> above) {
-        if (forgotten.containsKey(node)) {
-            return Optional.of(Fate.cutAt(Cut.at(0), forgotten.get(node)));
+        // Rule 12, line 2.
+        Entry tombstone = tombstoneKeeper.forgotten().get(node);
+        if (tombstone != null) {
+            return Optional.of(Fate.cutAt(Cut.at(0), tombstone));
         }
+        // Rule 12, line 3: an invite that its revoked author did not publish before the cut was made with a stolen key.
         Fate inviter = above.getOrDefault(invite.inviterId(), Fate.MEMBER);
-        if (inviter.isVoid() || (inviter.isCut() && !wasIssuedBefore(invite, inviter.end()))) {
+        if (inviter.isVoid() || (inviter.isCut() && !issued.mayBeWithin(invite, inviter.end()))) {
             return Optional.of(Fate.cutAt(Cut.at(0), inviter.cause()));
         }
         return withdrawalAgainst(node, invite, above).map(entry -> Fate.cutAt(Cut.at(0), entry));
@@ -586,34 +505,14 @@ public final class Trust {
         return entry == null ? "" : String.format("%016x %s", entry.time(), entry.ref());
     }
 
-    /**
-     * An invite that its revoked author did not publish before the cut was made with a stolen key. This cannot be
-     * determined until that feed is complete here.
-     */
-    private boolean wasIssuedBefore(Invite invite, Cut cut) {
-        return issued.computeIfAbsent(new CutFeed(invite.inviterId(), cut), this::issuedIn)
-                .test(invite.inviteKey());
-    }
-
-    private Predicate<PublicKey32> issuedIn(CutFeed feed) {
-        if (!feeds.isWhole(feed.author(), feed.cut())) {
-            return key -> true;
-        }
-        Set<PublicKey32> keys = new HashSet<>();
-        for (Entry entry : feeds.counting(feed.author(), feed.cut())) {
-            if (entry.kind() == EventCodec.INVITE_ISSUED && EventCodec.decode(entry) instanceof InviteIssued issue) {
-                keys.add(issue.invite().inviteKey());
-            }
-        }
-        return keys::contains;
-    }
-
+    /** Rule 12, line 4. */
     private Optional<Entry> withdrawalAgainst(NodeId node, Invite invite, Map<NodeId, Fate> above) {
         NodeId inviter = invite.inviterId();
         return withdrawals.against(
                 node, invite, entry -> rights().permits(entry, Act.withdrawInviteOf(inviter)) && counts(entry, above));
     }
 
+    /** Rules 1 and 3. */
     private boolean counts(Entry entry, Map<NodeId, Fate> above) {
         return feeds.mayCount(
                 entry, above.getOrDefault(entry.author(), Fate.MEMBER).end());
@@ -662,10 +561,10 @@ public final class Trust {
         return event instanceof Revoked revoked
                 && revoked.target().equals(invite.inviterId())
                 && mayOverrule.test(invite.inviterId())
-                && !issuedIn(new CutFeed(invite.inviterId(), revoked.alone())).test(invite.inviteKey());
+                && !issued.wouldBeWithin(invite, revoked.alone());
     }
 
-    /** Whether {@code ancestor} invited the node, directly or indirectly. */
+    /** Rule 5: "above". Whether {@code ancestor} invited the node, directly or indirectly. */
     boolean isAncestor(NodeId ancestor, NodeId node) {
         return ancestors(node).contains(ancestor);
     }
@@ -687,6 +586,6 @@ public final class Trust {
     /** The entry that validly withdrew the invite, regardless of which members stay. */
     public Optional<Entry> withdrawal(Invite invite) {
         // No node has the all-zero id, so it represents any node that the withdrawal omits.
-        return active ? withdrawalAgainst(new NodeId(0, 0), invite, fates) : Optional.empty();
+        return withdrawalAgainst(new NodeId(0, 0), invite, fates);
     }
 }

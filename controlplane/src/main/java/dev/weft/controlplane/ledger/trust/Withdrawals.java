@@ -31,7 +31,7 @@ final class Withdrawals {
     }
 
     /**
-     * The earliest entry that withdrew the invite, unless the node is listed as staying.
+     * Rule 12, line 4. The earliest entry that withdrew the invite, unless the node is listed as staying.
      *
      * @param counts whether its author may do so, and the entry is not beyond a cut
      */

@@ -1,0 +1,56 @@
+package dev.weft.controlplane.ledger.trust;
+
+import dev.weft.controlplane.feed.Cut;
+import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.feed.FeedSet;
+import dev.weft.controlplane.identity.Invite;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.ledger.event.Event.InviteIssued;
+import dev.weft.controlplane.ledger.event.EventCodec;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Tells which invites a cut feed has issued, and reads that feed only once for all of its invitees. */
+final class IssuedKeys {
+    private final FeedSet feeds;
+    private final Map<CutFeed, Predicate<PublicKey32>> known = new HashMap<>();
+
+    private record CutFeed(NodeId author, Cut cut) {}
+
+    IssuedKeys(FeedSet feeds) {
+        this.feeds = feeds;
+    }
+
+    /** Called whenever an entry arrives or fates are settled. */
+    void clear() {
+        known.clear();
+    }
+
+    /** Whether the inviter has published the invite within the cut, or its feed is not complete enough to tell. */
+    boolean mayBeWithin(Invite invite, Cut cut) {
+        return known.computeIfAbsent(new CutFeed(invite.inviterId(), cut), this::read)
+                .test(invite.inviteKey());
+    }
+
+    /** The same for a cut that is not in force. Anybody can send one, so it is not remembered. */
+    boolean wouldBeWithin(Invite invite, Cut cut) {
+        return read(new CutFeed(invite.inviterId(), cut)).test(invite.inviteKey());
+    }
+
+    private Predicate<PublicKey32> read(CutFeed feed) {
+        if (!feeds.isWhole(feed.author(), feed.cut())) {
+            return key -> true;
+        }
+        Set<PublicKey32> keys = new HashSet<>();
+        for (Entry entry : feeds.counting(feed.author(), feed.cut())) {
+            if (entry.kind() == EventCodec.INVITE_ISSUED && EventCodec.decode(entry) instanceof InviteIssued issue) {
+                keys.add(issue.invite().inviteKey());
+            }
+        }
+        return keys::contains;
+    }
+}
