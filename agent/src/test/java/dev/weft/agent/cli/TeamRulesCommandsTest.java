@@ -32,7 +32,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two owners, node1 and node2, change the rules from scripts. The ledger and the agent's side of the rules are real. */
+/** Two owners, node1 and node2, change the rules from scripts. The ledger and the agent's rules are real. */
 class TeamRulesCommandsTest {
     private static final String RULES = """
         tag staff = node1, node2
