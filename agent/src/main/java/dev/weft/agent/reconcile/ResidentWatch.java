@@ -69,7 +69,7 @@ final class ResidentWatch {
                 .filter(route -> route.router().equals(self) && !route.offer().isExit())
                 .map(route -> route.offer().lan())
                 .toList();
-        SortedSet<Resident> residents = new TreeSet<>();
+        TreeSet<Resident> residents = new TreeSet<>();
         if (lans.isEmpty()) {
             return residents;
         }

@@ -14,6 +14,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.invite.Rendezvous;
 import dev.weft.controlplane.ledger.event.FactDescription;
 import dev.weft.controlplane.ledger.event.FactKind;
+import dev.weft.controlplane.naming.OwnDomain;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.GuestState;
 import dev.weft.controlplane.routing.Offer;
@@ -114,6 +115,7 @@ public final class Difference {
         rulebook.ruleSets().forEach(this::add);
         addRoutes();
         Rendezvous.in(view).ifPresent(this::add);
+        OwnDomain.withheld(view).forEach(domain -> put(Kind.DOMAIN, domain.text(), domain.text(), "withheld"));
         Guest.in(view).forEach(guest -> add(guest.value(), GuestState.of(guest, view, now.getEpochSecond())));
         view.facts()
                 .shelves()

@@ -150,10 +150,11 @@ public record TagPlan(View view, Rulebook rulebook) {
 
     /** The changes after which the guest is as given, and has no tag from anywhere else. */
     List<TrustChange> of(Guest before, Guest after, List<String> newTags) {
+        Set<String> known = Tags.inRules(view);
         // A tag that rules use without a declaration would restrict everybody once its last holder is gone.
         List<String> toDeclare = Stream.concat(
                         newTags.stream(),
-                        without(before.tags(), after.tags()).stream().filter(Tags.inRules(view)::contains))
+                        without(before.tags(), after.tags()).stream().filter(known::contains))
                 .toList();
         List<TrustChange> changes = new ArrayList<>(rules(
                 file -> untagging(assigning(file, after.id(), after.tags(), List.of()), after.id(), List.of())
