@@ -75,7 +75,7 @@ public final class Peers {
     public void revoke(NodeId chatId, long at, long until) {
         StoreWrite.Revoked before = revoked.getOrDefault(chatId, new StoreWrite.Revoked(chatId, 0, 0));
         StoreWrite.Revoked after =
-                new StoreWrite.Revoked(chatId, Math.max(before.at(), at), Math.max(before.until(), Math.max(at, until)));
+                new StoreWrite.Revoked(chatId, Math.max(before.at(), at), Math.max(before.until(), until));
         revoked.put(chatId, after);
         context.outbox.write(after);
     }
