@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.weft.agent.config.PlaneSettings;
 import dev.weft.agent.testing.Samples;
+import dev.weft.agent.testing.StoredStates;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Service;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a machine remembers of its control plane, and whose word it follows. */
@@ -41,6 +43,17 @@ class StoredPlaneChoiceTest {
     void makeFolder() {
         state = folder.resolve("state");
         SecretFiles.makeFolder(state);
+    }
+
+    @ParameterizedTest
+    @MethodSource("dev.weft.agent.testing.StoredStates#withAnswers")
+    void choiceOfAReleasedVersionStillHolds(String version) throws IOException {
+        StoredStates.copy(version, "weft", state);
+        CoordinatorAddress chosen =
+                StoredPlaneChoice.read(state, PlaneSettings.DEFAULT).choice().coordinator();
+        assertThat(chosen).isNotNull();
+        assertThat(chosen.place()).isEqualTo("198.18.0.1:51825");
+        assertThat(StoredStates.folder(version).resolve("answers.json")).content().contains(chosen.key());
     }
 
     @Test

@@ -46,6 +46,7 @@ public final class FakeAgentNode implements AgentNode {
     /** How often its status was requested. */
     public final AtomicInteger statusRequests = new AtomicInteger();
 
+    public volatile RulesControl rules = new FakeRules();
     public volatile boolean down;
     public volatile List<Service> services = List.of();
     public volatile List<String> failures = List.of();
@@ -112,7 +113,7 @@ public final class FakeAgentNode implements AgentNode {
 
     @Override
     public RulesControl rules() {
-        return new FakeRules();
+        return rules;
     }
 
     @Override

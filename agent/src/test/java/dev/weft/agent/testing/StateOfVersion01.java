@@ -1,11 +1,8 @@
 package dev.weft.agent.testing;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Real state written by version 0.1. {@code weft} is {@code /var/lib/weft} of node1 in a three-node lab after its agent
@@ -25,19 +22,6 @@ public final class StateOfVersion01 {
 
     /** Copies one of the folders and restores its original permissions. */
     public static void copy(String name, Path target) throws IOException {
-        Path source = Path.of("../agent/src/test/resources/dev/weft/agent/state-0.1", name);
-        try (Stream<Path> files = Files.walk(source)) {
-            for (Path file : files.toList()) {
-                Path copy = target.resolve(source.relativize(file).toString());
-                boolean isFolder = Files.isDirectory(file);
-                if (!isFolder) {
-                    Files.copy(file, copy);
-                } else if (!Files.isDirectory(copy)) {
-                    Files.createDirectory(copy);
-                }
-                Files.setPosixFilePermissions(
-                        copy, PosixFilePermissions.fromString(isFolder ? "rwx------" : "rw-------"));
-            }
-        }
+        StoredStates.copy("0.1", name, target);
     }
 }

@@ -1,0 +1,238 @@
+package dev.weft.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weft.agent.finding.Health;
+import dev.weft.agent.http.AgentServer;
+import dev.weft.agent.http.client.AgentClient;
+import dev.weft.agent.os.Clock;
+import dev.weft.agent.reconcile.Reconciler;
+import dev.weft.agent.reconcile.Worlds;
+import dev.weft.agent.routing.GuestsKey;
+import dev.weft.agent.rules.SignedRulesControl;
+import dev.weft.agent.testing.FakeAgentNode;
+import dev.weft.agent.testing.FakeKernel;
+import dev.weft.agent.testing.StoredStates;
+import dev.weft.chat.ChatDaemon;
+import dev.weft.chat.ChatSettings;
+import dev.weft.chat.terminal.DaemonAddress;
+import dev.weft.chat.terminal.DaemonClient;
+import dev.weft.chat.terminal.DaemonException;
+import dev.weft.chat.web.WebServer;
+import dev.weft.controlplane.LedgerCopy;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.coordinator.service.CoordinatorService;
+import dev.weft.controlplane.coordinator.service.CoordinatorSettings;
+import dev.weft.controlplane.coordinator.service.core.HeartbeatTimes;
+import dev.weft.controlplane.encoding.MalformedException;
+import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.feed.SqliteFeedStore;
+import dev.weft.controlplane.identity.BouncyCastleCrypto;
+import dev.weft.controlplane.identity.Crypto;
+import dev.weft.controlplane.identity.IdentityKeys;
+import dev.weft.controlplane.identity.NetworkId;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.Ledger;
+import dev.weft.controlplane.ledger.event.LedgerLimits;
+import dev.weft.controlplane.nodeplane.NodePlane;
+import dev.weft.controlplane.nodeplane.NodePlaneConfig;
+import dev.weft.controlplane.nodeplane.StoredEntries;
+import dev.weft.controlplane.planes.MembersFile;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * The folders of all released versions keep their meaning: today's code opens them, and answers what that version
+ * itself answered. {@link StoreStateLabTest} made them. Nothing that is compared depends on today's date.
+ */
+class StoredStatesTest {
+    private static final String VERSIONS = "dev.weft.agent.testing.StoredStates#withAnswers";
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Crypto CRYPTO = new BouncyCastleCrypto();
+    private static final InetSocketAddress LOOPBACK = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    private static final int A_CENTURY_OF_DAYS = 36_500;
+
+    /** By route, the fields that say what was decided. The others describe a running machine, or are wording. */
+    private static final Map<String, String> MEANING = Map.ofEntries(
+            Map.entry("members", "members id name status meshIp4 meshIp6 wireguardKey admin role forked tags"),
+            Map.entry("invites", "invites name issuer expiresAt uses used admin state joined id role tags replaces"),
+            Map.entry("rules", "rules id entry text binds"),
+            Map.entry("access", "allowed ports"),
+            Map.entry("roles", "owners admins id recoverable"),
+            Map.entry("routes", "routes range lan masquerade router approvedBy id"),
+            Map.entry("guests", "guests name publicKey addresses gateway id tags exit expires"),
+            Map.entry("names", "names name addresses hidden givenBy member id"),
+            Map.entry("tags", "tags name used holders id"),
+            Map.entry("domain", "domain"),
+            Map.entry("dns", "domains domain servers address"),
+            Map.entry("rendezvous", "on anchors id bootstrap"),
+            Map.entry("conversation", "items id kind event text order"),
+            Map.entry("rooms", "rooms id name left members"));
+
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @MethodSource(VERSIONS)
+    void ledgerKeepsItsMeaning(String version) throws IOException {
+        Snapshot snapshot = open(version);
+        FakeAgentNode agent = new FakeAgentNode();
+        agent.controlPlane.snapshot = snapshot;
+        NetworkId network = snapshot.view().network();
+        try (SqliteFeedStore store =
+                SqliteFeedStore.open(state().resolve("ledger.db"), network, CRYPTO, LedgerLimits.MAX_ENTRY_BYTES)) {
+            agent.controlPlane.ledger = ledger(network, snapshot.self(), store.load());
+        }
+        Health health = new Health();
+        Reconciler reconciler = new Reconciler(
+                new FakeKernel().machine(),
+                Worlds.settings(Worlds.config(1)),
+                health,
+                Clock.system(),
+                Reconciler.DEFAULT_POLL_MILLIS);
+        agent.rules = new SignedRulesControl(agent.controlPlane, reconciler, health);
+        Path socket = folder.resolve("run/weft.sock");
+        JsonNode recorded = answers(version).path("agent");
+        Map<String, JsonNode> today = new TreeMap<>();
+        try (AgentServer server = AgentServer.start(agent, socket)) {
+            assertThat(server).isNotNull();
+            for (Map.Entry<String, JsonNode> answer : recorded.properties()) {
+                today.put(answer.getKey(), JSON.readTree(new AgentClient(socket).text(answer.getKey())));
+            }
+        }
+        assertSameMeaning(recorded, today);
+    }
+
+    @ParameterizedTest
+    @MethodSource(VERSIONS)
+    void chatKeepsItsMessagesAndRooms(String version) throws IOException, DaemonException {
+        StoredStates.copy(version, "weft-chat", state());
+        ChatSettings settings = new ChatSettings(state(), folder.resolve("no-agent"), 1, 1_000, A_CENTURY_OF_DAYS);
+        JsonNode recorded = answers(version).path("chat");
+        Map<String, JsonNode> today = new TreeMap<>();
+        try (ChatDaemon daemon = ChatDaemon.start(settings);
+                WebServer web = WebServer.start(daemon, "token", "run", "today", 0)) {
+            DaemonClient client = new DaemonClient(new DaemonAddress(web.url(), "token"));
+            for (Map.Entry<String, JsonNode> answer : recorded.properties()) {
+                today.put(answer.getKey(), client.get(answer.getKey(), Map.of()));
+            }
+        }
+        assertSameMeaning(recorded, today);
+    }
+
+    @ParameterizedTest
+    @MethodSource(VERSIONS)
+    void membersFileNamesTheSameMembers(String version) throws IOException, MalformedException {
+        MembersFile file = MembersFile.parse(
+                Files.readString(StoredStates.folder(version).resolve("members")), CRYPTO);
+        List<String> recorded = new ArrayList<>();
+        for (JsonNode member : answers(version).path("agent").path("/v1/members").path("members")) {
+            recorded.add(member.path("id").asText() + " " + member.path("status").asText());
+        }
+        assertThat(ledger(file.network(), file.exporter(), file.entries()).view().members())
+                .map(member -> member.id() + " " + member.status().word())
+                .containsExactlyInAnyOrderElementsOf(recorded);
+    }
+
+    @ParameterizedTest
+    @MethodSource(VERSIONS)
+    void coordinatorStartsWithItsNetworkAndKey(String version) throws IOException {
+        StoredStates.copy(version, "coordinator", state());
+        JsonNode recorded = answers(version).path("coordinator");
+        try (CoordinatorService service = CoordinatorService.start(
+                new CoordinatorSettings(state(), Optional.empty(), LOOPBACK, HeartbeatTimes.DEFAULT))) {
+            assertThat(service.network()).hasToString(recorded.path("network").asText());
+            assertThat(service.key()).isEqualTo(recorded.path("coordinatorKey").asText());
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource(VERSIONS)
+    void gatewayKeepsTheKeyThatItsGuestsKnow(String version) throws IOException {
+        JsonNode recorded = answers(version).path("gatewayKey");
+        assertThat(recorded.isMissingNode()).as("only 0.2 had no guests").isEqualTo(version.equals("0.2"));
+        if (!recorded.isMissingNode()) {
+            Snapshot snapshot = open(version);
+            GuestsKey key = new GuestsKey(state().resolve(IdentityKeys.FOLDER).resolve(IdentityKeys.GUESTS_FILE));
+            assertThat(key.install(snapshot)).hasToString(recorded.asText());
+        }
+    }
+
+    private Path state() {
+        return folder.resolve("state");
+    }
+
+    private Snapshot open(String version) throws IOException {
+        StoredStates.copy(version, "weft", state());
+        try (NodePlane plane = NodePlane.open(state(), NodePlaneConfig.of(LOOPBACK))) {
+            return plane.snapshot();
+        }
+    }
+
+    private static LedgerCopy ledger(NetworkId network, NodeId self, List<Entry> entries) {
+        Ledger ledger = new Ledger(network, CRYPTO, self);
+        assertThat(StoredEntries.fill(ledger, entries)).isEmpty();
+        return ledger.copy();
+    }
+
+    private static JsonNode answers(String version) throws IOException {
+        return JSON.readTree(StoredStates.folder(version).resolve("answers.json").toFile());
+    }
+
+    private static void assertSameMeaning(JsonNode recorded, Map<String, JsonNode> today) {
+        assertThat(today).isNotEmpty();
+        List<String> then = new ArrayList<>();
+        List<String> now = new ArrayList<>();
+        today.forEach((route, answer) -> {
+            String listed = Objects.requireNonNull(MEANING.get(route.replaceAll("^/v1/|\\?.*", "")), route);
+            Set<String> fields = new TreeSet<>(List.of(listed.split(" ", -1)));
+            // A version cannot have meant anything by a field that it did not have.
+            fields.removeIf(field -> recorded.path(route).findValue(field) == null);
+            if (route.equals("/v1/members") && !recorded.has("/v1/tags")) {
+                // Version 0.3 listed only the tags of a member's invite here, which its invites show as well.
+                fields.remove("tags");
+            }
+            assertThat(fields).as(route).isNotEmpty();
+            then.add(route + " " + meaning(recorded.path(route), fields));
+            now.add(route + " " + meaning(answer, fields));
+        });
+        for (int i = 0; i < then.size(); i++) {
+            assertThat(now.get(i)).isEqualTo(then.get(i));
+        }
+    }
+
+    /** Those fields at any depth, with every list sorted. */
+    private static String meaning(JsonNode json, Set<String> fields) {
+        List<String> parts = new ArrayList<>();
+        if (json.isArray()) {
+            json.forEach(element -> parts.add(meaning(element, fields)));
+            return parts.stream().sorted().toList().toString();
+        }
+        if (json.isObject()) {
+            fields.stream()
+                    .filter(json::hasNonNull)
+                    // The text of an event is the chat's own wording.
+                    .filter(field -> !field.equals("text") || !json.has("event"))
+                    .forEach(field -> parts.add(field + "=" + meaning(json.path(field), fields)));
+            return "\n" + parts;
+        }
+        // Every invite that is still open expires some day.
+        return json.asText().equals("expired") ? "open" : json.asText();
+    }
+}
