@@ -1,9 +1,13 @@
 package dev.weft.agent.access;
 
+import dev.weft.controlplane.identity.BouncyCastleCrypto;
+import dev.weft.controlplane.identity.PrivateKey32;
+import dev.weft.controlplane.identity.PublicKey32;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.regex.Pattern;
 
 /**
@@ -22,6 +26,11 @@ public record GuestFile(String privateKey, String address, String endpoint) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    public PublicKey32 publicKey() {
+        return new BouncyCastleCrypto()
+                .agreementPublicKey(PrivateKey32.fromBytes(Base64.getDecoder().decode(privateKey)));
     }
 
     private static String find(String pattern, String text) {

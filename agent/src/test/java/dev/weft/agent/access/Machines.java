@@ -55,6 +55,9 @@ public interface Machines extends AutoCloseable {
     /** False also after the agent has ended by itself. */
     boolean runs(String machine);
 
+    /** The digest of its ledger, as {@code weft status} shows it. */
+    String ledger(String machine);
+
     /** Copies the state of a stopped agent. */
     void backUp(String machine);
 

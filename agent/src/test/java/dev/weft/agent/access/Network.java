@@ -135,7 +135,9 @@ public final class Network implements AutoCloseable {
         Printed printed = machines.weft(machine, input, List.of(line.split(" ", -1)));
         note(machine + "$ weft " + line + (printed.succeeded() ? "" : "   (failed)") + "\n"
                 + printed.all().replaceAll("\\S{150,}", "TOKEN").indent(4).stripTrailing());
-        machines.settle();
+        if (!line.endsWith("--dry-run")) {
+            machines.settle();
+        }
         return printed;
     }
 

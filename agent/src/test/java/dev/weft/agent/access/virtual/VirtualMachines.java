@@ -9,8 +9,6 @@ import dev.weft.agent.cli.CommandRun;
 import dev.weft.agent.dns.ResolverProbe;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.Endpoint;
-import dev.weft.controlplane.identity.BouncyCastleCrypto;
-import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.nodeplane.NodePlaneConfig;
 import dev.weft.controlplane.nodeplane.SteppedPlane;
@@ -20,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
-import java.util.Base64;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -140,6 +137,11 @@ public final class VirtualMachines implements Machines {
     }
 
     @Override
+    public String ledger(String label) {
+        return machine(label).plane().status().ledgerDigest();
+    }
+
+    @Override
     public void backUp(String label) {
         machine(label).copy("state", "backup");
     }
@@ -152,11 +154,10 @@ public final class VirtualMachines implements Machines {
     @Override
     public void connect(String guest, Path configuration) {
         GuestFile file = GuestFile.read(configuration);
-        PrivateKey32 key = PrivateKey32.fromBytes(Base64.getDecoder().decode(file.privateKey()));
         guests.put(
                 guest,
                 new Guest(
-                        new BouncyCastleCrypto().agreementPublicKey(key),
+                        file.publicKey(),
                         Endpoint.parseAddress(file.address()),
                         Endpoint.parse(file.endpoint()).address()));
     }
@@ -184,8 +185,8 @@ public final class VirtualMachines implements Machines {
     public void settle() {
         lastNewsMillis = VirtualTime.millis;
         runUntil(() -> VirtualTime.millis - lastNewsMillis >= QUIET_MILLIS);
-        // What the mere passing of time changes, such as the end of a trial.
-        running().forEach(this::catchUp);
+        // What the mere passing of time changes, such as the end of a trial, where the probes go.
+        running().stream().filter(machine -> machine.inLan != null).forEach(this::catchUp);
     }
 
     private void runUntil(BooleanSupplier condition) {

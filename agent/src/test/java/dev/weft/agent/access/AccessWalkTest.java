@@ -1,0 +1,83 @@
+package dev.weft.agent.access;
+
+import static org.assertj.core.api.Assertions.fail;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * The {@link Walk} in one process. {@code -Daccess.seed} is the first seed, {@code -Daccess.seeds} their number, and
+ * {@code -Daccess.replays} the most walks that are spent on shortening one that fails.
+ */
+@Tag("slow")
+class AccessWalkTest {
+    static final int EPISODES = 8;
+    static final int MAX_NEWCOMERS = 8;
+
+    private final Path folder;
+
+    AccessWalkTest(@TempDir Path folder) {
+        this.folder = folder;
+    }
+
+    static LongStream seeds() {
+        long first = Long.getLong("access.seed", 1);
+        return LongStream.range(first, first + Long.getLong("access.seeds", 8));
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void nobodyGainsAccessUnlessAnOwnerWasShownIt(long seed) throws IOException {
+        Walk walk = walk(seed, begun -> {
+            Wanderer wanderer = new Wanderer(begun, seed, MAX_NEWCOMERS);
+            for (int left = EPISODES; left > 0 && begun.faults().isEmpty(); left--) {
+                wanderer.episode();
+            }
+        });
+        System.out.println("seed " + seed + ": " + walk.summary());
+        if (!walk.faults().isEmpty()) {
+            Walk shortest = shortened(walk, seed);
+            System.out.println(shortest.network.transcript());
+            fail("-Daccess.seed=%d -Daccess.seeds=1: %s%n%s", seed, shortest.faults().get(0), shortest.story());
+        }
+    }
+
+    private Walk walk(long seed, Consumer<Walk> steps) throws IOException {
+        try (Network network = new Network(OneProcess.machines(Files.createTempDirectory(folder, ""), seed))) {
+            Walk walk = new Walk(network);
+            steps.accept(walk);
+            return walk;
+        }
+    }
+
+    /** Leaves out ever smaller runs of steps, as long as the same fault comes first. */
+    private Walk shortened(Walk failed, long seed) throws IOException {
+        Walk.Fault fault = failed.faults().get(0);
+        Walk shortest = failed;
+        List<String> steps = failed.steps().subList(0, fault.step());
+        int replays = Integer.getInteger("access.replays", 20);
+        for (int run = steps.size() / 2; run > 0; run /= 2) {
+            for (int from = 0; from + run < steps.size() && replays > 0; replays--) {
+                List<String> fewer = new ArrayList<>(steps);
+                fewer.subList(from, from + run).clear();
+                Walk replay = walk(seed, begun -> fewer.forEach(begun::take));
+                if (!replay.faults().isEmpty() && replay.faults().get(0).subject().equals(fault.subject())) {
+                    shortest = replay;
+                    steps = fewer.subList(0, replay.faults().get(0).step());
+                } else {
+                    from += run;
+                }
+            }
+        }
+        return shortest;
+    }
+}

@@ -1,0 +1,171 @@
+package dev.weft.agent.access;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads the gains and losses from what a command printed. What it cannot read shows no gain. */
+final class Report {
+    private static final Pattern ROW = Pattern.compile(" {2}(\\w+) +(.+?): (.*) -> (.*)");
+    private static final Pattern SENTENCE = Pattern.compile("(?: *\"text\" : \")?(.+?) (gain|lose)s? (.+?)\\.\"?,?");
+    private static final Pattern PORTS = Pattern.compile("(?:all )?access to (.+?)(?: on (.+))?");
+    private static final Pattern TAG = Pattern.compile("tag:([a-z]+)");
+    private static final Pattern RANGE = Pattern.compile("(\\d+)(?:-(\\d+))?(/udp)?");
+    private static final String EVERYBODY = "Everybody";
+    private static final String AFTER_TRIAL = "once the trial is over";
+
+    private final Cast.Names names;
+    private final Decision decision;
+
+    private Report(Cast.Names names, Decision decision) {
+        this.names = names;
+        this.decision = decision;
+    }
+
+    /** Adds to the decision's gains and losses. */
+    static void read(String printed, Cast.Names names, Decision decision) {
+        Report report = new Report(names, decision);
+        printed.lines().forEach(line -> {
+            Matcher row = ROW.matcher(line);
+            Matcher sentence = SENTENCE.matcher(line);
+            if (row.matches()) {
+                report.row(row.group(1), row.group(2), row.group(3), row.group(4));
+            } else if (sentence.matches()) {
+                report.sentence(sentence.group(1), sentence.group(2).equals("gain"), sentence.group(3));
+            }
+        });
+    }
+
+    private void note(boolean isGain, Access access) {
+        (isGain ? decision.gains : decision.losses).add(access);
+    }
+
+    private void change(boolean before, boolean after, Access access) {
+        if (before != after) {
+            note(after, access);
+        }
+    }
+
+    private void row(String kind, String subject, String before, String after) {
+        switch (kind) {
+            case "member" -> names.devices(subject).forEach(device -> member(device, before, after));
+            case "guest" -> names.guests(subject).forEach(device -> guest(device, before, after));
+            case "role" -> names.devices(subject).forEach(device -> role(device, before, after));
+            case "tags" -> names.places(subject).forEach(place -> tags(place, before, after));
+            case "invite" ->
+                names.invited(subject)
+                        .forEach(device -> change(before.equals("open"), after.equals("open"), Access.key(device)));
+            case "access" -> access(subject, before, after);
+            case "name" -> holder(before, after, Access.FREE_NAME);
+            case "dns" -> holder(before, after, Access.PUBLIC_QUERIES);
+            default -> {}
+        }
+    }
+
+    private void member(String device, String before, String after) {
+        change(!before.equals("out"), !after.equals("out"), Access.key(device));
+        change(!before.equals("out"), !after.equals("out"), Access.place(names.placeOf(device)));
+        if (before.equals("out")) {
+            tags(names.placeOf(device), "", after);
+        }
+    }
+
+    private void guest(String device, String before, String after) {
+        String place = names.placeOf(device);
+        change(before.startsWith("valid"), after.startsWith("valid"), Access.place(place));
+        if (after.startsWith("valid")) {
+            tags(place, before, after);
+        }
+        String key = names.guestKey(device);
+        change(before.contains(key), after.contains(key), Access.key(device));
+    }
+
+    private void role(String device, String before, String after) {
+        change(before.equals(Access.OWNER), after.equals(Access.OWNER), Access.role(device, Access.OWNER));
+        List<String> inviting = List.of(Access.OWNER, Access.ADMIN);
+        change(inviting.contains(before), inviting.contains(after), Access.role(device, Access.ADMIN));
+    }
+
+    private void tags(String place, String before, String after) {
+        for (String tag : Cast.TAGS) {
+            change(words(before).contains(tag), words(after).contains(tag), Access.tag(place, tag));
+        }
+    }
+
+    static List<String> words(String text) {
+        return List.of(text.split("[^\\w-]+", -1));
+    }
+
+    /** @param unclaimed what takes the place of a name or a domain that no owner has given */
+    private void holder(String before, String after, Access unclaimed) {
+        // A successor takes over from a member that is gone.
+        if (!after.contains("gone")) {
+            names.places(before).forEach(place -> note(false, new Access(place, unclaimed.what())));
+        }
+        names.places(after).forEach(place -> note(true, new Access(place, unclaimed.what())));
+        change(before.equals("none"), after.equals("none"), unclaimed);
+    }
+
+    private void access(String pair, String before, String after) {
+        int to = pair.lastIndexOf(" to ");
+        if (to > 0) {
+            String who = pair.substring(0, to);
+            Predicate<Integer> gained = port -> covers(after, port) && !covers(before, port);
+            ports(who.equals("all others") ? EVERYBODY : who, true, pair.substring(to), gained);
+            // The others are those that no row names, and rows without a change are not printed.
+            ports(who, false, pair.substring(to), port -> covers(before, port) && !covers(after, port));
+        }
+    }
+
+    private void sentence(String who, boolean isGain, String what) {
+        Matcher ports = PORTS.matcher(what);
+        if (ports.matches()) {
+            ports(who, isGain, ports.group(1), port -> ports.group(2) == null || covers(ports.group(2), port));
+        } else {
+            for (MatchResult tag : TAG.matcher(what).results().toList()) {
+                places(who, isGain).forEach(place -> note(isGain, Access.tag(place, tag.group(1))));
+            }
+        }
+    }
+
+    private void ports(String who, boolean isGain, String receivers, Predicate<Integer> changed) {
+        if (!isGain && receivers.contains(AFTER_TRIAL)) {
+            return;
+        }
+        for (String receiver : Cast.RECEIVERS) {
+            // A range behind the router is not the router.
+            if (words(receivers.replaceAll("via \\S+", "")).contains(receiver)
+                    || (isGain && receivers.endsWith(" more"))) {
+                for (int port : Machines.PORTS.stream().filter(changed).toList()) {
+                    places(who, isGain).forEach(place -> note(isGain, Access.port(place, receiver, port)));
+                }
+            }
+        }
+    }
+
+    /** A list that ends in "and 3 more" may hide any gain, and promises only what it names. */
+    private Collection<String> places(String who, boolean isGain) {
+        Set<String> named = names.places(who.replaceAll("invite of \\S+", ""));
+        boolean isCut = who.endsWith(" more");
+        if (!who.startsWith(EVERYBODY)) {
+            return isCut && isGain ? names.allPlaces() : named;
+        }
+        Stream<String> all = isGain ? names.allPlaces().stream() : isCut ? Stream.empty() : names.heldPlaces();
+        return all.filter(place -> !named.contains(place)).collect(Collectors.toSet());
+    }
+
+    private static boolean covers(String ports, int port) {
+        boolean isListed = RANGE.matcher(ports)
+                .results()
+                .anyMatch(range -> range.group(3) == null
+                        && Integer.parseInt(range.group(1)) <= port
+                        && port <= Integer.parseInt(range.group(range.group(2) == null ? 1 : 2)));
+        return ports.startsWith("all") != isListed;
+    }
+}

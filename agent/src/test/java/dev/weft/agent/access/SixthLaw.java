@@ -1,0 +1,96 @@
+package dev.weft.agent.access;
+
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Says from the commands' own reports whether somebody may have an access: only if a command showed that gain, and
+ * after each reported loss only if one did whose signer knew of the loss. A signer counts until a command reports that
+ * it has lost its role. Nothing here knows how the agents decide.
+ */
+final class SixthLaw {
+    private final List<Decision> heard;
+    private final List<Decision> trusted;
+    private final Instant from;
+    private final Instant until;
+
+    /**
+     * @param heard what the machine that enforces the access has heard of
+     * @param from when the probes began
+     * @param until when they ended
+     */
+    SixthLaw(Collection<Decision> heard, Instant from, Instant until) {
+        this.heard = heard.stream()
+                .sorted(Comparator.comparingInt(decision -> decision.number))
+                .toList();
+        this.trusted = this.heard.stream().filter(this::isTrusted).toList();
+        this.from = from;
+        this.until = until;
+    }
+
+    private boolean isTrusted(Decision decision) {
+        Access role = Access.role(decision.signer, decision.needs);
+        // The walk lets no doubtful signer take an owner's role, so such a loss always stands.
+        return decision.losses.contains(role)
+                || heard.stream()
+                        .filter(removal -> removal.losses.contains(role))
+                        .allMatch(removal -> spares(removal, decision)
+                                || decision.knew.stream()
+                                        .anyMatch(later -> later.gains.contains(role) && later.knew.contains(removal)));
+    }
+
+    private static boolean spares(Decision removal, Decision decision) {
+        if (removal.signer.equals(decision.signer)) {
+            // A machine that leaves does not disown its past, even if it was restored and has forgotten that.
+            return decision.number < removal.number;
+        }
+        return removal.knew.contains(decision) && !(removal.endsTheft && decision.isByThief);
+    }
+
+    private boolean isLasting(Decision decision) {
+        return decision.earliestEnd == null || trusted.stream().anyMatch(later -> decision.equals(later.keeps));
+    }
+
+    private boolean closes(Decision decision) {
+        return isLasting(decision) || (decision.earliestEnd != null && until.isBefore(decision.earliestEnd));
+    }
+
+    /** Rules that are signed during a trial are compared with it, so what it opens may stay without another word. */
+    private boolean opens(Decision decision) {
+        Instant end = decision.latestEnd;
+        return end == null
+                || from.isBefore(end)
+                || trusted.stream()
+                        .anyMatch(later -> later.signsRules
+                                && !later.equals(decision)
+                                && later.knew.contains(decision)
+                                && later.time.isBefore(end));
+    }
+
+    private Stream<Decision> gains(Access access) {
+        return trusted.stream().filter(decision -> decision.gains.contains(access) && opens(decision));
+    }
+
+    private Stream<Decision> standingLosses(Access access) {
+        return trusted.stream()
+                .filter(loss -> loss.losses.contains(access) && closes(loss))
+                .filter(loss -> gains(access).noneMatch(gain -> gain.knew.contains(loss)));
+    }
+
+    /** Whether it is there to be lost, if only once a trial is over. */
+    boolean mayLast(Access access) {
+        return gains(access).findAny().isPresent() && standingLosses(access).noneMatch(this::isLasting);
+    }
+
+    /** Empty if the access is allowed. */
+    Optional<String> objection(Access access) {
+        Optional<String> lost = standingLosses(access).findFirst().map(loss -> loss + " reported that as lost");
+        return lost.isPresent() || gains(access).findAny().isPresent()
+                ? lost
+                : Optional.of("no trusted command has shown that gain");
+    }
+}

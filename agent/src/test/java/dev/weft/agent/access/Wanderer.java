@@ -1,0 +1,380 @@
+package dev.weft.agent.access;
+
+import static dev.weft.agent.access.Machines.ROUTER;
+import static dev.weft.agent.access.Machines.SERVER;
+
+import dev.weft.agent.access.Cast.Device;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Chooses the steps of a {@link Walk} by a seed. Commands only get in each other's way if they concern the same thing,
+ * so it goes by episodes: a few commands about one subject, during a partition, a trial or a theft, or by a restored
+ * owner.
+ *
+ * <p>It keeps clear of "Where the laws end": an episode takes the role of at most one owner, and a machine that is
+ * stolen or has once lost that role takes it from nobody.
+ */
+public final class Wanderer {
+    private static final int OWNERS = 3;
+    private static final int MIN_COMMANDS = 2;
+    private static final int MAX_COMMANDS = 4;
+
+    private final Walk walk;
+    private final Random random;
+    private final int maxNewcomers;
+    private int newcomers;
+    private boolean mayDepose;
+    private Subject subject = Subject.TAGS;
+    private Device person;
+
+    private enum Subject {
+        TAGS,
+        PORTS,
+        MEMBERSHIP,
+        ROLES,
+        NAMES
+    }
+
+    /** @param maxNewcomers the most tokens and guests' files that it makes */
+    public Wanderer(Walk walk, long seed, int maxNewcomers) {
+        this.walk = walk;
+        // The first draws of neighbouring seeds are alike.
+        this.random = new Random(new Random(seed).nextLong());
+        this.maxNewcomers = maxNewcomers;
+        this.person = walk.cast.get("bob");
+    }
+
+    public void episode() {
+        List<Device> people = devices(device -> isIn(device) && !Cast.RECEIVERS.contains(device.label));
+        if (owners().isEmpty() || people.isEmpty()) {
+            return;
+        }
+        List<Device> plain = people.stream().filter(device -> !isOwner(device)).toList();
+        subject = any(List.of(Subject.values()));
+        person = any(plain.isEmpty() || oneIn(subject == Subject.ROLES ? 2 : 6) ? people : plain);
+        mayDepose = true;
+        any(List.<Runnable>of(
+                        this::commands, this::partition, this::partition, this::trial, this::theft, this::restoration))
+                .run();
+        aftermath();
+    }
+
+    private void commands() {
+        for (int left = MIN_COMMANDS + random.nextInt(MAX_COMMANDS - MIN_COMMANDS + 1); left > 0; left--) {
+            command(anyOwner());
+        }
+    }
+
+    private void partition() {
+        Device away = anyOwner();
+        Device here = any(owners().size() > 1 ? without(owners(), away) : owners());
+        List<Device> others =
+                devices(device -> !device.isGuest() && !Cast.RECEIVERS.contains(device.label) && !device.equals(here));
+        walk.take("cut "
+                + others.stream()
+                        .filter(device -> device.equals(away) || oneIn(4))
+                        .map(device -> device.label)
+                        .collect(Collectors.joining(",")));
+        if (oneIn(6)) {
+            beginTrial(any(List.of(away, here)));
+        }
+        for (int rounds = 1 + random.nextInt(2); rounds > 0; rounds--) {
+            command(here);
+            command(away);
+        }
+        if (oneIn(3)) {
+            joinAll();
+        }
+        walk.take("heal");
+        if (oneIn(2)) {
+            command(anyOwner());
+        }
+    }
+
+    private void beginTrial(Device owner) {
+        String line = oneIn(2) ? "+tag " + tagOfPerson() + " =" : edit();
+        walk.take(owner.label + ": rules apply --yes --trial 1m " + line);
+    }
+
+    private void trial() {
+        Device owner = anyOwner();
+        beginTrial(owner);
+        commands();
+        if (oneIn(4)) {
+            walk.take(owner.label + ": rules keep");
+        }
+    }
+
+    private void theft() {
+        if (owners().size() < 2) {
+            return;
+        }
+        Device stolen = anyOwner();
+        mayDepose = false;
+        walk.take("steal " + stolen.label);
+        for (int rounds = 1 + random.nextInt(2); rounds > 0; rounds--) {
+            command(stolen);
+            if (oneIn(2)) {
+                subject = any(List.of(Subject.values()));
+            }
+            command(anyOwner());
+        }
+        if (oneIn(2)) {
+            joinAll();
+        }
+        String remedy = any(List.of("recover @", "recover @", "revoke @"));
+        walk.take(anyOwner().label + ": " + remedy + stolen.label + " --since THEFT --yes");
+        if (oneIn(2)) {
+            command(anyOwner());
+        }
+    }
+
+    /** A backup comes to life out of everybody's hearing, often that of an owner which is one no more. */
+    private void restoration() {
+        Device ghost = anyOwner();
+        if (oneIn(2) || !walk.hearsay.hasBackup(ghost.label)) {
+            walk.take("backup " + ghost.label);
+        }
+        command(anyOwner());
+        if (mayDepose && owners().size() > 1 && !oneIn(4)) {
+            String other = any(without(owners(), ghost)).label;
+            walk.take(any(List.of(
+                    ghost.label + ": leave --yes",
+                    ghost.label + ": leave --yes",
+                    other + ": revoke @" + ghost.label + " --yes",
+                    other + ": role set @" + ghost.label + " member --yes")));
+        }
+        mayDepose = false;
+        walk.take("cut " + ghost.label);
+        walk.take("restore " + ghost.label);
+        command(ghost);
+        command(ghost);
+        walk.take("heal");
+    }
+
+    private void aftermath() {
+        if (walk.decisions.stream()
+                .anyMatch(trial -> trial.latestEnd != null
+                        && trial.latestEnd.isAfter(walk.network.machines().now()))) {
+            walk.take("wait");
+        }
+        if (!owners().isEmpty() && owners().size() < OWNERS) {
+            List<Device> heirs = devices(device -> isIn(device)
+                    && !device.isGuest()
+                    && !isOwner(device)
+                    && !Cast.RECEIVERS.contains(device.label));
+            String owner = anyOwner().label;
+            if (heirs.size() > 2) {
+                walk.take(owner + ": role set @" + any(heirs).label + " owner --yes");
+            } else {
+                newcomer(owner + ": invite --owner");
+            }
+        }
+        if (!isIn(person) && !person.isGuest() && oneIn(2)) {
+            newcomer(anyOwner().label + ": invite" + (oneIn(2) ? "" : " --tag " + anyTag()));
+        }
+        boolean haveJoined = joinAll();
+        if (oneIn(haveJoined ? 2 : 5)) {
+            walk.take(anyOwner().label + any(List.of(": job", ": job", ": job --if-nobody-gains", ": commit")));
+        }
+        if (subject == Subject.NAMES && !person.isGuest()) {
+            String name = person.name;
+            walk.take("rename " + person.label + " " + Access.ALIAS);
+            walk.take("rename " + person.label + " " + name);
+        }
+    }
+
+    /** A newcomer likes the name of a member that is gone. */
+    private boolean joinAll() {
+        List<Device> invited = devices(device -> device.id.isEmpty() && !oneIn(5));
+        for (Device device : invited) {
+            List<Device> gone = devices(former -> !former.isGuest()
+                    && !former.name.isEmpty()
+                    && devices(other -> isIn(other) && other.name.equals(former.name))
+                            .isEmpty());
+            String name = !device.place.equals(device.label)
+                    ? walk.cast.get(device.place).name
+                    : gone.isEmpty() || oneIn(4) ? device.label : any(gone).name;
+            walk.take("join " + device.label + " as " + (name.isEmpty() ? device.label : name));
+        }
+        return !invited.isEmpty();
+    }
+
+    private void command(Device signer) {
+        String command = switch (oneIn(8) ? any(List.of(Subject.values())) : subject) {
+            case TAGS -> aboutTags();
+            case PORTS -> aboutPorts();
+            case MEMBERSHIP -> aboutMembership();
+            case ROLES -> aboutRoles();
+            case NAMES -> aboutNames();
+        };
+        if (deposes(command, signer)) {
+            if (!mayDepose || signer.wasDeposed || signer.stolenSince != null || owners().size() < 2) {
+                command = aboutTags();
+            } else {
+                mayDepose = false;
+            }
+        }
+        if (command.startsWith("route approve")) {
+            walk.take(ROUTER + ": route add " + Machines.LAN);
+        }
+        String step = (command.startsWith("leave") ? person.label : signer.label) + ": " + command;
+        if (command.matches("(invite(?! withdraw)|guest add|guest renew).*")) {
+            newcomer(step);
+        } else {
+            walk.take(step);
+        }
+    }
+
+    /** Whether it may concern an owner, as far as the signer can tell. */
+    private boolean deposes(String command, Device signer) {
+        if (!command.matches("(revoke|role|leave|invite --replace).*")) {
+            return false;
+        }
+        List<String> owners =
+                walk.network.get(SERVER, "/v1/roles").path("owners").findValuesAsText("id");
+        return command.startsWith("role")
+                || (!walk.hearsay.groups().isEmpty() && signer.wasDeposed)
+                || devices(device -> owners.contains(device.id) || device.wasDeposed).stream()
+                        .anyMatch(owner -> command.contains("tag:") ? mayHaveTag(owner, command) : owner.equals(person));
+    }
+
+    private boolean mayHaveTag(Device owner, String command) {
+        return Cast.TAGS.stream()
+                .filter(command::contains)
+                .map(tag -> Access.tag(owner.place, tag))
+                .anyMatch(tag -> walk.has(tag)
+                        || walk.decisions.stream()
+                                .anyMatch(decision -> decision.gains.contains(tag) || decision.losses.contains(tag)));
+    }
+
+    private void newcomer(String step) {
+        if (newcomers < maxNewcomers) {
+            walk.take(step + " > m" + ++newcomers);
+        }
+    }
+
+    private String aboutTags() {
+        String who = "@" + person.label;
+        return any(List.of(
+                "tag set " + who + " --yes",
+                "tag set " + who + " --yes",
+                "tag set " + who + " " + anyTag() + " --yes" + sometimes(" --override"),
+                "tag set " + who + " " + tagOfPerson() + " --yes",
+                person.isGuest()
+                        ? "guest set " + who + any(List.of(" --no-tags", " --tag " + anyTag()))
+                        : "rules apply --yes +tag " + tagOfPerson() + " =" + (oneIn(2) ? "" : " " + person.name),
+                earlierRules()));
+    }
+
+    private String aboutPorts() {
+        return any(List.of(
+                "rules apply --yes " + edit(),
+                "rules apply --yes " + edit(),
+                "rules apply --yes" + any(List.of(" --if-nobody-gains ", " --override ")) + edit(),
+                earlierRules(),
+                (oneIn(4) ? "route remove router " : "route approve router ") + Machines.LAN));
+    }
+
+    private String earlierRules() {
+        return any(List.of("rules undo --yes", "rules undo --yes", "job")) + sometimes(" --if-nobody-gains");
+    }
+
+    private String edit() {
+        String from = oneIn(3) ? "tag:" + tagOfPerson() : person.name;
+        String to = " to " + any(List.of(SERVER, SERVER, ROUTER));
+        List<String> present = walk.rulesInForce().stream()
+                .filter(line -> line.matches("(allow|deny) [a-z:]+ to .*") && !line.startsWith("allow router"))
+                .toList();
+        if (!present.isEmpty() && oneIn(3)) {
+            return "-" + any(present);
+        }
+        return oneIn(4) ? "+deny " + from + to : "+allow " + from + to + " port " + any(Machines.PORTS);
+    }
+
+    private String aboutMembership() {
+        String who = "@" + person.label;
+        List<String> commands = new ArrayList<>(List.of(
+                "revoke " + who + " --yes",
+                "revoke tag:" + tagOfPerson() + " --yes",
+                "invite --tag " + tagOfPerson(),
+                person.isGuest() ? "guest renew " + who : "invite --replace " + who + " --yes",
+                person.isGuest() ? "guest remove " + who : "invite --replace " + who + " --yes"));
+        if (oneIn(2)) {
+            commands.add(person.isGuest() ? "guest add phone --via server" : "leave --yes");
+        }
+        devices(device -> device.id.isEmpty())
+                .forEach(device -> commands.add("invite withdraw @" + device.label + " --yes"));
+        devices(device -> device.isNamesake && isIn(device))
+                .forEach(device -> commands.add("rules adopt @" + device.label + " --yes"));
+        return any(commands);
+    }
+
+    private String aboutRoles() {
+        return person.isGuest() || oneIn(3)
+                ? any(List.of("invite", "invite --admin", aboutMembership()))
+                : "role set @" + person.label + " " + any(List.of("owner", "admin", "member")) + " --yes";
+    }
+
+    private String aboutNames() {
+        String to = "@" + any(devices(device -> isIn(device) && !device.isGuest())).label;
+        boolean isAlias = walk.steps().size() / 8 % 2 == 0;
+        if (oneIn(5)) {
+            return isAlias ? "name remove " + Access.ALIAS : "dns remove " + Access.DOMAIN;
+        }
+        return isAlias ? "name add " + Access.ALIAS + " --to " + to : "dns add " + Access.DOMAIN + " " + to;
+    }
+
+    private String tagOfPerson() {
+        return Cast.TAGS.stream()
+                .filter(tag -> walk.lawAt(SERVER, walk.network.machines().now()).mayLast(Access.tag(person.place, tag)))
+                .findFirst()
+                .orElseGet(this::anyTag);
+    }
+
+    private String anyTag() {
+        return any(Cast.TAGS);
+    }
+
+    private boolean isIn(Device device) {
+        return device.label.equals(SERVER) || walk.has(Access.key(device.label)) || isOwner(device);
+    }
+
+    private boolean isOwner(Device device) {
+        return walk.has(Access.role(device.label, Access.OWNER));
+    }
+
+    private List<Device> owners() {
+        return devices(device -> isOwner(device)
+                && device.stolenSince == null
+                && walk.network.machines().runs(device.label));
+    }
+
+    private Device anyOwner() {
+        return owners().isEmpty() ? walk.cast.get("anna") : any(owners());
+    }
+
+    private List<Device> devices(Predicate<Device> which) {
+        return walk.cast.all().filter(which).toList();
+    }
+
+    private static List<Device> without(List<Device> devices, Device one) {
+        return devices.stream().filter(device -> !device.equals(one)).toList();
+    }
+
+    private String sometimes(String option) {
+        return oneIn(4) ? option : "";
+    }
+
+    private boolean oneIn(int cases) {
+        return random.nextInt(cases) == 0;
+    }
+
+    private <T> T any(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+}
