@@ -16,6 +16,7 @@ import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.inquiry.Aftermath;
 import dev.weft.controlplane.ledger.inquiry.Difference;
+import dev.weft.controlplane.ledger.inquiry.Reversal;
 import dev.weft.controlplane.ledger.inquiry.Succession;
 import dev.weft.controlplane.ledger.plan.RequestException;
 import dev.weft.controlplane.ledger.plan.Revoking;
@@ -108,10 +109,11 @@ final class PreviewRoutes {
             requests.requireUpgraded(preview.after().view(), request.recovery());
             return json(preview, List.of(), List.of());
         }
-        return json(
-                rehearse(List.of(request.role() != null ? requests.role(request.role()) : new TrustChange.Leave())),
-                List.of(),
-                List.of());
+        if (request.role() != null) {
+            return json(rehearse(List.of(requests.role(request.role()))), List.of(), List.of());
+        }
+        Governance.Preview leave = rehearse(List.of(new TrustChange.Leave()));
+        return json(leave, List.of(), Aftermath.keyOfLeaver(leave.before()).stream().toList());
     }
 
     private static Stream<RevocationRequestJson> revocations(List<@Nullable RevocationRequestJson> given) {
@@ -137,6 +139,7 @@ final class PreviewRoutes {
         List<String> notes = new ArrayList<>();
         revocations.forEach(revoking -> notes.addAll(revoking.notes(preview)));
         notes.addAll(given);
+        notes.addAll(Reversal.notes(preview));
         View after = preview.after().view();
         Aftermath.noOwner(preview.before().view(), after).ifPresent(notes::add);
         Disagreements.note(after, member -> true).ifPresent(notes::add);

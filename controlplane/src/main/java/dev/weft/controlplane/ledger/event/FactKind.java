@@ -11,6 +11,7 @@ import dev.weft.controlplane.naming.OwnDomain;
 import dev.weft.controlplane.routing.Gateway;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
+import dev.weft.controlplane.routing.Resident;
 import dev.weft.controlplane.routing.SealedKey;
 import dev.weft.controlplane.routing.StrandedGuests;
 import dev.weft.controlplane.rules.ReservedNames;
@@ -34,7 +35,7 @@ public enum FactKind {
             new FactDescription<>(
                     Alias.TOPIC,
                     key -> "the alias " + NodeName.check(key),
-                    (alias, names) -> names.apply(alias.member()),
+                    (alias, names) -> alias.isWithheld() ? "nobody" : names.apply(alias.member()),
                     (one, other) -> Optional.empty(),
                     key -> "weft name add " + key + " --to MEMBER")),
     DOMAIN(
@@ -54,6 +55,7 @@ public enum FactKind {
                     DnsServers::stricter,
                     key -> "weft dns add " + key + " SERVER")),
     RENDEZVOUS(Rendezvous.TOPIC.name(), true, EntryTopic.MACHINES),
+    BAN("ban", true, EntryTopic.BOOKKEEPING),
     HOST_KEY("ssh-host-key", false, EntryTopic.MACHINES),
     FORWARDING("forwarding", false, EntryTopic.ROUTES),
     STRANDED_GUESTS(StrandedGuests.TOPIC.name(), false, EntryTopic.PHONES),
@@ -61,6 +63,7 @@ public enum FactKind {
     PORT_MAPPING("port-mapping", false, EntryTopic.PHONES),
     SEALED_KEY(SealedKey.TOPIC.name(), false, EntryTopic.BOOKKEEPING),
     TUNNELS("tunnels", false, EntryTopic.BOOKKEEPING),
+    RESIDENTS(Resident.TOPIC.name(), false, EntryTopic.BOOKKEEPING),
     UNKNOWN("", false, EntryTopic.BOOKKEEPING);
 
     private final String stated;
@@ -103,6 +106,11 @@ public enum FactKind {
         return this == GUEST || this == NAME || this == ALIAS;
     }
 
+    /** The topic of its statements. */
+    public String stated() {
+        return stated;
+    }
+
     /** What users find it under. */
     public EntryTopic topic() {
         return topic;
@@ -110,7 +118,7 @@ public enum FactKind {
 
     /**
      * Where two statements about one key meet, if neither knew of the other. The result allows no more than either.
-     * Unless the topic has a finer rule, any difference removes the fact.
+     * Unless the topic has a finer rule, any difference {@link #closed closes} the fact.
      *
      * @return no fields if the fact is removed
      */
@@ -118,10 +126,24 @@ public enum FactKind {
         if (one.equals(other)) {
             return one;
         }
-        return switch (this) {
+        Map<String, String> common = switch (this) {
             case GUEST -> stricter(Guest.TOPIC, Guest::stricter, key, one, other);
             case RENDEZVOUS -> stricter(Rendezvous.TOPIC, Rendezvous::stricter, key, one, other);
             default -> description == null ? Map.of() : description.merge(key, one, other);
+        };
+        return common.isEmpty() ? closed(one, other) : common;
+    }
+
+    /**
+     * What stands where neither of two statements may hold. Most facts grant something, and are removed. A removed name
+     * would go to any member that claims it, and a removed domain to the public resolvers, so those are withheld.
+     */
+    public Map<String, String> closed(Map<String, String> one, Map<String, String> other) {
+        return switch (this) {
+            case NAME, ALIAS -> Alias.WITHHELD;
+            case DNS -> DnsServers.WITHHELD;
+            case DOMAIN -> OwnDomain.withholding(one, other);
+            default -> Map.of();
         };
     }
 
@@ -142,6 +164,6 @@ public enum FactKind {
 
     /** Whether agents state it by themselves while all is well. */
     public boolean isRoutine() {
-        return this == GATEWAY || this == PORT_MAPPING || this == SEALED_KEY || this == TUNNELS;
+        return this == GATEWAY || this == PORT_MAPPING || this == SEALED_KEY || this == TUNNELS || this == BAN || this == RESIDENTS;
     }
 }

@@ -10,7 +10,7 @@ import dev.weft.controlplane.naming.DomainName;
 import dev.weft.controlplane.naming.OwnDomain;
 import dev.weft.controlplane.routing.OfferedRoute;
 import dev.weft.controlplane.routing.Ranges;
-import dev.weft.controlplane.rules.AccessGraph;
+import dev.weft.controlplane.rules.Access;
 import dev.weft.controlplane.rules.KnownNames;
 import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.rules.Party;
@@ -94,6 +94,10 @@ public record DomainPlan(View view) {
 
     /** What keeps members from these servers, as far as the ledger tells. Guests ask through their gateways. */
     public Stream<String> obstacles(DnsServers stated, Rulebook rulebook) {
+        if (stated.isWithheld()) {
+            return Stream.of("no server is asked about " + stated.domain() + " until an owner decides: run 'weft dns add "
+                    + stated.domain() + " SERVER', or 'weft dns remove " + stated.domain() + "'");
+        }
         return stated.servers().stream().flatMap(server -> obstacle(stated.domain(), server, rulebook).stream());
     }
 
@@ -109,7 +113,7 @@ public record DomainPlan(View view) {
                     .filter(note -> Ranges.isPrivate(host));
         }
         Party receiver = server instanceof DnsServers.OnMember on ? new Party.One(on.member()) : new Party.Range(host);
-        AccessGraph graph = new AccessGraph(view, rulebook);
+        Access graph = new Access(view, rulebook);
         return names.list(member -> view.member(member.id()).isPresent()
                         && !graph.isLocal(member.id(), receiver)
                         && !DNS_PORT.minus(graph.ports(member.id(), receiver)).isEmpty())

@@ -4,6 +4,7 @@ import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
+import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
@@ -13,12 +14,14 @@ import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.rules.KnownNames;
 import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.rules.Rulebook;
+import dev.weft.controlplane.rules.RulesInForce;
 import dev.weft.controlplane.rules.Tags;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -84,7 +87,7 @@ public record RemovalPlan(
         private final Rulebook rulebook;
         private final KnownNames known;
         private final MemberNames names;
-        private final Map<NodeId, List<String>> held;
+        private final Map<NodeId, List<String>> held = new HashMap<>();
         private final List<Invites.Item> open;
 
         private final Set<String> tags = new TreeSet<>();
@@ -100,7 +103,11 @@ public record RemovalPlan(
             this.rulebook = rulebook;
             this.known = KnownNames.in(view);
             this.names = new MemberNames(view);
-            this.held = rulebook.tags();
+            // What a trial hides returns when it lapses.
+            Stream.of(rulebook, RulesInForce.lasting(view))
+                    .forEach(rules -> rules.tags()
+                            .forEach((holder, its) -> held.computeIfAbsent(holder, same -> new ArrayList<>())
+                                    .addAll(its)));
             this.open = Invites.of(ledger, now).stream()
                     .filter(item -> item.state() == Invites.State.OPEN)
                     .toList();
@@ -123,7 +130,16 @@ public record RemovalPlan(
                     .sorted(Comparator.comparing(names::label))
                     .toList();
             holders.addAll(tagged);
-            tagged.stream().filter(rulebook::isMember).forEach(removed::add);
+            tagged.stream().filter(holder -> rulebook.isMember(holder) || keepsItsKey(holder)).forEach(removed::add);
+        }
+
+        /** A backup of a machine that has left can still sign. */
+        private boolean keepsItsKey(NodeId holder) {
+            return view.owners().contains(self)
+                    && view.member(holder)
+                            .filter(member -> member.status() == MemberStatus.LEFT
+                                    && !member.terms().isEphemeral())
+                            .isPresent();
         }
 
         private String tag(String word) {
@@ -171,16 +187,17 @@ public record RemovalPlan(
             }
             List<TrustChange> changes = new ArrayList<>();
             invites.forEach(invite -> changes.add(new TrustChange.Withdraw(invite)));
-            // One declaration for all guests, since each would replace the one before it.
-            Tags.declaration(
-                            guests.stream()
-                                    .flatMap(guest -> guest.tags().stream())
-                                    .distinct()
-                                    .toList(),
-                            view)
-                    .ifPresent(rules -> changes.add(new TrustChange.SignRules(rules, 0, false)));
-            guests.forEach(guest -> changes.add(new TrustChange.State<>(Guest.TOPIC, guest.name(), null)));
+            changes.addAll(GuestPlan.removals(guests, self, view));
             members.forEach(member -> changes.add(new TrustChange.Revoke(member.id())));
+            if (view.owners().contains(self)) {
+                // The place of a machine that is out already has just lost its invite, and is to stay empty.
+                open.stream()
+                        .filter(this::closes)
+                        .flatMap(item -> Stream.ofNullable(item.replaces()))
+                        .filter(place -> holders.contains(place) && !removed.contains(place))
+                        .forEach(place -> changes.add(new TrustChange.Revoke(place)));
+                tags.forEach(tag -> changes.add(new TrustChange.BanTag(tag)));
+            }
             return new RemovalPlan(members, guests, invites, changes, notes);
         }
 

@@ -7,7 +7,10 @@ import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.RoleSet;
 import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.event.FactKind;
 import dev.weft.controlplane.ledger.event.RulesText;
+import dev.weft.controlplane.ledger.inquiry.Ban;
+import dev.weft.controlplane.ledger.trust.FactHistory;
 import dev.weft.controlplane.ledger.trust.PublishedFacts.Slot;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.rules.MemberNames;
@@ -76,22 +79,26 @@ final class Restatements {
     }
 
     /**
-     * The removals of the facts that would return. One that has merely changed goes too: its earlier form may hold a
-     * lost key, and its present form may be a thief's.
+     * The removals of the facts that would return. One that has merely changed is {@link FactKind#closed closed}: its
+     * earlier form may hold a lost key, and its present form may be a thief's.
      */
     SortedMap<String, List<Event>> removals() {
         Map<Slot, Map<String, String>> present = ownersFacts(now);
         SortedMap<String, List<Event>> events = new TreeMap<>();
         ownersFacts(then).forEach((slot, fields) -> {
-            if (!fields.equals(present.get(slot))) {
+            Map<String, String> changed = present.get(slot);
+            if (!fields.equals(changed)) {
+                FactHistory history = then.facts().history(slot);
+                FactKind kind = FactKind.of(history.heads().get(0).stated());
                 events.put(
                         word(slot),
-                        FactPlan.replacing(slot, Map.of(), then.facts().history(slot)));
+                        FactPlan.replacing(slot, changed == null ? Map.of() : kind.closed(changed, fields), history));
             }
         });
         // Where replaced statements would meet again, their authors may release one, and the other would return.
         then.facts().histories().forEach((slot, history) -> {
             if (slot.member() == null
+                    && !Ban.isAbout(slot)
                     && history.heads().size() > 1
                     && !now.facts().history(slot).heads().containsAll(history.heads())) {
                 events.putIfAbsent(word(slot), FactPlan.replacing(slot, history.fields(), history));
@@ -120,7 +127,7 @@ final class Restatements {
         Map<Slot, Map<String, String>> facts =
                 new TreeMap<>(Comparator.comparing(Slot::topic).thenComparing(Slot::key));
         ledger.view().facts().shelves().forEach((shelf, stated) -> {
-            if (shelf.byOwners()) {
+            if (shelf.byOwners() && !shelf.topic().equals(FactKind.BAN.stated())) {
                 stated.forEach(fact -> facts.put(new Slot(shelf.topic(), fact.key(), null), fact.value()));
             }
         });
@@ -136,9 +143,10 @@ final class Restatements {
     }
 
     /** The network's rules that would lapse, to apply beside those that return: then neither version opens anything. */
-    List<Event> lapsingRules() {
+    List<Event> lapsingRules(String revoked) {
         List<String> lapsing = new ArrayList<>(networkRules(now));
         lapsing.removeAll(networkRules(then));
+        lapsing.replaceAll(text -> RulesText.withSide(text, new RulesText.Side(true, revoked)));
         return RulesPlan.beside(then, lapsing);
     }
 
