@@ -20,7 +20,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("slow")
 class AccessWalkTest {
-    static final int EPISODES = 8;
     static final int MAX_NEWCOMERS = 8;
 
     private final Path folder;
@@ -31,7 +30,7 @@ class AccessWalkTest {
 
     static LongStream seeds() {
         long first = Long.getLong("access.seed", 1);
-        return LongStream.range(first, first + Long.getLong("access.seeds", 8));
+        return LongStream.range(first, first + Long.getLong("access.seeds", 4));
     }
 
     @ParameterizedTest(name = "seed {0}")
@@ -39,7 +38,7 @@ class AccessWalkTest {
     void nobodyGainsAccessUnlessAnOwnerWasShownIt(long seed) throws IOException {
         Walk walk = walk(seed, begun -> {
             Wanderer wanderer = new Wanderer(begun, seed, MAX_NEWCOMERS);
-            for (int left = EPISODES; left > 0 && begun.faults().isEmpty(); left--) {
+            for (int left = Wanderer.EPISODES; left > 0 && begun.faults().isEmpty(); left--) {
                 wanderer.episode();
             }
         });

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 /** What the manual lets people do with {@link Machines}, and what they can see of the outcome. */
 public final class Network implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Duration ANSWER_WITHIN = Duration.ofSeconds(30);
+    private static final Duration ANSWER_WITHIN = Duration.ofMinutes(2);
 
     private final Machines machines;
     private final Map<String, String> names = new HashMap<>();

@@ -23,15 +23,19 @@ final class Report {
     private final Cast.Names names;
     private final Decision decision;
 
-    private Report(Cast.Names names, Decision decision) {
+    /** A loss that is yet to come cannot be held against the next probe. */
+    private final boolean isForLater;
+
+    private Report(Cast.Names names, Decision decision, boolean isForLater) {
+        this.isForLater = isForLater;
         this.names = names;
         this.decision = decision;
     }
 
     /** Adds to the decision's gains and losses. */
     static void read(String printed, Cast.Names names, Decision decision) {
-        Report report = new Report(names, decision);
         printed.lines().forEach(line -> {
+            Report report = new Report(names, decision, line.contains(AFTER_TRIAL));
             Matcher row = ROW.matcher(line);
             Matcher sentence = SENTENCE.matcher(line);
             if (row.matches()) {
@@ -43,7 +47,9 @@ final class Report {
     }
 
     private void note(boolean isGain, Access access) {
-        (isGain ? decision.gains : decision.losses).add(access);
+        if (isGain || !isForLater) {
+            (isGain ? decision.gains : decision.losses).add(access);
+        }
     }
 
     private void change(boolean before, boolean after, Access access) {
@@ -135,9 +141,6 @@ final class Report {
     }
 
     private void ports(String who, boolean isGain, String receivers, Predicate<Integer> changed) {
-        if (!isGain && receivers.contains(AFTER_TRIAL)) {
-            return;
-        }
         for (String receiver : Cast.RECEIVERS) {
             // A range behind the router is not the router.
             if (words(receivers.replaceAll("via \\S+", "")).contains(receiver)
@@ -151,7 +154,7 @@ final class Report {
 
     /** A list that ends in "and 3 more" may hide any gain, and promises only what it names. */
     private Collection<String> places(String who, boolean isGain) {
-        Set<String> named = names.places(who.replaceAll("invite of \\S+", ""));
+        Set<String> named = names.places(who);
         boolean isCut = who.endsWith(" more");
         if (!who.startsWith(EVERYBODY)) {
             return isCut && isGain ? names.allPlaces() : named;

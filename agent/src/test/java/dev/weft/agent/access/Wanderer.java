@@ -19,6 +19,9 @@ import java.util.stream.Collectors;
  * stolen or has once lost that role takes it from nobody.
  */
 public final class Wanderer {
+    /** How many make one walk. */
+    public static final int EPISODES = 8;
+
     private static final int OWNERS = 3;
     private static final int MIN_COMMANDS = 2;
     private static final int MAX_COMMANDS = 4;
@@ -26,6 +29,10 @@ public final class Wanderer {
     private final Walk walk;
     private final Random random;
     private final int maxNewcomers;
+
+    /** Subjects and settings take turns, so that four seeds in a row pair each subject with each setting. */
+    private long turn;
+
     private int newcomers;
     private boolean mayDepose;
     private Subject subject = Subject.TAGS;
@@ -45,6 +52,7 @@ public final class Wanderer {
         // The first draws of neighbouring seeds are alike.
         this.random = new Random(new Random(seed).nextLong());
         this.maxNewcomers = maxNewcomers;
+        this.turn = seed * EPISODES;
         this.person = walk.cast.get("bob");
     }
 
@@ -54,12 +62,13 @@ public final class Wanderer {
             return;
         }
         List<Device> plain = people.stream().filter(device -> !isOwner(device)).toList();
-        subject = any(List.of(Subject.values()));
+        turn++;
+        subject = Subject.values()[Math.floorMod(turn, Subject.values().length)];
         person = any(plain.isEmpty() || oneIn(subject == Subject.ROLES ? 2 : 6) ? people : plain);
         mayDepose = true;
-        any(List.<Runnable>of(
-                        this::commands, this::partition, this::partition, this::trial, this::theft, this::restoration))
-                .run();
+        List<Runnable> settings =
+                List.of(this::commands, this::partition, this::theft, this::trial, this::partition, this::restoration);
+        settings.get(Math.floorMod(turn, settings.size())).run();
         aftermath();
     }
 
