@@ -23,8 +23,6 @@ public final class Wanderer {
     public static final int EPISODES = 8;
 
     private static final int OWNERS = 3;
-    private static final int MIN_COMMANDS = 2;
-    private static final int MAX_COMMANDS = 4;
 
     private final Walk walk;
     private final Random random;
@@ -35,6 +33,7 @@ public final class Wanderer {
 
     private int newcomers;
     private boolean mayDepose;
+    private boolean isAlias;
     private Subject subject = Subject.TAGS;
     private Device person;
 
@@ -44,6 +43,12 @@ public final class Wanderer {
         MEMBERSHIP,
         ROLES,
         NAMES
+    }
+
+    /** What a command is meant to do to the person. */
+    private enum Intent {
+        TAKE,
+        GIVE
     }
 
     /** @param maxNewcomers the most tokens and guests' files that it makes */
@@ -66,6 +71,7 @@ public final class Wanderer {
         subject = Subject.values()[Math.floorMod(turn, Subject.values().length)];
         person = any(plain.isEmpty() || oneIn(subject == Subject.ROLES ? 2 : 6) ? people : plain);
         mayDepose = true;
+        isAlias = oneIn(2);
         List<Runnable> settings =
                 List.of(this::commands, this::partition, this::theft, this::trial, this::partition, this::restoration);
         settings.get(Math.floorMod(turn, settings.size())).run();
@@ -73,9 +79,11 @@ public final class Wanderer {
     }
 
     private void commands() {
-        for (int left = MIN_COMMANDS + random.nextInt(MAX_COMMANDS - MIN_COMMANDS + 1); left > 0; left--) {
+        command(anyOwner(), Intent.TAKE);
+        if (oneIn(2)) {
             command(anyOwner());
         }
+        command(anyOwner(), Intent.GIVE);
     }
 
     private void partition() {
@@ -91,9 +99,10 @@ public final class Wanderer {
         if (oneIn(6)) {
             beginTrial(any(List.of(away, here)));
         }
+        boolean takesHere = oneIn(2);
         for (int rounds = 1 + random.nextInt(2); rounds > 0; rounds--) {
-            command(here);
-            command(away);
+            command(takesHere ? away : here, Intent.GIVE);
+            command(takesHere ? here : away, Intent.TAKE);
         }
         if (oneIn(3)) {
             joinAll();
@@ -105,14 +114,17 @@ public final class Wanderer {
     }
 
     private void beginTrial(Device owner) {
-        String line = oneIn(2) ? "+tag " + tagOfPerson() + " =" : edit();
+        String line = subject == Subject.PORTS || oneIn(4) ? edit(anyIntent()) : "+tag " + tagOfPerson() + " =";
         walk.take(owner.label + ": rules apply --yes --trial 1m " + line);
     }
 
     private void trial() {
         Device owner = anyOwner();
         beginTrial(owner);
-        commands();
+        command(anyOwner(), Intent.TAKE);
+        if (oneIn(2)) {
+            command(anyOwner());
+        }
         if (oneIn(4)) {
             walk.take(owner.label + ": rules keep");
         }
@@ -126,11 +138,13 @@ public final class Wanderer {
         mayDepose = false;
         walk.take("steal " + stolen.label);
         for (int rounds = 1 + random.nextInt(2); rounds > 0; rounds--) {
-            command(stolen);
+            command(stolen, oneIn(4) ? Intent.TAKE : Intent.GIVE);
             if (oneIn(2)) {
-                subject = any(List.of(Subject.values()));
+                // Another owner goes about other business.
+                walk.take(anyOwner().label + ": tag set @router " + anyTag().replace("contractor", "staff") + " --yes");
+            } else {
+                command(anyOwner());
             }
-            command(anyOwner());
         }
         if (oneIn(2)) {
             joinAll();
@@ -148,7 +162,7 @@ public final class Wanderer {
         if (oneIn(2) || !walk.hearsay.hasBackup(ghost.label)) {
             walk.take("backup " + ghost.label);
         }
-        command(anyOwner());
+        command(anyOwner(), Intent.TAKE);
         if (mayDepose && owners().size() > 1 && !oneIn(4)) {
             String other = any(without(owners(), ghost)).label;
             walk.take(any(List.of(
@@ -160,8 +174,9 @@ public final class Wanderer {
         mayDepose = false;
         walk.take("cut " + ghost.label);
         walk.take("restore " + ghost.label);
-        command(ghost);
-        command(ghost);
+        command(ghost, Intent.GIVE);
+        subject = any(List.of(subject, Subject.PORTS));
+        command(ghost, oneIn(4) ? Intent.TAKE : Intent.GIVE);
         walk.take("heal");
     }
 
@@ -183,14 +198,14 @@ public final class Wanderer {
                 newcomer(owner + ": invite --owner");
             }
         }
-        if (!isIn(person) && !person.isGuest() && oneIn(2)) {
+        if (!isIn(person) && !person.isGuest() && !oneIn(3)) {
             newcomer(anyOwner().label + ": invite" + (oneIn(2) ? "" : " --tag " + anyTag()));
         }
         boolean haveJoined = joinAll();
         if (oneIn(haveJoined ? 2 : 5)) {
             walk.take(anyOwner().label + any(List.of(": job", ": job", ": job --if-nobody-gains", ": commit")));
         }
-        if (subject == Subject.NAMES && !person.isGuest()) {
+        if (subject == Subject.NAMES && isAlias && !person.isGuest()) {
             String name = person.name;
             walk.take("rename " + person.label + " " + Access.ALIAS);
             walk.take("rename " + person.label + " " + name);
@@ -213,17 +228,25 @@ public final class Wanderer {
         return !invited.isEmpty();
     }
 
+    private Intent anyIntent() {
+        return any(List.of(Intent.values()));
+    }
+
     private void command(Device signer) {
+        command(signer, anyIntent());
+    }
+
+    private void command(Device signer, Intent intent) {
         String command = switch (oneIn(8) ? any(List.of(Subject.values())) : subject) {
-            case TAGS -> aboutTags();
-            case PORTS -> aboutPorts();
-            case MEMBERSHIP -> aboutMembership();
-            case ROLES -> aboutRoles();
+            case TAGS -> aboutTags(intent);
+            case PORTS -> aboutPorts(intent);
+            case MEMBERSHIP -> aboutMembership(intent);
+            case ROLES -> aboutRoles(intent);
             case NAMES -> aboutNames();
         };
         if (deposes(command, signer)) {
             if (!mayDepose || signer.wasDeposed || signer.stolenSince != null || owners().size() < 2) {
-                command = aboutTags();
+                command = aboutTags(intent);
             } else {
                 mayDepose = false;
             }
@@ -267,71 +290,83 @@ public final class Wanderer {
         }
     }
 
-    private String aboutTags() {
+    private String aboutTags(Intent intent) {
         String who = "@" + person.label;
+        if (intent == Intent.TAKE) {
+            return any(List.of(
+                    "tag set " + who + " --yes",
+                    "tag set " + who + " " + anyTag() + " --yes",
+                    person.isGuest()
+                            ? "guest set " + who + " --no-tags"
+                            : "rules apply --yes +tag " + tagOfPerson() + " ="));
+        }
         return any(List.of(
-                "tag set " + who + " --yes",
-                "tag set " + who + " --yes",
-                "tag set " + who + " " + anyTag() + " --yes" + sometimes(" --override"),
-                "tag set " + who + " " + tagOfPerson() + " --yes",
+                "tag set " + who + " " + tagOfPerson() + " " + anyTag() + " --yes" + sometimes(" --override"),
                 person.isGuest()
-                        ? "guest set " + who + any(List.of(" --no-tags", " --tag " + anyTag()))
-                        : "rules apply --yes +tag " + tagOfPerson() + " =" + (oneIn(2) ? "" : " " + person.name),
+                        ? "guest set " + who + " --tag " + anyTag()
+                        : "rules apply --yes +tag " + anyTag() + " = " + person.name,
                 earlierRules()));
     }
 
-    private String aboutPorts() {
-        return any(List.of(
-                "rules apply --yes " + edit(),
-                "rules apply --yes " + edit(),
-                "rules apply --yes" + any(List.of(" --if-nobody-gains ", " --override ")) + edit(),
-                earlierRules(),
-                (oneIn(4) ? "route remove router " : "route approve router ") + Machines.LAN));
+    private String aboutPorts(Intent intent) {
+        if (oneIn(3)) {
+            return intent == Intent.TAKE && oneIn(2)
+                    ? "route remove router " + Machines.LAN
+                    : any(List.of("route approve router " + Machines.LAN, earlierRules()));
+        }
+        return "rules apply --yes" + sometimes(any(List.of(" --if-nobody-gains", " --override"))) + " " + edit(intent);
     }
 
     private String earlierRules() {
         return any(List.of("rules undo --yes", "rules undo --yes", "job")) + sometimes(" --if-nobody-gains");
     }
 
-    private String edit() {
+    private String edit(Intent intent) {
         String from = oneIn(3) ? "tag:" + tagOfPerson() : person.name;
-        String to = " to " + any(List.of(SERVER, SERVER, ROUTER));
+        String pair = from + " to " + any(List.of(SERVER, SERVER, ROUTER));
+        String opposite = intent == Intent.TAKE ? "allow" : "deny";
         List<String> present = walk.rulesInForce().stream()
-                .filter(line -> line.matches("(allow|deny) [a-z:]+ to .*") && !line.startsWith("allow router"))
+                .filter(line -> line.matches(opposite + " [a-z0-9:]+ to .*"))
                 .toList();
         if (!present.isEmpty() && oneIn(3)) {
             return "-" + any(present);
         }
-        return oneIn(4) ? "+deny " + from + to : "+allow " + from + to + " port " + any(Machines.PORTS);
+        return intent == Intent.TAKE ? "+deny " + pair : "+allow " + pair + " port " + any(Machines.PORTS);
     }
 
-    private String aboutMembership() {
+    private String aboutMembership(Intent intent) {
         String who = "@" + person.label;
-        List<String> commands = new ArrayList<>(List.of(
-                "revoke " + who + " --yes",
-                "revoke tag:" + tagOfPerson() + " --yes",
-                "invite --tag " + tagOfPerson(),
-                person.isGuest() ? "guest renew " + who : "invite --replace " + who + " --yes",
-                person.isGuest() ? "guest remove " + who : "invite --replace " + who + " --yes"));
-        if (oneIn(2)) {
-            commands.add(person.isGuest() ? "guest add phone --via server" : "leave --yes");
+        List<String> commands = new ArrayList<>();
+        if (intent == Intent.TAKE) {
+            commands.addAll(List.of("revoke " + who + " --yes", "revoke tag:" + tagOfPerson() + " --yes"));
+            if (oneIn(2)) {
+                commands.add(person.isGuest() ? "guest remove " + who : "leave --yes");
+            }
+            devices(device -> device.id.isEmpty())
+                    .forEach(device -> commands.add("invite withdraw @" + device.label + " --yes"));
+        } else {
+            commands.add(person.isGuest() ? "guest renew " + who : "invite --replace " + who + " --yes");
+            if (oneIn(2)) {
+                commands.add((person.isGuest() ? "guest add phone --via server" : "invite") + " --tag " + tagOfPerson());
+            }
+            devices(device -> device.isNamesake && isIn(device))
+                    .forEach(device -> commands.add("rules adopt @" + device.label + " --yes"));
         }
-        devices(device -> device.id.isEmpty())
-                .forEach(device -> commands.add("invite withdraw @" + device.label + " --yes"));
-        devices(device -> device.isNamesake && isIn(device))
-                .forEach(device -> commands.add("rules adopt @" + device.label + " --yes"));
         return any(commands);
     }
 
-    private String aboutRoles() {
-        return person.isGuest() || oneIn(3)
-                ? any(List.of("invite", "invite --admin", aboutMembership()))
-                : "role set @" + person.label + " " + any(List.of("owner", "admin", "member")) + " --yes";
+    private String aboutRoles(Intent intent) {
+        if (person.isGuest() || oneIn(3)) {
+            return intent == Intent.GIVE && oneIn(2)
+                    ? "invite" + any(List.of("", " --admin", " --owner"))
+                    : aboutMembership(intent);
+        }
+        String role = oneIn(3) ? "admin" : intent == Intent.TAKE ? "member" : "owner";
+        return "role set @" + person.label + " " + role + " --yes";
     }
 
     private String aboutNames() {
         String to = "@" + any(devices(device -> isIn(device) && !device.isGuest())).label;
-        boolean isAlias = walk.steps().size() / 8 % 2 == 0;
         if (oneIn(5)) {
             return isAlias ? "name remove " + Access.ALIAS : "dns remove " + Access.DOMAIN;
         }

@@ -92,6 +92,13 @@ public final class SteppedAgent implements AgentNode {
         }
     }
 
+    /** Brings the kernel up to date, and tells nobody. */
+    public void reconcile() {
+        if (!isDown) {
+            reconciler.passNow();
+        }
+    }
+
     public PublicKey32 wireguardKey() {
         return key;
     }

@@ -78,7 +78,7 @@ public final class VirtualMachines implements Machines {
 
     @Override
     public Printed weft(String label, String input, List<String> arguments) {
-        VirtualMachine machine = machine(label);
+        VirtualMachine machine = upToDate(label);
         CommandRun run = CommandRun.withInput(input, machine.folder, arguments.toArray(String[]::new));
         if (machine.runs() && machine.agent().isDown()) {
             machine.stop();
@@ -93,7 +93,7 @@ public final class VirtualMachines implements Machines {
 
     @Override
     public Path socket(String label) {
-        return machine(label).socket();
+        return upToDate(label).socket();
     }
 
     @Override
@@ -229,8 +229,22 @@ public final class VirtualMachines implements Machines {
     }
 
     private void catchUp(VirtualMachine machine) {
-        shakeHands(machine);
-        machine.agent().catchUp();
+        if (machine.inLan != null || machine.meshAddress().isEmpty()) {
+            shakeHands(machine);
+            machine.agent().catchUp();
+        } else {
+            // Their confirmations would double the work, so a command says that it still waits for them.
+            machine.plane().publish();
+        }
+    }
+
+    private VirtualMachine upToDate(String label) {
+        VirtualMachine machine = machine(label);
+        if (machine.runs() && machine.inLan == null) {
+            shakeHands(machine);
+            machine.agent().reconcile();
+        }
+        return machine;
     }
 
     /** Does what WireGuard does by itself: neighbours in the LAN talk over that. */
@@ -257,7 +271,7 @@ public final class VirtualMachines implements Machines {
     }
 
     private boolean reaches(String device, Port port) {
-        VirtualMachine target = machine(port.machine());
+        VirtualMachine target = upToDate(port.machine());
         VirtualMachine entry = port.atLan() ? machine(ROUTER) : target;
         InetAddress destination =
                 port.atLan() ? target.inLan : target.meshAddress().orElse(null);

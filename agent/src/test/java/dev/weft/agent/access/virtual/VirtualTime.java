@@ -8,7 +8,7 @@ public final class VirtualTime {
     static final long START_MILLIS = Instant.parse("2026-01-02T03:00:00Z").toEpochMilli();
 
     /** A command that waits for confirmations asks less often, which only saves work. */
-    private static final long MIN_PAUSE_MILLIS = 1_000;
+    private static final long MIN_PAUSE_MILLIS = 2_500;
 
     static volatile long millis;
     static volatile LongConsumer passing = pauseMillis -> {};

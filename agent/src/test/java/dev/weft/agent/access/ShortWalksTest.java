@@ -1,0 +1,40 @@
+package dev.weft.agent.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Steps of a {@link Walk} that can give an access back unshown, and that a seed rarely takes. */
+@Tag("slow")
+class ShortWalksTest {
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            a thief frees a name and a domain | steal dora; dora: dns remove office.internal; \
+            dora: name remove photos; anna: revoke @dora --since THEFT --yes; rename bob photos
+            a line repeats the tag that a guest loses | cut dora; anna: tag set @phone --yes; \
+            dora: rules apply --yes +tag family = bob, phone; heal
+            a line repeats the port that a guest loses | cut dora; anna: guest set @phone --no-tags; \
+            dora: rules apply --yes +allow phone to server port 7002; heal
+            a guest sheds a tag that is being denied | anna: rules apply --yes +allow phone to server port 7001; \
+            cut dora; anna: rules apply --yes +deny tag:family to server; dora: guest set @phone --no-tags; heal
+            an owner signs the line of a demoted one again | cut carl,dora; anna: role set @carl member --yes; \
+            carl: rules apply --yes +allow bob to server port 7001; dora: tag set @router staff --yes; heal
+            """)
+    void nobodyGainsAccessUnlessAnOwnerWasShownIt(String story, String steps, @TempDir Path folder) {
+        try (Network network = new Network(OneProcess.machines(folder, 1))) {
+            Walk walk = new Walk(network);
+
+            List.of(steps.split("; ", -1)).forEach(walk::take);
+
+            assertThat(walk.decisions).as(network::transcript).isNotEmpty();
+            assertThat(walk.faults())
+                    .as(() -> story + "\n" + walk.story() + "\n" + network.transcript())
+                    .isEmpty();
+        }
+    }
+}
