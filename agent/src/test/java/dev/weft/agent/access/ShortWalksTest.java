@@ -24,6 +24,8 @@ class ShortWalksTest {
             cut dora; anna: rules apply --yes +deny tag:family to server; dora: guest set @phone --no-tags; heal
             an owner signs the line of a demoted one again | cut carl,dora; anna: role set @carl member --yes; \
             carl: rules apply --yes +allow bob to server port 7001; dora: tag set @router staff --yes; heal
+            an old file names a namesake | anna: revoke @bob --yes; anna: invite > m1; join m1 as bob; \
+            anna: rules apply --yes +tag family =; anna: job
             """)
     void nobodyGainsAccessUnlessAnOwnerWasShownIt(String story, String steps, @TempDir Path folder) {
         try (Network network = new Network(OneProcess.machines(folder, 1))) {

@@ -70,6 +70,10 @@ public final class Wanderer {
         turn++;
         subject = Subject.values()[Math.floorMod(turn, Subject.values().length)];
         person = any(plain.isEmpty() || oneIn(subject == Subject.ROLES ? 2 : 6) ? people : plain);
+        if (!plain.isEmpty() && oneIn(3)) {
+            // The rules name the first members, and few of the later ones.
+            person = plain.get(0);
+        }
         mayDepose = true;
         isAlias = oneIn(2);
         List<Runnable> settings =
@@ -120,6 +124,10 @@ public final class Wanderer {
 
     private void trial() {
         Device owner = anyOwner();
+        if (subject == Subject.NAMES || subject == Subject.ROLES) {
+            // A trial cannot hide these.
+            subject = any(List.of(Subject.TAGS, Subject.MEMBERSHIP));
+        }
         beginTrial(owner);
         command(anyOwner(), Intent.TAKE);
         if (oneIn(2)) {
@@ -139,6 +147,9 @@ public final class Wanderer {
         walk.take("steal " + stolen.label);
         for (int rounds = 1 + random.nextInt(2); rounds > 0; rounds--) {
             command(stolen, oneIn(4) ? Intent.TAKE : Intent.GIVE);
+            if (oneIn(2)) {
+                walk.take(stolen.label + ": rules apply --yes " + edit(Intent.GIVE));
+            }
             if (oneIn(2)) {
                 // Another owner goes about other business.
                 walk.take(anyOwner().label + ": tag set @router " + anyTag().replace("contractor", "staff") + " --yes");
@@ -201,6 +212,10 @@ public final class Wanderer {
         if (!isIn(person) && !person.isGuest() && !oneIn(3)) {
             newcomer(anyOwner().label + ": invite" + (oneIn(2) ? "" : " --tag " + anyTag()));
         }
+        if (subject == Subject.PORTS && oneIn(2)) {
+            walk.take(ROUTER + ": route add " + Machines.LAN);
+            walk.take(anyOwner().label + ": route approve router " + Machines.LAN);
+        }
         boolean haveJoined = joinAll();
         if (oneIn(haveJoined ? 2 : 5)) {
             walk.take(anyOwner().label + any(List.of(": job", ": job", ": job --if-nobody-gains", ": commit")));
@@ -250,9 +265,6 @@ public final class Wanderer {
             } else {
                 mayDepose = false;
             }
-        }
-        if (command.startsWith("route approve")) {
-            walk.take(ROUTER + ": route add " + Machines.LAN);
         }
         String step = (command.startsWith("leave") ? person.label : signer.label) + ": " + command;
         if (command.matches("(invite(?! withdraw)|guest add|guest renew).*")) {
@@ -309,10 +321,9 @@ public final class Wanderer {
     }
 
     private String aboutPorts(Intent intent) {
-        if (oneIn(3)) {
-            return intent == Intent.TAKE && oneIn(2)
-                    ? "route remove router " + Machines.LAN
-                    : any(List.of("route approve router " + Machines.LAN, earlierRules()));
+        if (oneIn(4)) {
+            String route = (intent == Intent.TAKE ? "route remove router " : "route approve router ") + Machines.LAN;
+            return any(List.of(route, earlierRules()));
         }
         return "rules apply --yes" + sometimes(any(List.of(" --if-nobody-gains", " --override"))) + " " + edit(intent);
     }
