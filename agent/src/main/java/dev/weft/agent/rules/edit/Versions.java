@@ -123,7 +123,11 @@ public final class Versions {
 
     private Optional<Named> read(List<Item> items) {
         List<RulesMerge.Side> sides = items.stream()
-                .flatMap(item -> log().file(item).map(file -> side(item.signer(), item.version().text(), file)).stream())
+                .flatMap(
+                        item -> log()
+                                .file(item)
+                                .map(file -> side(item.signer(), item.version().text(), file))
+                                .stream())
                 .toList();
         return sides.size() < items.size()
                 ? Optional.empty()
@@ -134,8 +138,7 @@ public final class Versions {
     private RulesMerge.Side side(NodeId signer, Optional<String> text, RuleFile file) {
         return new RulesMerge.Side(
                 text.flatMap(RulesText::side)
-                        .map(side -> "the version " + (side.hasChanges() ? "with" : "without") + " what "
-                                + side.revoked() + " signed after its cut")
+                        .map(side -> "the version " + (side.hasChanges() ? "with" : "without") + " the voided changes of " + side.revoked())
                         .orElse("the version of " + names.label(signer)),
                 editable(file));
     }
