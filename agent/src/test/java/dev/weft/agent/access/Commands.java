@@ -41,7 +41,16 @@ final class Commands {
     }
 
     void commit(String machine) {
-        inGit = walk.network.rules(machine);
+        inGit = resolved(machine);
+    }
+
+    /** The present rules; where two versions clash, the first. */
+    private List<String> resolved(String machine) {
+        return String.join("\n", walk.network.rules(machine))
+                .replaceAll("(?ms)^=======$.*?^>>>>>>>[^\n]*|^<<<<<<<[^\n]*", "")
+                .lines()
+                .filter(line -> !line.isEmpty())
+                .toList();
     }
 
     void run(int number, String step) {
@@ -96,7 +105,7 @@ final class Commands {
     }
 
     private String edited(String signer, boolean adds, String line) {
-        List<String> lines = new ArrayList<>(walk.network.rules(signer));
+        List<String> lines = new ArrayList<>(resolved(signer));
         // A tag has one line.
         lines.removeIf(present -> present.equals(line) || present.startsWith(line.replaceFirst("=.*|$", "=")));
         if (adds) {
@@ -180,9 +189,10 @@ final class Commands {
         } else if (typed.is("rules adopt")) {
             typed.named().get(0).isNamesake = false;
         } else if (typed.is("job")) {
-            // The manual promises that a namesake gets nothing without 'rules adopt', so nobody reads a job's output.
+            // The reader takes a name for the former member, unless a warning says that it is another machine now.
+            List<String> warned = Report.words(printed.all().replaceFirst("(?s)\\{.*\"warnings\" :", ""));
             walk.cast.all()
-                    .filter(device -> device.isNamesake)
+                    .filter(device -> device.isNamesake && !warned.contains(device.name))
                     .forEach(device -> decision.gains.removeIf(gain -> gain.who().equals(device.place)));
         }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,8 +21,6 @@ class ShortWalksTest {
             dora: rules apply --yes +tag family = bob, phone; heal
             a line repeats the port that a guest loses | cut dora; anna: guest set @phone --no-tags; \
             dora: rules apply --yes +allow phone to server port 7002; heal
-            a guest sheds a tag that is being denied | anna: rules apply --yes +allow phone to server port 7001; \
-            cut dora; anna: rules apply --yes +deny tag:family to server; dora: guest set @phone --no-tags; heal
             an owner signs the line of a demoted one again | cut carl,dora; anna: role set @carl member --yes; \
             carl: rules apply --yes +allow bob to server port 7001; dora: tag set @router staff --yes; heal
             an old file names a namesake | anna: revoke @bob --yes; anna: invite > m1; join m1 as bob; \
@@ -37,6 +36,27 @@ class ShortWalksTest {
             assertThat(walk.faults())
                     .as(() -> story + "\n" + walk.story() + "\n" + network.transcript())
                     .isEmpty();
+        }
+    }
+
+    /** "Where the laws end" says so. It also shows that the walk notices a gain. */
+    @Test
+    void guestThatShedsATagWhileAnotherOwnerRestrictsItEscapesTheRestriction(@TempDir Path folder) {
+        try (Network network = new Network(OneProcess.machines(folder, 1))) {
+            Walk walk = new Walk(network);
+
+            List.of(
+                            "anna: rules apply --yes +allow phone to server port 7001",
+                            "cut dora",
+                            "anna: rules apply --yes +deny tag:family to server",
+                            "dora: guest set @phone --no-tags",
+                            "heal")
+                    .forEach(walk::take);
+
+            assertThat(walk.faults())
+                    .as(network::transcript)
+                    .extracting(Walk.Fault::subject)
+                    .containsExactly("phone reaches server:7001");
         }
     }
 }

@@ -74,6 +74,8 @@ public final class Walk {
         hearsay.spread(machines());
         probed = Probes.of(network, cast);
         beginning.gains.addAll(probed.keySet());
+        // It does not vouch for itself, and reaches nothing so far.
+        beginning.gains.addAll(List.of(Access.key(SERVER), Access.place(SERVER)));
         cast.all().forEach(device -> device.hasArrived = true);
     }
 
@@ -89,6 +91,7 @@ public final class Walk {
                 "allow router to server port " + PacketCases.WEB,
                 "allow tag:family to server port " + PacketCases.WEB,
                 "allow tag:staff to router",
+                "allow all to " + Machines.LAN,
                 "deny tag:contractor to server",
                 NEVER,
                 ALWAYS);

@@ -16,7 +16,8 @@ import java.util.stream.Collectors;
  * owner.
  *
  * <p>It keeps clear of "Where the laws end": an episode takes the role of at most one owner, and a machine that is
- * stolen or has once lost that role takes it from nobody.
+ * stolen or has once lost that role takes it from nobody. No owner restricts a tag while another may be changing a
+ * guest's tags.
  */
 public final class Wanderer {
     /** How many make one walk. */
@@ -197,6 +198,10 @@ public final class Wanderer {
                         && trial.latestEnd.isAfter(walk.network.machines().now()))) {
             walk.take("wait");
         }
+        if (walk.network.get(SERVER, "/v1/rules").path("rules").size() > 1) {
+            // Signing them unchanged merges the versions.
+            walk.take(anyOwner().label + ": rules apply --yes -nothing");
+        }
         if (!owners().isEmpty() && owners().size() < OWNERS) {
             List<Device> heirs = devices(device -> isIn(device)
                     && !device.isGuest()
@@ -333,7 +338,8 @@ public final class Wanderer {
     }
 
     private String edit(Intent intent) {
-        String from = oneIn(3) ? "tag:" + tagOfPerson() : person.name;
+        boolean isApart = person.isGuest() && !walk.hearsay.groups().isEmpty();
+        String from = oneIn(3) && !isApart ? "tag:" + tagOfPerson() : person.name;
         String pair = from + " to " + any(List.of(SERVER, SERVER, ROUTER));
         String opposite = intent == Intent.TAKE ? "allow" : "deny";
         List<String> present = walk.rulesInForce().stream()
