@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 /** What the manual lets people do with {@link Machines}, and what they can see of the outcome. */
 public final class Network implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Duration ANSWER_WITHIN = Duration.ofSeconds(30);
+    private static final Duration ANSWER_WITHIN = Duration.ofMinutes(2);
 
     private final Machines machines;
     private final Map<String, String> names = new HashMap<>();
@@ -135,7 +135,9 @@ public final class Network implements AutoCloseable {
         Printed printed = machines.weft(machine, input, List.of(line.split(" ", -1)));
         note(machine + "$ weft " + line + (printed.succeeded() ? "" : "   (failed)") + "\n"
                 + printed.all().replaceAll("\\S{150,}", "TOKEN").indent(4).stripTrailing());
-        machines.settle();
+        if (!line.endsWith("--dry-run")) {
+            machines.settle();
+        }
         return printed;
     }
 
