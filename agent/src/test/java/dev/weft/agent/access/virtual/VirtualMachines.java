@@ -50,6 +50,7 @@ public final class VirtualMachines implements Machines {
 
     private record Guest(PublicKey32 key, InetAddress address, InetAddress gateway) {}
 
+    @SuppressWarnings("StaticAssignmentInConstructor") // the product reads its clock and its entropy statically
     public VirtualMachines(Path folder, long seed) {
         this.folder = folder;
         SeededEntropy.source = new SplittableRandom(seed);
