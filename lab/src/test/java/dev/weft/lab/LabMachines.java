@@ -82,7 +82,8 @@ final class LabMachines extends TestLab implements Machines {
 
     @Override
     public Printed weft(String machine, String input, List<String> arguments) {
-        List<String> command = Stream.concat(Stream.of("weft"), arguments.stream()).toList();
+        List<String> command =
+                Stream.concat(Stream.of("weft"), arguments.stream()).toList();
         LabTool.Outcome outcome = LabTool.attempt(lab.inNode(node(machine), command), input, lab.environment());
         if (arguments.get(0).equals("leave") && outcome.exitCode() == 0) {
             LabWait.await(lab, node(machine), machine + " ends after its leave", () -> !runs(machine));
@@ -112,7 +113,8 @@ final class LabMachines extends TestLab implements Machines {
         }
         lab.start(List.of(node(machine)));
         // With a token that the members refuse, or that leads to nobody, it never will.
-        Deadline.of(LabWait.SOON).eventually(() -> !status(machine).node().standing().equals("joining"));
+        Deadline.of(LabWait.SOON)
+                .eventually(() -> !status(machine).node().standing().equals("joining"));
     }
 
     private StatusJson status(String machine) {

@@ -40,7 +40,9 @@ class RegainedAccessLabTest {
             machines.addLan();
             Walk walk = new Walk(network);
             Wanderer wanderer = new Wanderer(walk, seed, MAX_NEWCOMERS);
-            for (int left = Integer.getInteger("lab.accessEpisodes", Wanderer.EPISODES); left > 0 && walk.faults().isEmpty(); left--) {
+            for (int left = Integer.getInteger("lab.accessEpisodes", Wanderer.EPISODES);
+                    left > 0 && walk.faults().isEmpty();
+                    left--) {
                 wanderer.episode();
             }
             Figures.report("the walk with -Dlab.walkSeed=" + seed + ": " + walk.summary());

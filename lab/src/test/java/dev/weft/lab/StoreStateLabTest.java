@@ -30,8 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Lets a released version live through a short history, and stores node1's folders with that version's own answers
- * about them for {@link StoredStatesTest}. It runs only on request:
- * {@code ./run test StoreStateLabTest -Dstored.version=0.5}. Give what a new version brings a step of its own.
+ * about them for {@link StoredStatesTest}. It runs only on request: {@code ./run test StoreStateLabTest
+ * -Dstored.version=0.5}. Give what a new version brings a step of its own.
  */
 @Tag("lab")
 @Timeout(2_400)
@@ -76,7 +76,12 @@ class StoreStateLabTest {
                 namesAndExpectations();
             }
             stop(2);
-            await("node2 is dead", () -> get(1, "/v1/members/node2").findPath("status").asText().equals("dead"));
+            await(
+                    "node2 is dead",
+                    () -> get(1, "/v1/members/node2")
+                            .findPath("status")
+                            .asText()
+                            .equals("dead"));
             ask();
             otherPlanes();
             stop(1);
@@ -108,9 +113,8 @@ class StoreStateLabTest {
     }
 
     private String[] networkRules(String... more) {
-        List<String> lines = new ArrayList<>(List.of(
-                "allow tag:people to node1 port 22,8000-8100",
-                "deny node3 to node2 port 80"));
+        List<String> lines =
+                new ArrayList<>(List.of("allow tag:people to node1 port 22,8000-8100", "deny node3 to node2 port 80"));
         if (isAtLeast(3)) {
             lines.addAll(List.of(
                     "tag ci =",
@@ -130,16 +134,20 @@ class StoreStateLabTest {
                 .map(node -> begin(node, "exec weft-chat run --state " + scratch.resolve("chat" + node), "chat" + node))
                 .toList();
         try {
-            await("the chats are ready", () -> Stream.of(1, 2)
-                    .map(posts::status)
-                    .allMatch(status -> status.path("ready").asBoolean()
-                            && status.at("/members/reachable").asInt() == 1));
+            await(
+                    "the chats are ready",
+                    () -> Stream.of(1, 2)
+                            .map(posts::status)
+                            .allMatch(status -> status.path("ready").asBoolean()
+                                    && status.at("/members/reachable").asInt() == 1));
             sh(1, "weft-chat room ops node2 --state " + scratch.resolve("chat1"));
             posts.post(1, List.of(new ChatPosts.Text(0, "to all from one"), new ChatPosts.Text(2, "to two")));
             posts.post(2, List.of(new ChatPosts.Text(0, "to all from two"), new ChatPosts.Text(1, "to one")));
             sh(2, "weft-chat send --room ops 'in the room' --state " + scratch.resolve("chat2"));
-            await("all has arrived", () -> Stream.of("to all from two", "to one", "in the room")
-                    .allMatch(posts.get(1, "/v1/conversation").toString()::contains));
+            await(
+                    "all has arrived",
+                    () -> Stream.of("to all from two", "to one", "in the room")
+                            .allMatch(posts.get(1, "/v1/conversation").toString()::contains));
             ObjectNode chat = answers.putObject("chat");
             Stream.of("/v1/conversation", "/v1/rooms").forEach(route -> chat.set(route, posts.get(1, route)));
         } finally {
@@ -251,7 +259,8 @@ class StoreStateLabTest {
     }
 
     private void join(int node, int inviter, String options) {
-        String token = json(weft(inviter, "invite --json " + options)).path("token").asText();
+        String token =
+                json(weft(inviter, "invite --json " + options)).path("token").asText();
         weft(node, "join --no-start " + token);
         start(node);
     }
@@ -270,11 +279,15 @@ class StoreStateLabTest {
 
     /** Waits until the running members hold the same ledger. */
     private void settle() {
-        await(running + " settle", () -> running.stream()
-                        .map(node -> get(node, "/v1/status").at("/ledger/digest").asText())
-                        .distinct()
-                        .count()
-                == 1);
+        await(
+                running + " settle",
+                () -> running.stream()
+                                .map(node -> get(node, "/v1/status")
+                                        .at("/ledger/digest")
+                                        .asText())
+                                .distinct()
+                                .count()
+                        == 1);
     }
 
     private void rules(int node, String... lines) {

@@ -139,13 +139,17 @@ class StoredStatesTest {
     @ParameterizedTest
     @MethodSource(VERSIONS)
     void membersFileNamesTheSameMembers(String version) throws IOException, MalformedException {
-        MembersFile file = MembersFile.parse(
-                Files.readString(StoredStates.folder(version).resolve("members")), CRYPTO);
+        MembersFile file =
+                MembersFile.parse(Files.readString(StoredStates.folder(version).resolve("members")), CRYPTO);
         List<String> recorded = new ArrayList<>();
-        for (JsonNode member : answers(version).path("agent").path("/v1/members").path("members")) {
-            recorded.add(member.path("id").asText() + " " + member.path("status").asText());
+        for (JsonNode member :
+                answers(version).path("agent").path("/v1/members").path("members")) {
+            recorded.add(
+                    member.path("id").asText() + " " + member.path("status").asText());
         }
-        assertThat(ledger(file.network(), file.exporter(), file.entries()).view().members())
+        assertThat(ledger(file.network(), file.exporter(), file.entries())
+                        .view()
+                        .members())
                 .map(member -> member.id() + " " + member.status().word())
                 .containsExactlyInAnyOrderElementsOf(recorded);
     }
@@ -192,7 +196,8 @@ class StoredStatesTest {
     }
 
     private static JsonNode answers(String version) throws IOException {
-        return JSON.readTree(StoredStates.folder(version).resolve("answers.json").toFile());
+        return JSON.readTree(
+                StoredStates.folder(version).resolve("answers.json").toFile());
     }
 
     private static void assertSameMeaning(JsonNode recorded, Map<String, JsonNode> today) {

@@ -46,7 +46,9 @@ class AccessWalkTest {
         if (!walk.faults().isEmpty()) {
             Walk shortest = shortened(walk, seed);
             System.out.println(shortest.network.transcript());
-            fail("-Daccess.seed=%d -Daccess.seeds=1: %s%n%s", seed, shortest.faults().get(0), shortest.story());
+            fail(
+                    "-Daccess.seed=%d -Daccess.seeds=1: %s%n%s",
+                    seed, shortest.faults().get(0), shortest.story());
         }
     }
 
@@ -69,7 +71,8 @@ class AccessWalkTest {
                 List<String> fewer = new ArrayList<>(steps);
                 fewer.subList(from, from + run).clear();
                 Walk replay = walk(seed, begun -> fewer.forEach(begun::take));
-                if (!replay.faults().isEmpty() && replay.faults().get(0).subject().equals(fault.subject())) {
+                if (!replay.faults().isEmpty()
+                        && replay.faults().get(0).subject().equals(fault.subject())) {
                     shortest = replay;
                     steps = fewer.subList(0, replay.faults().get(0).step());
                 } else {

@@ -112,7 +112,8 @@ final class Cast {
         Set<String> devices(String text) {
             Set<String> found = new TreeSet<>();
             // The issuer of an invite is not the one who gets what the invite gives.
-            for (String word : Report.words(text.replaceAll("invite of \\S+", "").replaceAll("[\\w-]+ \\((\\w{8})\\)", "$1"))) {
+            for (String word :
+                    Report.words(text.replaceAll("invite of \\S+", "").replaceAll("[\\w-]+ \\((\\w{8})\\)", "$1"))) {
                 List<Device> named = all().filter(device -> !device.id.isEmpty()
                                 && (word.contains(device.id.substring(0, SHORT_ID))
                                         || word.equals(current.getOrDefault(device.id, device.name))))

@@ -191,9 +191,11 @@ final class Commands {
         } else if (typed.is("job")) {
             // The reader takes a name for the former member, unless a warning says that it is another machine now.
             List<String> warned = Report.words(printed.all().replaceFirst("(?s)\\{.*\"warnings\" :", ""));
-            walk.cast.all()
+            walk.cast
+                    .all()
                     .filter(device -> device.isNamesake && !warned.contains(device.name))
-                    .forEach(device -> decision.gains.removeIf(gain -> gain.who().equals(device.place)));
+                    .forEach(
+                            device -> decision.gains.removeIf(gain -> gain.who().equals(device.place)));
         }
     }
 
@@ -201,7 +203,11 @@ final class Commands {
         Decision decision = typed.decision();
         Device newcomer = walk.cast.add(typed.newcomer(), typed.place());
         if (typed.is("guest")) {
-            connected(newcomer, typed.named().isEmpty() ? Report.words(typed.text()).get(2) : typed.named().get(0).name);
+            connected(
+                    newcomer,
+                    typed.named().isEmpty()
+                            ? Report.words(typed.text()).get(2)
+                            : typed.named().get(0).name);
             typed.named().forEach(former -> decision.losses.add(Access.key(former.label)));
         } else {
             newcomer.token = printed.out();

@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Takes steps in an office's network, and after each holds what the devices can do against what the owners were told.
- * A step that makes no sense at its time does nothing, so any part of a walk is a walk.
+ * Takes steps in an office's network, and after each holds what the devices can do against what the owners were told. A
+ * step that makes no sense at its time does nothing, so any part of a walk is a walk.
  *
  * <pre>
  *   anna: …              one of the {@link Commands}

@@ -203,10 +203,8 @@ public final class Wanderer {
             walk.take(anyOwner().label + ": rules apply --yes -nothing");
         }
         if (!owners().isEmpty() && owners().size() < OWNERS) {
-            List<Device> heirs = devices(device -> isIn(device)
-                    && !device.isGuest()
-                    && !isOwner(device)
-                    && !Cast.RECEIVERS.contains(device.label));
+            List<Device> heirs = devices(device ->
+                    isIn(device) && !device.isGuest() && !isOwner(device) && !Cast.RECEIVERS.contains(device.label));
             String owner = anyOwner().label;
             if (heirs.size() > 2) {
                 walk.take(owner + ": role set @" + any(heirs).label + " owner --yes");
@@ -289,7 +287,8 @@ public final class Wanderer {
         return command.startsWith("role")
                 || (!walk.hearsay.groups().isEmpty() && signer.wasDeposed)
                 || devices(device -> owners.contains(device.id) || device.wasDeposed).stream()
-                        .anyMatch(owner -> command.contains("tag:") ? mayHaveTag(owner, command) : owner.equals(person));
+                        .anyMatch(
+                                owner -> command.contains("tag:") ? mayHaveTag(owner, command) : owner.equals(person));
     }
 
     private boolean mayHaveTag(Device owner, String command) {
@@ -364,7 +363,8 @@ public final class Wanderer {
         } else {
             commands.add(person.isGuest() ? "guest renew " + who : "invite --replace " + who + " --yes");
             if (oneIn(2)) {
-                commands.add((person.isGuest() ? "guest add phone --via server" : "invite") + " --tag " + tagOfPerson());
+                commands.add(
+                        (person.isGuest() ? "guest add phone --via server" : "invite") + " --tag " + tagOfPerson());
             }
             devices(device -> device.isNamesake && isIn(device))
                     .forEach(device -> commands.add("rules adopt @" + device.label + " --yes"));

@@ -53,7 +53,9 @@ class StoredPlaneChoiceTest {
                 StoredPlaneChoice.read(state, PlaneSettings.DEFAULT).choice().coordinator();
         assertThat(chosen).isNotNull();
         assertThat(chosen.place()).isEqualTo("198.18.0.1:51825");
-        assertThat(StoredStates.folder(version).resolve("answers.json")).content().contains(chosen.key());
+        assertThat(StoredStates.folder(version).resolve("answers.json"))
+                .content()
+                .contains(chosen.key());
     }
 
     @Test

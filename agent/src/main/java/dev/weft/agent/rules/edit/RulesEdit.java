@@ -201,8 +201,9 @@ public final class RulesEdit {
                                 .toList()));
             }
         }
-        newNamesakes().forEach(name -> warnings.add("'" + name + "' means a machine that the rules have not mentioned so far,"
-                + " and not the former member of that name; any machine can take a name"));
+        newNamesakes()
+                .forEach(name -> warnings.add("'" + name + "' means a machine that the rules have not mentioned so far,"
+                        + " and not the former member of that name; any machine can take a name"));
         trials().filter(trial -> trialMillis == 0 || !trial.signer().equals(self))
                 .forEach(trial -> warnings.add("this ends the trial of " + versions.names.label(trial.signer())
                         + (trialMillis == 0 && !undone(trial.file()).isEmpty()

@@ -138,7 +138,8 @@ public final class Versions {
     private RulesMerge.Side side(NodeId signer, Optional<String> text, RuleFile file) {
         return new RulesMerge.Side(
                 text.flatMap(RulesText::side)
-                        .map(side -> "the version " + (side.hasChanges() ? "with" : "without") + " the voided changes of " + side.revoked())
+                        .map(side -> "the version " + (side.hasChanges() ? "with" : "without")
+                                + " the voided changes of " + side.revoked())
                         .orElse("the version of " + names.label(signer)),
                 editable(file));
     }

@@ -28,9 +28,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds what a version of the network's rules has only because it was edited from one that a cut or a demotion has voided. Each
- * version signs the whole text anew, so a line belongs to whoever last changed it. Only what the remaining owners have
- * signed decides which version follows which. Not thread-safe.
+ * Finds what a version of the network's rules has only because it was edited from one that a cut or a demotion has
+ * voided. Each version signs the whole text anew, so a line belongs to whoever last changed it. Only what the remaining
+ * owners have signed decides which version follows which. Not thread-safe.
  */
 public final class Reversal {
     private final LedgerCopy ledger;

@@ -88,8 +88,8 @@ public final class RulesLog {
                     // A demotion upholds only the last of an owner's texts.
                     List<RulesVersion> versions = RulesVersion.in(feed);
                     List<RulesVersion> late = versions.stream()
-                            .takeWhile(version ->
-                                    ofNetwork && ledger.uncounted().withoutRight().contains(version.last()))
+                            .takeWhile(version -> ofNetwork
+                                    && ledger.uncounted().withoutRight().contains(version.last()))
                             .toList();
                     withoutRight.addAll(late);
                     versions.stream()

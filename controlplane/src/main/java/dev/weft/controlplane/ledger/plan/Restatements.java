@@ -92,7 +92,8 @@ final class Restatements {
                 FactKind kind = FactKind.of(history.heads().get(0).stated());
                 events.put(
                         word(slot),
-                        FactPlan.replacing(slot, kind.closed(Objects.requireNonNullElse(changed, Map.of()), fields), history));
+                        FactPlan.replacing(
+                                slot, kind.closed(Objects.requireNonNullElse(changed, Map.of()), fields), history));
             }
         });
         // Where replaced statements would meet again, their authors may release one, and the other would return.

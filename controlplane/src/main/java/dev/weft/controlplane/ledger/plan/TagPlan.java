@@ -75,8 +75,7 @@ public record TagPlan(View view, Rulebook rulebook) {
                 .forEach(tag -> notes.add("no rule uses tag:" + tag + " yet, so it opens and closes no port"));
         if (changes.stream()
                 .anyMatch(change -> change instanceof TrustChange.SignRules rules
-                        && files(network(rulebook)).stream()
-                                .noneMatch(RuleFile.parseSigned(rules.text())::equals))) {
+                        && files(network(rulebook)).stream().noneMatch(RuleFile.parseSigned(rules.text())::equals))) {
             notes.add(
                     "this edits the tag lines of the network's rules, so applying an older copy of them would undo it");
         }
@@ -164,7 +163,9 @@ public record TagPlan(View view, Rulebook rulebook) {
                 && !after.tags().containsAll(before.tags())
                 && network.size() == 1
                 && network.equals(network(RulesInForce.lasting(view)))
-                && Tags.read(Objects.requireNonNull(network.get(0).signed())).findAny().isPresent()) {
+                && Tags.read(Objects.requireNonNull(network.get(0).signed()))
+                        .findAny()
+                        .isPresent()) {
             // As for a member: rules that another owner signs meanwhile then apply beside these, and give nothing back.
             changes.add(signing(network.get(0).file()));
         }

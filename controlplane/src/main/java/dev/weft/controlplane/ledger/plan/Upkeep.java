@@ -166,7 +166,8 @@ public final class Upkeep {
     private Stream<Event> rulesBuiltOnVoidOnes(long wallMillis) {
         List<?> formerOwners = ledger.rights().appointed().stream()
                 .filter(owner -> !ledger.rights().may(owner, Act.GOVERN))
-                .map(owner -> List.of(ledger.trust().fate(owner).end(), ledger.rights().role(owner)))
+                .map(owner -> List.of(
+                        ledger.trust().fate(owner).end(), ledger.rights().role(owner)))
                 .toList();
         if (formerOwners.isEmpty() || comparedRules.equals(List.of(formerOwners, ledger.rules()))) {
             return Stream.empty();
