@@ -4,6 +4,8 @@ import dev.weft.agent.access.GuestFile;
 import dev.weft.agent.access.Machines;
 import dev.weft.agent.hosts.NameDuties;
 import dev.weft.agent.http.client.AgentClient;
+import dev.weft.agent.http.json.MemberJson;
+import dev.weft.agent.http.json.MembersJson;
 import dev.weft.agent.http.json.PlanJson;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.lab.network.Faults;
@@ -199,9 +201,17 @@ final class LabMachines extends TestLab implements Machines {
 
     private Map<String, String> ledgers() {
         Map<String, String> ledgers = new HashMap<>();
+        // A machine may take long to hear that it is out, and never gets the others' ledger.
+        List<String> out = Stream.of(SERVER)
+                .filter(this::runs)
+                .map(server -> new AgentClient(socket(server)).get("/v1/members", MembersJson.class))
+                .flatMap(listed -> listed.members().stream())
+                .filter(member -> member.status().equals("revoked"))
+                .map(MemberJson::id)
+                .toList();
         for (String machine : labels.stream().filter(this::runs).toList()) {
             StatusJson status = status(machine);
-            if (status.node().standing().equals("member")) {
+            if (status.node().standing().equals("member") && !out.contains(status.node().id())) {
                 ledgers.put(machine, status.ledger().digest());
                 Optional.ofNullable(status.node().meshIp4()).ifPresent(address -> addresses.put(machine, address));
             }
