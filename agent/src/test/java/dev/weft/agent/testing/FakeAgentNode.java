@@ -48,7 +48,6 @@ public final class FakeAgentNode implements AgentNode {
 
     public volatile RulesControl rules = new FakeRules();
     public volatile boolean down;
-    public volatile RulesControl rules = new FakeRules();
     public volatile List<Service> services = List.of();
     public volatile List<String> failures = List.of();
     public volatile Map<PublicKey32, TunnelJson> tunnels =
