@@ -22,12 +22,10 @@ final class Probes {
             .toList();
 
     private final Network network;
-    private final Cast cast;
     private final Map<Access, String> found = new TreeMap<>(Comparator.comparing(Access::toString));
 
     private Probes(Network network, Cast cast) {
         this.network = network;
-        this.cast = cast;
     }
 
     /** Each access that somebody has, with a remark on how it showed. */
