@@ -213,7 +213,8 @@ final class LabMachines extends TestLab implements Machines {
                 .toList();
         for (String machine : labels.stream().filter(this::runs).toList()) {
             StatusJson status = status(machine);
-            if (status.node().standing().equals("member") && !out.contains(status.node().id())) {
+            if (status.node().standing().equals("member")
+                    && !out.contains(status.node().id())) {
                 ledgers.put(machine, status.ledger().digest());
                 Optional.ofNullable(status.node().meshIp4()).ifPresent(address -> addresses.put(machine, address));
             }
