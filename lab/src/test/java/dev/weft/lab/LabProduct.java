@@ -374,9 +374,7 @@ final class LabProduct implements Product, AutoCloseable {
                         Model.routeLine(route.approvedBy() != null)));
         agent(machine)
                 .get("/v1/names", NamesJson.class)
-                .names()
-                .forEach(name ->
-                        lists.put("name " + name.name(), name.addresses().get(0)));
+                .names().stream().filter(name -> !name.addresses().isEmpty()).forEach(name -> lists.put("name " + name.name(), name.addresses().get(0)));
         return lists;
     }
 

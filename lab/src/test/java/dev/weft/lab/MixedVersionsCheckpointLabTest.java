@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.weft.agent.http.json.InviteJson;
 import dev.weft.agent.http.json.InviteRequestJson;
 import dev.weft.controlplane.EarlierVersion;
+import dev.weft.controlplane.LongForm;
 import dev.weft.lab.process.LabTool;
 import dev.weft.lab.process.Launcher;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The founder runs today's version and issues invites without end; node2, which enforces a rule, an earlier one. */
 @Tag("lab")
 @Timeout(600)
+@LongForm
 class MixedVersionsCheckpointLabTest {
     /** These fill three checkpoints, so that the rules are not in the first part of a longer one. */
     private static final int INVITES_BEFORE_THE_RULES = 450;

@@ -7,6 +7,7 @@ import static dev.weft.lab.Office.SERVER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.EarlierVersion;
+import dev.weft.controlplane.LongForm;
 import dev.weft.lab.process.Launcher;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("lab")
 @Timeout(300)
+@LongForm
 class MixedVersionsOwnersApartLabTest {
     static List<Arguments> mixtures() {
         return List.of(

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Keys that are no longer trusted, and the walk of {@link Walk}, on real agents with packets. */
 @Tag("lab")
+@LongForm
 class RegainedAccessLabTest {
     private static final int FOUNDING_DEVICES = 9;
     private static final int MAX_NEWCOMERS = 4;
@@ -31,7 +32,6 @@ class RegainedAccessLabTest {
 
     /** {@code -Dlab.walkSeed} and {@code -Dlab.accessEpisodes} choose another walk. */
     @Test
-    @LongForm
     @Timeout(3_600)
     void nobodyGainsAccessUnlessAnOwnerWasShownIt(@TempDir Path scratch) {
         long seed = Long.getLong("lab.walkSeed", 1);

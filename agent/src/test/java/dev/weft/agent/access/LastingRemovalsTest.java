@@ -9,6 +9,8 @@ import dev.weft.agent.access.Machines.Printed;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -73,6 +75,42 @@ class LastingRemovalsTest {
         expect(network.reaches("bob", SERVER, SSH), false);
         expect(network.reaches("bob", SERVER, WEB), true);
         expectConflict("anna", "since that machine left");
+    }
+
+    @Test
+    void ownersAreToldOfABackupThatSignsAndThePrintedCommandSilencesIt() {
+        network.backUp("dora");
+        network.run("dora", "leave --yes");
+        network.cutOff("dora");
+        network.restore("dora");
+        network.run("dora", "rules apply --yes " + network.file());
+        network.heal();
+        expect(network.reaches("bob", SERVER, SSH), false);
+
+        network.run("anna", advice("anna"));
+
+        expectConflict("anna", "it is revoked");
+        expect(network.reaches("bob", SERVER, SSH), false);
+    }
+
+    @Test
+    void whileTheSignerOfABanIsAwayTheOthersAreToldWhomToPutOut() {
+        network.cutOff("dora", "laptop");
+        network.run("anna", "revoke bob --yes");
+        expect(network.join("laptop", "bob", network.run("dora", "invite --replace bob --yes").out()), true);
+        network.cutOff("anna");
+
+        network.run("dora", advice("dora"));
+
+        expect(network.isAdmitted("laptop", SERVER), false);
+    }
+
+    /** The revocation that a finding names. */
+    private String advice(String owner) {
+        Matcher command = Pattern.compile("weft (revoke [a-z0-9]{26}( --since [^Z]+Z)?)")
+                .matcher(network.status(owner).toString());
+        expect(command.find(), true);
+        return command.group(1);
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -61,6 +62,9 @@ public final class Model {
     final SortedMap<Integer, Machine> machines = new TreeMap<>();
     final SortedMap<String, Guest> guests = new TreeMap<>();
     final SortedMap<String, String> names = new TreeMap<>();
+    /** The names that stand for nobody, and that no member can take. */
+    final Set<String> withheld = new TreeSet<>();
+
     final Set<Route> offers = new LinkedHashSet<>();
     final Set<Route> approvals = new LinkedHashSet<>();
 
@@ -75,6 +79,7 @@ public final class Model {
         copy.machines.putAll(machines);
         copy.guests.putAll(guests);
         copy.names.putAll(names);
+        copy.withheld.addAll(withheld);
         copy.offers.addAll(offers);
         copy.approvals.addAll(approvals);
         copy.exits.putAll(exits);
@@ -94,6 +99,9 @@ public final class Model {
                 Collections.min(List.of(machine.role(), atCut.machine(number).role()))));
         both.guests.entrySet().retainAll(atCut.guests.entrySet());
         both.names.entrySet().retainAll(atCut.names.entrySet());
+        both.withheld.addAll(atCut.withheld);
+        both.withheld.addAll(atCut.names.keySet());
+        both.withheld.removeAll(both.names.keySet());
         both.approvals.retainAll(atCut.approvals);
         both.rules.addAll(atCut.rules);
         return both;

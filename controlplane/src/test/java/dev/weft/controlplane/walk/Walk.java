@@ -133,6 +133,8 @@ public final class Walk {
     private void expect(List<Product.Previewed> preview, Model after) {
         Map<String, String> was = model.lists();
         Map<String, String> is = after.lists();
+        model.withheld.forEach(name -> was.put("name " + name, "nobody"));
+        after.withheld.forEach(name -> is.put("name " + name, "nobody"));
         Set<String> changed = Stream.concat(was.keySet().stream(), is.keySet().stream())
                 .filter(key -> !Objects.equals(was.get(key), is.get(key)))
                 .collect(Collectors.toSet());
@@ -276,6 +278,7 @@ public final class Walk {
         story.accept(owner + " names " + address + " nas");
         product.name(owner, "nas", address);
         model.names.compute("nas", (name, before) -> address);
+        model.withheld.remove("nas");
     }
 
     private void claimName() {

@@ -214,9 +214,9 @@ class PlantedBugsTest extends PlantedBugs {
                         GovernedSeedRunner.class),
                 bug(
                         "anybody can make the network forget a member",
-                        "ledger/trust/Trust.java",
+                        "ledger/trust/TombstoneKeeper.java",
                         "if (!forgetters.contains(author) || !appointments.deciders().contains(author)) {",
-                        "if (event instanceof Event.Forgotten) { tombstones.add(entry); forgetters.clear(); return true; } if (!forgetters.contains(author)) {",
+                        "if (event instanceof Event.Forgotten) { tombstones.add(entry); forgetters.clear(); return Effect.ON_FATES; } if (!forgetters.contains(author)) {",
                         GovernedSeedRunner.class),
                 bug(
                         "a removed guest returns when its remover is cut off",

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.InviteRequest;
+import dev.weft.controlplane.LongForm;
 import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.feed.Entry;
@@ -188,6 +189,7 @@ class CheckpointChainTest {
 
     /** Long enough to fill the chain, to reach the limit, and for removals to grow old. */
     @Tag("slow")
+    @LongForm
     @ParameterizedTest
     @ValueSource(longs = {2, 3})
     void noCheckpointOfAFullChainChangesWhatIsInForce(long seed) {
