@@ -372,9 +372,10 @@ final class LabProduct implements Product, AutoCloseable {
                 .forEach(route -> lists.put(
                         "route " + numbering.of(route.router().id()) + " " + route.range(),
                         Model.routeLine(route.approvedBy() != null)));
-        agent(machine)
-                .get("/v1/names", NamesJson.class)
-                .names().stream().filter(name -> !name.addresses().isEmpty()).forEach(name -> lists.put("name " + name.name(), name.addresses().get(0)));
+        agent(machine).get("/v1/names", NamesJson.class).names().stream()
+                .filter(name -> !name.addresses().isEmpty())
+                .forEach(name ->
+                        lists.put("name " + name.name(), name.addresses().get(0)));
         return lists;
     }
 

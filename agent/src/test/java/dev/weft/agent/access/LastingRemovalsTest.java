@@ -97,7 +97,12 @@ class LastingRemovalsTest {
     void whileTheSignerOfABanIsAwayTheOthersAreToldWhomToPutOut() {
         network.cutOff("dora", "laptop");
         network.run("anna", "revoke bob --yes");
-        expect(network.join("laptop", "bob", network.run("dora", "invite --replace bob --yes").out()), true);
+        expect(
+                network.join(
+                        "laptop",
+                        "bob",
+                        network.run("dora", "invite --replace bob --yes").out()),
+                true);
         network.cutOff("anna");
 
         network.run("dora", advice("dora"));
