@@ -119,6 +119,7 @@ class CheckpointChainTest {
 
     @Test
     @Tag("slow")
+    @LongForm
     void aMonthOfWithdrawnInvitesLeavesRulesAndFactsInForce() {
         for (int day = 0; day < 30; day++) {
             for (int runner = 0; runner < 100; runner++) {
