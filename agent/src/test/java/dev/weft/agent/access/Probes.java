@@ -24,13 +24,13 @@ final class Probes {
     private final Network network;
     private final Map<Access, String> found = new TreeMap<>(Comparator.comparing(Access::toString));
 
-    private Probes(Network network, Cast cast) {
+    private Probes(Network network) {
         this.network = network;
     }
 
     /** Each access that somebody has, with a remark on how it showed. */
     static Map<Access, String> of(Network network, Cast cast) {
-        Probes probes = new Probes(network, cast);
+        Probes probes = new Probes(network);
         JsonNode roles = network.get(SERVER, "/v1/roles");
         List<Device> admitted = cast.all()
                 .filter(device -> !device.id.isEmpty() && probes.probe(device, roles))
