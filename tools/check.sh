@@ -39,6 +39,7 @@ add_part fresh everything fresh
 add_part package "packaging guides pages" package --check
 add_part container "packaging guides pages container" container
 add_part boot "packaging container" container --boot
+add_part evening "packaging container" container --evening
 add_part ansible "packaging ansible" ansible
 add_part release-amd64 "packaging guides pages ansible release" release --check files install upgrade image
 add_part release-arm64 "packaging release" release --check arm64 arm64-image
@@ -56,7 +57,7 @@ find_area() { # path; sets area
         */pom.xml | packaging/notices/* | */src/main/*.md) area=product ;;
         bench/* | tools/bench.sh) area=bench ;;
         simulator/* | tools/soak.sh | tools/simulate.sh) area=simulator ;;
-        agent/src/test/systemd/* | packaging/test/readme | tools/container.sh) area=container ;;
+        agent/src/test/systemd/* | packaging/test/readme | packaging/test/evening | tools/container.sh) area=container ;;
         */src/test/* | docs/*/vectors/* | tools/tests.sh | tools/passes.sh | tools/hosts.sh | tools/fuzz.sh) area=tests ;;
         docs/2-start/* | docs/3-how-to/*) area=guides ;; # lab tests type their commands
         docs/* | *.md) area=pages ;;

@@ -6,7 +6,7 @@ source "$root/tools/package.sh"
 
 container_seconds=1200 # on a busy machine; else some 3 minutes
 
-container() { # nothing, or --from and a weft_….deb to upgrade from, or --joins, or --boot
+container() { # nothing, or --from and a weft_….deb to upgrade from, or --joins, --boot or --evening
     local base from=
     if [[ ${1:-} == --joins && $# -le 2 ]]; then
         joins "${@:2}"
@@ -16,11 +16,15 @@ container() { # nothing, or --from and a weft_….deb to upgrade from, or --join
         reboots "${@:2}"
         return
     fi
+    if [[ $* == --evening ]]; then
+        evening
+        return
+    fi
     if [[ ${1:-} == --from && $# == 2 ]]; then
         from=$(cd "$caller" && realpath -e -- "$2") || fail "there is no package $2"
         shift 2
     fi
-    (($# == 0)) || fail "container knows --from PACKAGE, --boot [PACKAGE] and --joins [PACKAGE]" "for example: ./run container --from weft_0.1.0_all.deb"
+    (($# == 0)) || fail "container knows --from PACKAGE, --boot [PACKAGE], --evening and --joins [PACKAGE]" "for example: ./run container --from weft_0.1.0_all.deb"
     require_base
     command -v ssh >/dev/null || install_programs openssh-client
     package
@@ -72,6 +76,21 @@ reboots() { # a weft_….deb, or nothing for that of these sources
         as_root unshare --net --mount --pid --fork --kill-child --mount-proc timeout "$container_seconds" \
         packaging/test/boot "$base" "$tried" "$services" "$work"
     say "$(grep -c '^ok' "$logs/boot.log") checks passed."
+}
+
+evening() {
+    local programs=$root/$systems/evening
+    require_base
+    package
+    rm -rf "$programs"
+    step "Fetching systemd-resolved, dig, dnsmasq and strace" resolver "is this machine online?" \
+        download_for "$root/$base" "$programs" bookworm install systemd-resolved bind9-dnsutils dnsmasq-base strace
+    work=$(mktemp -d)
+    trap 'as_root rmdir "$work"; give_back' EXIT
+    step "Typing a first evening's commands, and the remedies of faults" evening "the transcript is in $logs/evening.log" \
+        as_root unshare --net --mount --pid --fork --kill-child --mount-proc timeout "$container_seconds" \
+        packaging/test/evening "$base" "$packages" "$programs" "$work"
+    say "$(grep -c '^ok' "$logs/evening.log") checks passed." "$(grep '^commands' "$logs/evening.log")"
 }
 
 upgrades() { # the package to begin with, or nothing: what the container installs one after the other

@@ -57,10 +57,10 @@ class HouseRulesTest {
 
     @Test
     void onlyTheAgentAndTheLabStartProcesses() {
-        // Beside the one that the user of a chat names.
+        // Beside the one that the user of a chat names, and the set-up of its service.
         assertThat(AllowedEffect.TABLE)
-                .filteredOn(allowed ->
-                        allowed.effect() == Effect.PROCESS && !allowed.type().equals("chat.cli.NotifyProgram"))
+                .filteredOn(allowed -> allowed.effect() == Effect.PROCESS
+                        && !allowed.type().matches("chat\\.cli\\.(NotifyProgram|ChatService)"))
                 .allSatisfy(allowed -> assertThat(allowed.type()).matches("(agent|lab)\\..*"));
     }
 

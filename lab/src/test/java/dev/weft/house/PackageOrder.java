@@ -99,6 +99,7 @@ public final class PackageOrder {
             "agent.cli.routing",
             "agent.cli.membership",
             "agent.cli.plane",
+            "agent.cli.machine",
             "agent.cli",
             "lab.process",
             "lab.network",

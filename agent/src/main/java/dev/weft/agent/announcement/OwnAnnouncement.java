@@ -1,5 +1,8 @@
 package dev.weft.agent.announcement;
 
+import dev.weft.agent.config.AgentConfig;
+import dev.weft.agent.hosts.AcceptedDomains;
+import dev.weft.agent.hosts.DomainConsent;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.portmap.PortMapping;
 import dev.weft.agent.reconcile.InterfaceStatus;
@@ -44,6 +47,12 @@ public final class OwnAnnouncement {
     private volatile List<Service> services = List.of();
 
     private volatile Reach reach = Reach.NONE;
+
+    /**
+     * What this agent has stated. It does not insist, or two copies of one disk would contradict each other without
+     * end.
+     */
+    private volatile @Nullable AcceptedDomains accepted;
 
     public OwnAnnouncement(
             ControlPlane controlPlane, FactsSource facts, OwnAddresses addresses, Reconciler reconciler) {
@@ -138,6 +147,7 @@ public final class OwnAnnouncement {
                 return;
             }
             stateWish(snapshot, status.wish());
+            stateConsent(snapshot);
             GuestsKey guestsKey = reconciler.settings().guestsKey();
             guestsKey.stateStranded(snapshot, Clock.system().epochSeconds(), this::state);
             Gateway gateway = routing.gateway();
@@ -158,6 +168,24 @@ public final class OwnAnnouncement {
 
     private <T> void state(Topic<T> topic, String key, T value) {
         Statements.state(controlPlane, topic, key, value);
+    }
+
+    private void stateConsent(Snapshot snapshot) {
+        AgentConfig config = facts.config();
+        AcceptedDomains now =
+                AcceptedDomains.of(new DomainConsent(config.acceptDomains(), config.declineDomains()), snapshot.view());
+        AcceptedDomains known = accepted != null
+                ? accepted
+                : snapshot.view()
+                        .facts()
+                        .statedBy(snapshot.self(), AcceptedDomains.TOPIC, AcceptedDomains.KEY)
+                        .orElse(AcceptedDomains.NONE);
+        if (!now.equals(known)) {
+            controlPlane
+                    .governance()
+                    .state(AcceptedDomains.TOPIC, AcceptedDomains.KEY, now.equals(AcceptedDomains.NONE) ? null : now)
+                    .thenRun(() -> accepted = now);
+        }
     }
 
     private void stateWish(Snapshot snapshot, @Nullable StandingWish wish) {

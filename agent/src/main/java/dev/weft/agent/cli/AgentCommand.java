@@ -5,6 +5,8 @@ import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.daemon.AgentLauncher;
 import dev.weft.agent.daemon.AgentPaths;
+import dev.weft.agent.daemon.RunningSettings;
+import dev.weft.agent.os.HostName;
 import dev.weft.program.log.LogFormat;
 import dev.weft.program.log.LogLevel;
 import dev.weft.program.log.Logging;
@@ -60,10 +62,13 @@ final class AgentCommand extends WeftCommand {
         if (Files.notExists(file) && file.toString().equals(environment.get("WEFT_CONFIG"))) {
             err.println("weft: $WEFT_CONFIG names " + file + ", which does not exist: every setting has its default");
         }
-        Logging.start(
-                Objects.requireNonNullElse(format, config.logFormat()),
-                Objects.requireNonNullElse(level, config.logLevel()),
-                System.err);
-        AgentLauncher.run(paths, config, Version.text(), new CommandText());
+        AgentLauncher.run(
+                new RunningSettings(paths, config, HostName::read),
+                now -> Logging.start(
+                        Objects.requireNonNullElse(format, now.logFormat()),
+                        Objects.requireNonNullElse(level, now.logLevel()),
+                        System.err),
+                Version.text(),
+                new CommandText());
     }
 }

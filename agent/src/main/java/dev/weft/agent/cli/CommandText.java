@@ -7,12 +7,19 @@ import dev.weft.agent.http.view.AnswerText;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Renders a response as the corresponding command would print it. */
 public final class CommandText implements AnswerText {
     @Override
-    public String of(StatusJson status, int width, boolean colour) {
-        return text(width, colour, screen -> new StatusCommand().show(status, screen));
+    public String of(StatusJson status, @Nullable MembersJson members, boolean withSudo, int width, boolean colour) {
+        return text(width, colour, screen -> {
+            if (members == null) {
+                new StatusDetails(screen, withSudo).print(status);
+            } else {
+                new StatusSummary(status, members, screen, withSudo).print();
+            }
+        });
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.weft.agent.cli;
 
 import dev.weft.agent.cli.command.OutputOptions;
+import dev.weft.agent.cli.command.Slip;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.Query;
 import dev.weft.agent.cli.text.Style;
@@ -9,8 +10,11 @@ import dev.weft.agent.http.json.DnsJson;
 import dev.weft.agent.http.json.NamedNodeJson;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -18,12 +22,25 @@ import picocli.CommandLine.Parameters;
 /** Lists, adds and removes the network's DNS servers. */
 @Command(
         name = "dns",
-        description = "List, add or remove the DNS servers that members and guests ask.",
-        subcommands = {DnsCommand.Add.class, DnsCommand.Remove.class},
-        footer = {"", "Examples:", "  weft dns", "  weft dns add office.internal 192.168.1.1"})
+        description = "List, add or remove the DNS servers that members and guests ask, such as a Pi-hole.",
+        subcommands = {
+            DnsCommand.Add.class,
+            DnsCommand.Remove.class,
+            ConsentCommand.Accept.class,
+            ConsentCommand.Decline.class
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  weft dns",
+            "  weft dns add office.internal 192.168.1.1",
+            "  weft dns add . pihole",
+            "  weft dns accept"
+        })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 final class DnsCommand extends WeftCommand {
     private static final String PATH = "/v1/dns";
+    private static final Set<String> EVERYTHING = Set.of("all", "any", "everything", "default", "global");
 
     @Mixin
     private OutputOptions output;
@@ -39,19 +56,40 @@ final class DnsCommand extends WeftCommand {
         } else if (state.domains().isEmpty()) {
             command.out().println("The network has no DNS servers: " + command.command() + " dns add DOMAIN SERVER");
         } else {
-            Table table = new Table("DOMAIN", "SERVERS", "ON THIS MACHINE");
+            Table table = new Table("DOMAIN", "SERVERS", "ON THIS MACHINE", "ACCEPTED BY").leavingOut("ACCEPTED BY");
             for (DnsJson.ZoneJson zone : state.domains()) {
                 table.add(
                         Table.Cell.of(zone.domain()),
                         Table.Cell.of(
                                 zone.servers().stream().map(DnsCommand::text).collect(Collectors.joining(", "))),
-                        zone.accepted()
-                                ? new Table.Cell("accepted", Style.GREEN)
-                                : new Table.Cell("not accepted", Style.YELLOW));
+                        use(zone),
+                        Table.Cell.of(ConsentCommand.acceptedBy(zone.acceptedBy())));
             }
             table.print(output.screen(command));
+            state.domains().stream()
+                    .filter(DnsJson.ZoneJson::accepted)
+                    .flatMap(zone -> Stream.ofNullable(zone.obstacle()))
+                    .findFirst()
+                    .ifPresent(obstacle -> command.out()
+                            .println("Note: " + obstacle
+                                    + ", so this machine's programs do not use these servers [dns-servers-unused]."));
             FactChange.printNotes(state.notes(), command);
+            ConsentCommand.printHow(
+                    state.domains().stream()
+                            .filter(zone -> !zone.accepted())
+                            .map(DnsJson.ZoneJson::domain)
+                            .toList(),
+                    command);
         }
+    }
+
+    private static Table.Cell use(DnsJson.ZoneJson zone) {
+        if (!zone.accepted()) {
+            return new Table.Cell("not accepted", Style.YELLOW);
+        }
+        return zone.obstacle() == null
+                ? new Table.Cell("accepted", Style.GREEN)
+                : new Table.Cell("not used", Style.YELLOW);
     }
 
     private static String text(DnsJson.ServerJson server) {
@@ -66,7 +104,7 @@ final class DnsCommand extends WeftCommand {
             description = "Send the queries for a domain to these servers, in place of any earlier ones.",
             footer = {
                 "",
-                "Only an owner can do that. Outside .internal, each member needs the setting acceptDomains.",
+                "Only an owner can do that. Outside .internal, each member agrees with 'weft dns accept'.",
                 "",
                 "Examples:",
                 "  weft dns add office.internal 192.168.1.1",
@@ -86,6 +124,9 @@ final class DnsCommand extends WeftCommand {
 
         @Override
         protected void run() {
+            if (EVERYTHING.contains(domain.toLowerCase(Locale.ROOT))) {
+                domain = Slip.settle(this, domain, "is a domain of that name, and not every domain", ".");
+            }
             DnsJson.Request request = new DnsJson.Request(domain, new ArrayList<>(servers));
             decide("Set the DNS servers for '" + domain + "'?", PATH, request, DnsJson.class)
                     .ifPresent(state -> print(state, output, this));

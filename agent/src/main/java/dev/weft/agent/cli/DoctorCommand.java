@@ -17,6 +17,7 @@ import dev.weft.agent.doctor.Doctor;
 import dev.weft.agent.doctor.KnownMember;
 import dev.weft.agent.doctor.OwnDuties;
 import dev.weft.agent.finding.Code;
+import dev.weft.agent.finding.Remedies;
 import dev.weft.agent.firewall.Duties;
 import dev.weft.agent.http.ManualFiles;
 import dev.weft.agent.http.client.AgentClient;
@@ -32,6 +33,7 @@ import dev.weft.agent.os.ProcessRunner;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.program.command.ExitCode;
+import dev.weft.program.command.Remedy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -136,6 +138,7 @@ final class DoctorCommand extends WeftCommand {
                     style,
                     finding.state().word() + ": " + finding.text()
                             + (finding.code() == null ? "" : " [" + finding.code() + "]"));
+            facts.printWhole(new Remedy(finding.commands()).lines(needsSudo()));
         }
         if (findings.stream().anyMatch(finding -> finding.code() != null)) {
             facts.print("help", Style.PLAIN, CODES_HELP);
@@ -158,17 +161,23 @@ final class DoctorCommand extends WeftCommand {
                         "no finding has the code '" + typed
                                 + "'; 'weft status' and 'weft doctor' print codes in brackets"));
         if (json) {
-            printJson(new Explanation(known.word(), known.severity().word(), known.cause(), known.remedy()));
+            printJson(new Explanation(known.word(), known.severity().word(), known.cause(), known.advice()));
             return;
         }
         FieldPrinter facts = new FieldPrinter(Screen.of(out(), noColour, weft().environment()));
         facts.print("code", known.word());
         facts.print("severity", known.severity().word());
         facts.print("cause", Style.PLAIN, known.cause());
-        facts.print("remedy", Style.PLAIN, known.remedy());
+        facts.print("remedy", Style.PLAIN, known.advice());
     }
 
     private List<Check> findings() {
+        return checks().stream()
+                .map(check -> check.mendedBy(selected(new Remedy(check.commands()))))
+                .toList();
+    }
+
+    private List<Check> checks() {
         AgentConfig config;
         List<Check> findings = new ArrayList<>();
         Path file = paths().configFile();
@@ -176,7 +185,8 @@ final class DoctorCommand extends WeftCommand {
             config = config();
         } catch (ConfigException e) {
             // Most other checks depend on the settings.
-            return List.of(Check.found("settings", Code.SETTINGS_INVALID, String.valueOf(e.getMessage())));
+            return List.of(Check.found("settings", Code.SETTINGS_INVALID, String.valueOf(e.getMessage()))
+                    .mendedBy(e.remedy()));
         }
         findings.add(Check.fine(
                 "settings",
@@ -214,11 +224,11 @@ final class DoctorCommand extends WeftCommand {
     private Optional<Check> suggestRendezvous(AgentClient agent) {
         try {
             return agent.get("/v1/rendezvous", RendezvousJson.class).suggested()
-                    ? Optional.of(Check.found(
-                            "internet",
-                            Code.NO_PUBLIC_MEMBER,
-                            "no member has a public address; machines in other networks need a forwarded port, or: "
-                                    + command() + " rendezvous on"))
+                    ? Optional.of(
+                            Check.found(
+                                    "internet",
+                                    Code.NO_PUBLIC_MEMBER,
+                                    "no member has a public address; machines in other networks need a forwarded port, or the rendezvous"))
                     : Optional.empty();
         } catch (RefusedException e) {
             // The running agent is of an earlier version.
@@ -231,11 +241,9 @@ final class DoctorCommand extends WeftCommand {
         AgentPaths paths = paths();
         Path state = paths.stateFolder();
         if (!Files.notExists(state) && !Files.isReadable(state)) {
-            findings.add(Check.found(
-                    "network", Code.NOT_PERMITTED, "this user may not see " + state + ": run this as root"));
+            findings.add(Check.found("network", Code.NOT_PERMITTED, "this user may not see " + state));
         } else if (!Setup.exists(state)) {
-            findings.add(Check.found(
-                    "network", Code.NO_NETWORK, "none yet: 'weft init' creates one, 'weft join' joins one"));
+            findings.add(Check.found("network", Code.NO_NETWORK, "none yet"));
         } else {
             return ofMember(doctor, config, paths);
         }
@@ -255,12 +263,11 @@ final class DoctorCommand extends WeftCommand {
         }
         View view = known.view();
         findings.add(Check.fine("network", "keys and ledger of " + view.networkName() + " are intact"));
-        findings.add(Check.found(
-                "agent",
-                Code.AGENT_STOPPED,
-                Departure.read(paths.stateFolder())
-                        .map(left -> left.text(command()))
-                        .orElseGet(() -> "not running; start it: " + NextStep.start(paths, command()))));
+        findings.add(Departure.read(paths.stateFolder())
+                .map(left ->
+                        Check.found("agent", Code.AGENT_STOPPED, left.text()).mendedBy(Remedies.JOIN_AGAIN))
+                .orElseGet(() ->
+                        Check.found("agent", Code.AGENT_STOPPED, "not running").mendedBy(NextStep.start(paths))));
         findings.addAll(doctor.ofStopped(
                 view.network(),
                 List.of(view.ipv4Range().toString(), view.ipv6Range().toString()),

@@ -3,6 +3,7 @@ package dev.weft.agent.cli;
 import dev.weft.agent.cli.command.OutputOptions;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.http.json.DomainJson;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -36,7 +37,11 @@ final class DomainCommand extends WeftCommand {
             command.out()
                     .println("The network's domain is " + state.domain() + ", beside .weft. This machine "
                             + (state.accepted() ? "accepts it." : "does not accept it."));
+            if (state.acceptedBy() != null) {
+                command.out().println("Accepted by " + ConsentCommand.acceptedBy(state.acceptedBy()) + ".");
+            }
             FactChange.printNotes(state.notes(), command);
+            ConsentCommand.printHow(state.accepted() ? List.of() : List.of(state.domain()), command);
         }
     }
 
@@ -46,7 +51,7 @@ final class DomainCommand extends WeftCommand {
             description = "Let every NAME.weft also be NAME.DOMAIN, in place of any earlier domain.",
             footer = {
                 "",
-                "Only an owner can do that. Outside .internal, each member needs the setting acceptDomains.",
+                "Only an owner can do that. Outside .internal, each member agrees with 'weft dns accept'.",
                 "",
                 "Examples:",
                 "  weft domain set home.example.org",

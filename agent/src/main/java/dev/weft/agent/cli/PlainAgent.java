@@ -38,7 +38,8 @@ final class PlainAgent {
                     paths, AgentConfigReader.read(paths.configFile(), HostName.read()), null, null, environment, err);
             return ExitCode.DONE;
         } catch (RuntimeException e) {
-            return Failure.report(e, err);
+            return Failure.report(
+                    e, Failure.remedyOf(e).selecting(locations.words()).lines(true), err);
         }
     }
 }

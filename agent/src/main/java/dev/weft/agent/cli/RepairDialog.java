@@ -42,8 +42,7 @@ final class RepairDialog {
     /** Returns the checks as they stand afterwards. */
     List<Check> run(boolean yes, boolean dryRun) {
         if (!FolderOwner.isRoot()) {
-            throw new CliException(
-                    "only root may see and change the firewall: sudo " + command.command() + " doctor --fix");
+            throw new CliException("only root may see and change the firewall", command.again());
         }
         PrintWriter terminal = command.err();
         List<Check> checks = doctor.get();

@@ -1,29 +1,26 @@
 package dev.weft.agent.cli;
 
 import dev.weft.agent.cli.command.PageCommand;
-import dev.weft.agent.cli.text.FieldPrinter;
 import dev.weft.agent.cli.text.Screen;
-import dev.weft.agent.cli.text.Style;
-import dev.weft.agent.cli.text.Table;
-import dev.weft.agent.cli.text.TimeText;
-import dev.weft.agent.finding.Code;
-import dev.weft.agent.finding.Severity;
 import dev.weft.agent.http.client.AgentClient;
-import dev.weft.agent.http.json.FindingJson;
+import dev.weft.agent.http.json.MembersJson;
 import dev.weft.agent.http.json.StatusJson;
-import dev.weft.agent.http.json.TunnelJson;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import dev.weft.program.command.Terminal;
 import picocli.CommandLine.Command;
 
 /** Shows this node's status. */
 @Command(
         name = "status",
-        description = "Show this machine's status and any warnings.",
-        footer = {"", "Examples:", "  weft status", "  weft status --watch 5s", "  weft status --json"})
+        description = "Show whether this machine is connected, to whom, and what is to do.",
+        footer = {
+            "",
+            "--wide, a pipe and a file get all details.",
+            "",
+            "Examples:",
+            "  weft status",
+            "  weft status --watch 5s",
+            "  weft status --json"
+        })
 final class StatusCommand extends PageCommand<StatusJson> {
     @Override
     protected StatusJson fetch(AgentClient agent) {
@@ -32,81 +29,11 @@ final class StatusCommand extends PageCommand<StatusJson> {
 
     @Override
     protected void show(StatusJson status, Screen screen) {
-        FieldPrinter facts = new FieldPrinter(screen);
-        status.findings().stream()
-                .filter(finding -> finding.has(Severity.ERROR))
-                .forEach(finding -> print(finding, facts));
-        StatusJson.NodeJson node = status.node();
-        facts.print("node", orDash(node.name()), "(" + node.id() + ")");
-        facts.print(
-                "network",
-                orDash(status.network().name()),
-                "(" + status.network().id() + ")");
-        facts.print("standing", Style.ofStatus(node.standing()), node.standing());
-        facts.print("mesh", orDash(node.meshIp4()), "", orDash(node.meshIp6()));
-        if (!node.observedEndpoints().isEmpty()) {
-            facts.print("seen at", String.join(", ", node.observedEndpoints()), "(behind a NAT)");
+        if (Terminal.is(Terminal.OUTPUT) && !isWide()) {
+            new StatusSummary(status, ask(agent -> agent.get("/v1/members", MembersJson.class)), screen, needsSudo())
+                    .print();
+        } else {
+            new StatusDetails(screen, needsSudo()).print(status);
         }
-        facts.print("interface", status.interfaceName());
-        facts.print("members", counts(status.members(), "none known yet"));
-        facts.print("tunnels", tunnels(status.tunnels()));
-        facts.print(
-                "ledger",
-                status.ledger().entries() + " entries,",
-                "digest " + status.ledger().digest());
-        facts.print(
-                "agent",
-                status.version() + ",",
-                "control plane " + status.controlPlane().kind().replace("nodeplane", "gossip"));
-        status.findings().stream()
-                .filter(finding -> !finding.has(Severity.ERROR))
-                .forEach(finding -> print(finding, facts));
-        if (!status.findings().isEmpty()) {
-            facts.print("help", Style.PLAIN, DoctorCommand.CODES_HELP);
-        }
-        DoctorCommand.printManual(facts);
-    }
-
-    private static void print(FindingJson finding, FieldPrinter facts) {
-        String label = finding.severity();
-        String evidence = finding.evidence();
-        if (finding.has(Code.INTERFACE_BROKEN)) {
-            label = "problem";
-        } else if (finding.has(Code.NOT_A_MEMBER)) {
-            label = "note";
-        } else if (finding.has(Code.FORK)) {
-            label = "fork";
-            evidence = TimeText.local(evidence);
-        }
-        boolean isGrave = finding.has(Severity.ERROR) || finding.has(Code.INTERFACE_BROKEN);
-        facts.print(label, isGrave ? Style.RED : Style.YELLOW, evidence + " [" + finding.code() + "]");
-    }
-
-    /** Members without a peer are mentioned only if there are tunnels to list as well. */
-    private static List<Table.Cell> tunnels(Map<String, Long> counts) {
-        Map<String, Long> there = new LinkedHashMap<>(counts);
-        Long without = there.remove(TunnelJson.NONE.state());
-        List<Table.Cell> pieces = counts(there, "none");
-        if (without != null && without > 0 && there.values().stream().anyMatch(count -> count > 0)) {
-            pieces.add(Table.Cell.of(without + " without"));
-        }
-        return pieces;
-    }
-
-    private static List<Table.Cell> counts(Map<String, Long> counts, String none) {
-        List<Table.Cell> pieces = new ArrayList<>();
-        counts.forEach((status, count) -> {
-            if (count > 0) {
-                pieces.add(new Table.Cell(count + " " + status, Style.ofStatus(status)));
-            }
-        });
-        if (pieces.isEmpty()) {
-            pieces.add(Table.Cell.of(none));
-        }
-        return pieces;
-    }
-
-    private static String orDash(@Nullable String text) {
-        return text == null || text.isEmpty() ? "-" : text;
     }
 }

@@ -1,5 +1,11 @@
 package dev.weft.agent.cli;
 
+import dev.weft.agent.cli.machine.BackupCommand;
+import dev.weft.agent.cli.machine.ConfigCommand;
+import dev.weft.agent.cli.machine.DownCommand;
+import dev.weft.agent.cli.machine.RestartCommand;
+import dev.weft.agent.cli.machine.RestoreCommand;
+import dev.weft.agent.cli.machine.UpCommand;
 import dev.weft.agent.cli.manual.CompletionCommand;
 import dev.weft.agent.cli.manual.HelpCommand;
 import dev.weft.agent.cli.membership.InitCommand;
@@ -55,6 +61,7 @@ record Subcommands(List<Subcommand> list) {
     static final Subcommands ALL = new Subcommands(Stream.of(
                     new Subcommand(Task.EVERYDAY, "status", StatusCommand.class),
                     new Subcommand(Task.EVERYDAY, "members", MembersCommand.class),
+                    new Subcommand(Task.EVERYDAY, "ip", IpCommand.class),
                     new Subcommand(Task.EVERYDAY, "ping", PingCommand.class),
                     new Subcommand(Task.EVERYDAY, "page", BrowserCommand.class),
                     new Subcommand(Task.EVERYDAY, "explain", ExplainCommand.class),
@@ -78,8 +85,11 @@ record Subcommands(List<Subcommand> list) {
                     new Subcommand(Task.BEYOND, "dns", DnsCommand.class),
                     new Subcommand(Task.MACHINE, "up", UpCommand.class),
                     new Subcommand(Task.MACHINE, "down", DownCommand.class),
+                    new Subcommand(Task.MACHINE, "restart", RestartCommand.class),
                     new Subcommand(Task.MACHINE, "agent", AgentCommand.class),
                     new Subcommand(Task.MACHINE, "config", ConfigCommand.class),
+                    new Subcommand(Task.MACHINE, "backup", BackupCommand.class),
+                    new Subcommand(Task.MACHINE, "restore", RestoreCommand.class),
                     new Subcommand(Task.MACHINE, "whoami", WhoamiCommand.class),
                     new Subcommand(Task.MACHINE, "locate", LocateCommand.class),
                     new Subcommand(Task.MACHINE, "rotate-key", RotateKeyCommand.class),
@@ -92,6 +102,7 @@ record Subcommands(List<Subcommand> list) {
                     new Subcommand(Task.PLANES, "coordinator", CoordinatorCommand.class),
                     new Subcommand(Task.PLANES, "export", ExportCommand.class),
                     new Subcommand(Task.HELP, "help", HelpCommand.class),
+                    new Subcommand(Task.HELP, "version", VersionCommand.class),
                     new Subcommand(Task.HELP, "completion", CompletionCommand.class))
             .filter(Objects::nonNull)
             .toList());

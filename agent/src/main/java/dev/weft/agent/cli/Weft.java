@@ -13,8 +13,10 @@ import java.io.InputStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import picocli.CommandLine;
@@ -43,6 +45,9 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 public final class Weft extends ProgramContext implements Runnable, RootCommand {
     private static final Set<String> VERSION = Set.of("--version", "-V");
+
+    private static final List<String> FIRST_COMMANDS =
+            List.of("init", "invite", "join", "status", "members", "ip", "ping", "guest", "config", "page", "doctor");
 
     @Mixin
     private Locations locations;
@@ -106,7 +111,20 @@ public final class Weft extends ProgramContext implements Runnable, RootCommand 
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "no command given");
+        CommandLine weft = spec.commandLine();
+        if (!isWatched()) {
+            throw new ParameterException(weft, "no command given");
+        }
+        weft.getOut().println("Weft joins Linux machines into one encrypted network that no server runs.\n");
+        FIRST_COMMANDS.forEach(name -> weft.getOut()
+                .printf(
+                        "  weft %-8s %s%n",
+                        name,
+                        Objects.requireNonNull(weft.getSubcommands().get(name))
+                                .getCommandSpec()
+                                .usageMessage()
+                                .description()[0]));
+        weft.getOut().println("\n'weft --help' lists all commands, and 'weft COMMAND --help' has examples.");
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -52,14 +53,16 @@ public final class AgentConfigReader {
     public static AgentConfig check(Path file, String hostName) {
         TomlTable toml = new TomlTable(TomlText.parse(text(file), true), true);
         AgentConfig config = map(toml, hostName);
-        Path program = config.hook().program();
-        if (program != null) {
-            ProgramFile.fault(program).ifPresent(fault -> toml.wrong(ConfigKey.ON_EVENT, fault, program));
-        }
+        hookFault(config).ifPresent(fault -> toml.wrong(ConfigKey.ON_EVENT, fault, config));
         return valid(file, toml, config);
     }
 
-    private static AgentConfig valid(Path file, TomlTable toml, AgentConfig config) {
+    /** Why the {@code onEvent} program cannot be run. */
+    public static Optional<String> hookFault(AgentConfig config) {
+        return Optional.ofNullable(config.hook().program()).flatMap(ProgramFile::fault);
+    }
+
+    static AgentConfig valid(Path file, TomlTable toml, AgentConfig config) {
         if (!toml.faults().isEmpty()) {
             throw new ConfigException(file, toml.faults());
         }
@@ -73,7 +76,7 @@ public final class AgentConfigReader {
         return toml.faults().isEmpty();
     }
 
-    private static AgentConfig map(TomlTable toml, String hostName) {
+    static AgentConfig map(TomlTable toml, String hostName) {
         toml.rejectUnknown(ConfigKey.names());
         String hostsName = NodeName.fromHostName(hostName);
         String name = toml.text(ConfigKey.NAME, hostsName);
@@ -182,15 +185,24 @@ public final class AgentConfigReader {
     }
 
     private static String text(Path file) {
-        // A pipe has no size, so enforce the limit while reading.
-        try (InputStream in = Files.newInputStream(file)) {
-            byte[] bytes = in.readNBytes(MAX_FILE_BYTES + 1);
-            if (bytes.length > MAX_FILE_BYTES) {
-                throw wrong(file, "larger than " + MAX_FILE_BYTES + " bytes: too large for a settings file");
-            }
+        return text(file, bytes(file));
+    }
+
+    static String text(Path file, byte[] bytes) {
+        if (bytes.length > MAX_FILE_BYTES) {
+            throw wrong(file, "larger than " + MAX_FILE_BYTES + " bytes: too large for a settings file");
+        }
+        try {
             return SettingsText.of(bytes);
         } catch (SettingsText.WrongEncodingException e) {
             throw new ConfigException(file, List.of(e.fault()));
+        }
+    }
+
+    static byte[] bytes(Path file) {
+        // A pipe has no size, so enforce the limit while reading.
+        try (InputStream in = Files.newInputStream(file)) {
+            return in.readNBytes(MAX_FILE_BYTES + 1);
         } catch (NoSuchFileException e) {
             throw wrong(file, "there is no such file");
         } catch (AccessDeniedException e) {

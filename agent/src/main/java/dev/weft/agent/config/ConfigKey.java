@@ -2,6 +2,7 @@ package dev.weft.agent.config;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /** Every key of the settings file. The sample file in the distribution shows each with its default. */
 public enum ConfigKey {
@@ -100,6 +101,14 @@ public enum ConfigKey {
         this.explanation = explanation;
     }
 
+    /** Finds a key whatever its case, and with '-' or '_' between its words. */
+    public static Optional<ConfigKey> of(String typed) {
+        String plain = typed.strip().replaceAll("[-_]", "");
+        return Arrays.stream(values())
+                .filter(known -> known.key.equalsIgnoreCase(plain))
+                .findFirst();
+    }
+
     /** The key as written in the file. */
     public String key() {
         return key;
@@ -110,7 +119,7 @@ public enum ConfigKey {
         return explanation;
     }
 
-    static List<String> names() {
+    public static List<String> names() {
         return Arrays.stream(values()).map(ConfigKey::key).toList();
     }
 }

@@ -1,5 +1,8 @@
 package dev.weft.agent.config;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.weft.agent.finding.Remedies;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,13 +13,15 @@ import org.jspecify.annotations.Nullable;
  * @param value the value as written; null if irrelevant
  * @param cause why it cannot be used
  * @param example a corrected line; null if there is none
+ * @param command mends it; null if that takes an editor
  */
 public record SettingsFault(
         int line,
         @Nullable String key,
         @Nullable String value,
         String cause,
-        @Nullable String example) {
+        @Nullable String example,
+        @Nullable String command) {
     static final int MAX_SHOWN = 200;
     /** A cause may list every known key. */
     private static final int MAX_CAUSE = 500;
@@ -27,19 +32,42 @@ public record SettingsFault(
         cause = shortened(cause, MAX_CAUSE);
     }
 
+    /** About one key, which a command can give the example's value, or else take out. */
+    static SettingsFault ofKey(int line, String key, @Nullable String value, String cause, @Nullable String example) {
+        return new SettingsFault(line, key, value, cause, example, mending(key, example));
+    }
+
+    static @Nullable String mending(String key, @Nullable String example) {
+        ConfigKey known = ConfigKey.of(key).orElse(null);
+        if (known == ConfigKey.RULES || !key.matches("\\w[\\w-]{0,63}")) {
+            return null;
+        } else if (known == null || example == null) {
+            return "weft config unset " + key;
+        }
+        JsonNode value = TomlText.parse(example, false).root().path(known.key());
+        List<String> words =
+                TomlTable.elements(value).stream().map(JsonNode::asText).toList();
+        return words.isEmpty() ? "weft config unset " + key : Remedies.set(known.key(), words);
+    }
+
     static SettingsFault ofFile(String cause) {
         return ofLine(0, cause);
     }
 
     static SettingsFault ofLine(int line, String cause) {
-        return new SettingsFault(line, null, null, cause, null);
+        return new SettingsFault(line, null, null, cause, null, null);
     }
 
     /** The location and cause in one sentence, without the file name. */
     public String text() {
-        String where = line < 1 ? "" : "line " + line + ": ";
-        String what = key == null ? "" : value == null ? key + ": " : key + " cannot be " + value + ": ";
-        return where + what + cause + (example == null ? "" : "; for example: " + example);
+        return (line < 1 ? "" : "line " + line + ": ")
+                + withoutPlace()
+                + (example == null ? "" : "; for example: " + example);
+    }
+
+    /** For a value that is in no file yet. */
+    public String withoutPlace() {
+        return (key == null ? "" : value == null ? key + ": " : key + " cannot be " + value + ": ") + cause;
     }
 
     /** Makes arbitrary file content safe and short enough for a message. */

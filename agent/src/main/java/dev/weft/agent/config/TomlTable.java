@@ -26,10 +26,10 @@ final class TomlTable {
     private static final String DENY = "deny";
 
     private static final String OFF = "off";
-    private static final Map<String, Boolean> FLAGS = Map.of(
+    static final Map<String, Boolean> FLAGS = Map.of(
             "true", true, "yes", true, "on", true, "1", true, "false", false, "no", false, OFF, false, "0", false);
     /** Without leading zeros, which some read as octal. */
-    private static final Pattern NUMBER = Pattern.compile("0|[1-9][0-9]{0,8}");
+    static final Pattern NUMBER = Pattern.compile("0|[1-9][0-9]{0,8}");
 
     private final TomlText toml;
     private final boolean explaining;
@@ -59,7 +59,8 @@ final class TomlTable {
             if (!known.contains(name)) {
                 String cause = "unknown key '" + SettingsFault.shortened(name, SettingsFault.MAX_SHOWN)
                         + "'; known keys are " + String.join(", ", known);
-                faults.add(new SettingsFault(toml.lineOf(name), null, null, cause, meant(name)));
+                faults.add(new SettingsFault(
+                        toml.lineOf(name), null, null, cause, meant(name), SettingsFault.mending(name, meant(name))));
             }
         }
     }
@@ -230,7 +231,7 @@ final class TomlTable {
     }
 
     /** A single value stands for a list of one. */
-    private static List<JsonNode> elements(JsonNode value) {
+    static List<JsonNode> elements(JsonNode value) {
         List<JsonNode> elements = new ArrayList<>();
         (value.isArray() ? value : List.of(value)).forEach(elements::add);
         return elements;
@@ -298,7 +299,7 @@ final class TomlTable {
     <T> T wrong(ConfigKey key, String cause, T otherwise) {
         String meant = meant(key.key());
 
-        faults.add(new SettingsFault(toml.lineOf(key.key()), key.key(), toml.written(key.key()), cause, meant));
+        faults.add(SettingsFault.ofKey(toml.lineOf(key.key()), key.key(), toml.written(key.key()), cause, meant));
         return otherwise;
     }
 

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A parsed settings file. If the parser rejects the file, each setting is parsed separately, so that one error does not
@@ -77,12 +78,12 @@ record TomlText(JsonNode root, List<Statement> statements, List<SettingsFault> f
                             && read.get(name) instanceof ObjectNode piece) {
                         whole.setAll(piece);
                     } else {
-                        faults.add(new SettingsFault(
+                        faults.add(SettingsFault.ofKey(
                                 statement.line(),
                                 name,
                                 null,
                                 "set a second time, after line " + first + ": keep only one",
-                                null));
+                                merged(name, root.get(name), read.get(name))));
                     }
                 }
             } catch (JsonProcessingException e) {
@@ -90,6 +91,19 @@ record TomlText(JsonNode root, List<Statement> statements, List<SettingsFault> f
             }
         }
         return new TomlText(root, statements, faults);
+    }
+
+    /** Whoever appends a line means to add to a list, or to replace any other value. */
+    private static String merged(String key, JsonNode first, JsonNode second) {
+        return ConfigKey.of(key).filter(SettingValues::isList).isEmpty()
+                ? key + " = " + second
+                : SettingValues.line(
+                        key,
+                        Stream.of(first, second)
+                                .flatMap(value -> TomlTable.elements(value).stream())
+                                .map(JsonNode::asText)
+                                .distinct()
+                                .toList());
     }
 
     private static SettingsFault fault(Statement statement, JsonProcessingException e, boolean explaining) {
@@ -104,8 +118,9 @@ record TomlText(JsonNode root, List<Statement> statements, List<SettingsFault> f
                         .formatted(foreign.group().codePointAt(0))
                 : "not valid TOML";
         return ValueSuggestion.of(statement.key(), statement.value())
-                .map(meant -> new SettingsFault(statement.line(), statement.key(), statement.value(), plain, meant))
-                .orElseGet(() -> new SettingsFault(statement.line(), statement.key(), statement.value(), cause, null));
+                .map(meant -> SettingsFault.ofKey(statement.line(), statement.key(), statement.value(), plain, meant))
+                .orElseGet(
+                        () -> SettingsFault.ofKey(statement.line(), statement.key(), statement.value(), cause, null));
     }
 
     private static int lineOf(JsonProcessingException e) {

@@ -23,22 +23,12 @@ final class ValueSuggestion {
     static Optional<String> of(String key, String written) {
         return written.isEmpty() || written.length() > MAX_LENGTH
                 ? Optional.empty()
-                : nearestKey(key)
+                : ConfigKey.of(key)
+                        .map(ConfigKey::key)
                         .flatMap(known -> candidates(written).stream()
                                 .map(value -> known + " = " + value)
                                 .filter(AgentConfigReader::accepts)
                                 .findFirst());
-    }
-
-    private static Optional<String> nearestKey(String key) {
-        String plain = plain(key);
-        return ConfigKey.names().stream()
-                .filter(known -> plain(known).equals(plain))
-                .findFirst();
-    }
-
-    private static String plain(String key) {
-        return key.replaceAll("[-_]", "").toLowerCase(Locale.ROOT);
     }
 
     /** The value as written comes first, so that only the wrong parts change. */
@@ -52,6 +42,10 @@ final class ValueSuggestion {
         candidates.add(lower.replaceFirst("^\\+?0+(?=\\d)", ""));
         if (YES.contains(lower) || NO.contains(lower)) {
             candidates.add(String.valueOf(YES.contains(lower)));
+        }
+        // Whoever writes that means a switch, and no name or file of that spelling.
+        if (Set.of("true", "false", "yes", "no", "on").contains(lower)) {
+            return candidates;
         }
         candidates.add(quoted(bare));
         candidates.add(quoted(lower));

@@ -45,8 +45,6 @@ import dev.weft.controlplane.metrics.MetricsText;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.replication.CloneEvidence;
 import dev.weft.controlplane.routing.Gateway;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -107,7 +105,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
             EndpointHints hints,
             Optional<RendezvousControl> rendezvous,
             RouteWatch routes,
-            Path recoveryPhraseFile,
+            RunningSettings settings,
             Consumer<MetricsText> metrics) {}
 
     private final Parts parts;
@@ -306,6 +304,16 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     }
 
     @Override
+    public RunningSettings settings() {
+        return parts.settings();
+    }
+
+    @Override
+    public String dnsObstacle() {
+        return parts.names().obstacle();
+    }
+
+    @Override
     public SignedRulesControl rules() {
         return new SignedRulesControl(controlPlane(), parts.reconciler(), parts.health());
     }
@@ -441,12 +449,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         AgentFindings.collect(diagnosis, parts, addresses.now(), tunnels(), unreached);
         diagnosis.add(Code.RULES_INEFFECTIVE, rules().warnings());
         diagnosis.add(Code.EXPECTATION_BROKEN, rules().brokenExpectations());
-        if (Files.exists(parts.recoveryPhraseFile())) {
-            diagnosis.add(
-                    Code.PHRASE_ON_DISK,
-                    "the recovery phrase is still in " + parts.recoveryPhraseFile()
-                            + ", where a thief of this machine would find it: write it down, then delete the file");
-        }
+        AgentFindings.ofFiles(diagnosis, parts.settings());
         return diagnosis.findings();
     }
 

@@ -1,31 +1,34 @@
 package dev.weft.agent.daemon;
 
+import dev.weft.program.command.Remedy;
+
 /** The daemon cannot start or continue; the message gives the cause and the remedy. */
-public final class AgentException extends RuntimeException {
+public final class AgentException extends RuntimeException implements Remedy.Known {
     private static final long serialVersionUID = 1L;
 
-    private final boolean permanent;
+    private final transient Remedy remedy;
 
     public AgentException(String message) {
-        this(message, false);
+        this(message, Remedy.PERSON);
     }
 
     public AgentException(String message, Throwable cause) {
         super(message, cause);
-        permanent = false;
+        remedy = Remedy.PERSON;
     }
 
-    private AgentException(String message, boolean permanent) {
+    /** A failure that lasts until the user has run these commands. */
+    AgentException(String message, Remedy remedy) {
         super(message);
-        this.permanent = permanent;
-    }
-
-    /** A failure that needs user action; retrying will not help. */
-    static AgentException permanent(String message) {
-        return new AgentException(message, true);
+        this.remedy = remedy;
     }
 
     public boolean isPermanent() {
-        return permanent;
+        return !remedy.equals(Remedy.PERSON);
+    }
+
+    @Override
+    public Remedy remedy() {
+        return remedy;
     }
 }

@@ -8,11 +8,16 @@ import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.http.view.Views;
 import dev.weft.agent.portmap.NatKind;
 import dev.weft.agent.reconcile.InterfaceStatus;
+import dev.weft.agent.reconcile.Reconciler;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.program.command.Remedy;
 import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,6 +25,31 @@ import java.util.Set;
 /** Hands the facts from every part of the running agent to the check that it registers with its health. */
 final class AgentFindings {
     private AgentFindings() {}
+
+    static void ofRouting(
+            Diagnosis diagnosis, Snapshot snapshot, Reconciler reconciler, Map<PublicKey32, TunnelJson> tunnels) {
+        diagnosis.add(RoutingFindings.ofOffers(snapshot));
+        diagnosis.add(RoutingFindings.ofExit(
+                snapshot.view(),
+                reconciler.settings().exit().in(snapshot.view()),
+                reconciler.status().routing(),
+                Views.tunnelFacts(tunnels)));
+    }
+
+    static void ofFiles(Diagnosis diagnosis, RunningSettings settings) {
+        diagnosis.add(settings.findings());
+        Path phrase = settings.paths().recoveryPhraseFile().toAbsolutePath();
+        if (Files.exists(phrase)) {
+            diagnosis.add(List.of(Code.PHRASE_ON_DISK
+                    .found(
+                            "the recovery phrase is still in " + phrase
+                                    + ", where anybody who steals this machine would find it: write it down, then delete the file")
+                    .mendedBy(Remedy.here("To see it", Remedy.quoted(List.of("cat", phrase.toString())))
+                            .and(Remedy.here(
+                                    "When you have written it down",
+                                    Remedy.quoted(List.of("rm", phrase.toString())))))));
+        }
+    }
 
     /** @param unreached the members to which no direct path was found */
     static void collect(
@@ -49,17 +79,11 @@ final class AgentFindings {
         if (facts.isRelay() && !facts.config().relay()) {
             diagnosis.add(
                     Code.RELAYS_BY_DEFAULT,
-                    "this machine relays for members without a direct path, and cannot read their traffic;"
-                            + " 'relay = false' declines");
+                    "this machine relays for members without a direct path, and cannot read their traffic");
         }
         diagnosis.hostsFile(parts.names().problem());
 
-        diagnosis.add(RoutingFindings.ofOffers(controlPlane.snapshot()));
-        diagnosis.add(RoutingFindings.ofExit(
-                controlPlane.snapshot().view(),
-                parts.reconciler().settings().exit().in(controlPlane.snapshot().view()),
-                status.routing(),
-                Views.tunnelFacts(tunnels)));
+        ofRouting(diagnosis, controlPlane.snapshot(), parts.reconciler(), tunnels);
         diagnosis.add(Code.PLANE_STALE, parts.planes().state().trouble());
     }
 }

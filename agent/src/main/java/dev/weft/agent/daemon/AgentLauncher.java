@@ -12,6 +12,7 @@ import dev.weft.agent.endpoint.LanSource;
 import dev.weft.agent.endpoint.ManualSource;
 import dev.weft.agent.endpoint.Nat64Discovery;
 import dev.weft.agent.finding.Health;
+import dev.weft.agent.finding.Remedies;
 import dev.weft.agent.hook.EventHook;
 import dev.weft.agent.hosts.DomainConsent;
 import dev.weft.agent.hosts.HostKeyPublisher;
@@ -28,7 +29,6 @@ import dev.weft.agent.nat.NatTraversal;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.PortHolder;
-import dev.weft.agent.os.ProcessAge;
 import dev.weft.agent.os.ProcessRunner;
 import dev.weft.agent.os.ServiceManager;
 import dev.weft.agent.os.SpawnWatch;
@@ -69,6 +69,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -80,8 +81,34 @@ public final class AgentLauncher {
 
     private AgentLauncher() {}
 
-    /** Returns when a stop is requested through the socket. SIGTERM ends the process with exit code 0. */
-    public static void run(AgentPaths paths, AgentConfig config, String version, AnswerText text) {
+    /**
+     * Returns when a stop is requested through the socket. SIGTERM ends the process with exit code 0.
+     *
+     * @param beforeStart is given the settings of each start
+     */
+    public static void run(
+            RunningSettings settings, Consumer<AgentConfig> beforeStart, String version, AnswerText text) {
+        while (true) {
+            beforeStart.accept(settings.config());
+            try {
+                runOnce(settings, version, text);
+            } catch (RuntimeException e) {
+                if (!settings.fallsBack(String.valueOf(e.getMessage()))) {
+                    throw e;
+                }
+                LOG.atWarn().addKeyValue("reason", e.getMessage()).log("settings.refused");
+                continue;
+            }
+            if (!settings.isRestarting()) {
+                return;
+            }
+            settings.beginAgain();
+        }
+    }
+
+    private static void runOnce(RunningSettings running, String version, AnswerText text) {
+        AgentPaths paths = running.paths();
+        AgentConfig config = running.config();
         LOG.atInfo()
                 .addKeyValue("version", version)
                 .addKeyValue("name", config.name())
@@ -99,7 +126,7 @@ public final class AgentLauncher {
             SettingsRules rules =
                     new SettingsRules(config.rules(), paths.stateFolder().resolve(SettingsRules.FILE));
             daemon = AgentDaemon.start(
-                    parts(plane, spawns, settings(plane, paths, config, rules), paths, config, hook, version),
+                    parts(plane, spawns, settings(plane, paths, config, rules), running, hook, version),
                     version,
                     text,
                     config.interfaceName(),
@@ -108,9 +135,11 @@ public final class AgentLauncher {
             plane.close();
             throw e;
         }
+        running.started();
         hook.follow(daemon.controlPlane());
         ServiceManager manager = ServiceManager.of(System.getenv());
-        AtomicBoolean ended = endOnSignal(daemon, manager, () -> paths.keepOwner(owner));
+        AtomicBoolean ended = new AtomicBoolean();
+        Thread onSignal = endOnSignal(ended, daemon, manager, () -> paths.keepOwner(owner));
         daemon.onLoopAnswer(manager::alive);
         paths.keepOwner(owner);
         // An agent that cannot continue exits rather than show stale state forever; its interface stays as it is.
@@ -124,7 +153,7 @@ public final class AgentLauncher {
             if (config.mapsPorts()) {
                 daemon.mapPorts(config);
             }
-            notifyReady(plane.snapshot(), config, paths);
+            notifyReady(plane.snapshot(), running);
             manager.ready(
                     "in network " + plane.snapshot().view().networkName() + ", interface " + config.interfaceName());
         });
@@ -134,11 +163,17 @@ public final class AgentLauncher {
             Thread.currentThread().interrupt();
         }
         if (ended.compareAndSet(false, true)) {
-            manager.stopping();
+            if (running.isRestarting()) {
+                Runtime.getRuntime().removeShutdownHook(onSignal);
+                manager.alive();
+            } else {
+                manager.stopping();
+            }
             if (plane.snapshot().standing() == Snapshot.Standing.LEFT) {
                 noteDeparture(plane.snapshot(), paths);
             }
             daemon.close();
+            hook.close();
             paths.keepOwner(owner);
             LOG.info("stopped");
             if (failing.isDone()) {
@@ -164,7 +199,7 @@ public final class AgentLauncher {
         try (NodePlane plane = open(paths, config)) {
             LocalSettings settings = settings(plane, paths, config, new SettingsRules(config.rules(), null));
             Health health = new Health();
-            names(paths, config, dns(config, settings), plane, health).remove(plane.snapshot());
+            names(paths, config, dns(config, settings), plane, health, 0).remove(plane.snapshot());
             new NatTraversal(config, Underlay.SYSTEM, plane::snapshot).close();
             return new ReconcilePass(machine, settings, health, new SteadyTime(Clock.system()))
                     .tearDown(plane.snapshot());
@@ -185,9 +220,13 @@ public final class AgentLauncher {
     }
 
     private static NameService names(
-            AgentPaths paths, AgentConfig config, DnsSettings dns, ControlPlane plane, Health health) {
+            AgentPaths paths,
+            AgentConfig config,
+            DnsSettings dns,
+            ControlPlane plane,
+            Health health,
+            long startMillis) {
         // Another unit may write the names, and a machine on which this start was slow is slow to run that too.
-        long startMillis = ProcessAge.millis();
         Path hosts = config.hostsFile();
         Netlink network = new Netlink();
         DomainConsent consent = dns.consent();
@@ -215,10 +254,11 @@ public final class AgentLauncher {
             NodePlane plane,
             CommandRunner runner,
             LocalSettings settings,
-            AgentPaths paths,
-            AgentConfig config,
+            RunningSettings running,
             EventHook hook,
             String version) {
+        AgentPaths paths = running.paths();
+        AgentConfig config = running.config();
         Clock clock = Clock.system();
         TimedRunner commands = new TimedRunner(runner, clock);
         Machine machine = Machine.local(commands);
@@ -239,7 +279,7 @@ public final class AgentLauncher {
                 machine,
                 reconciler,
                 health,
-                new FactsSource(config, plane.wireguardPublicKey(), new SlowStart(ProcessAge::millis)).with(() -> {
+                new FactsSource(config, plane.wireguardPublicKey(), new SlowStart(running::ageMillis)).with(() -> {
                     Map<String, String> attributes = new TreeMap<>(keeper.attributes());
                     attributes.put(Service.MESH_VERSION, version);
                     attributes.put(FeatureLevel.ATTRIBUTE, Integer.toString(FeatureLevel.CURRENT));
@@ -248,7 +288,7 @@ public final class AgentLauncher {
                 }),
                 plane::changeWireguardKey,
                 keeper,
-                names(paths, config, dns(config, settings), keeper.planes(), health),
+                names(paths, config, dns(config, settings), keeper.planes(), health, running.ageMillis()),
                 new EndpointHints(new StoredContacts(paths.stateFolder()), plane::setContacts, uplink::resolve, health)
                         .callingWith(plane::call)
                         .with(rendezvous)
@@ -265,7 +305,7 @@ public final class AgentLauncher {
                         .with(new TcpTransport(plane, keeper.planes()::snapshot, config, uplink, health, clock)),
                 Optional.of(rendezvous),
                 new RouteWatch(new Netlink(), ProcessRunner.local(), config.interfaceName()),
-                paths.recoveryPhraseFile(),
+                running,
                 text -> {
                     hook.writeMetrics(text);
                     DiskMetrics.write(text, paths.stateFolder());
@@ -317,7 +357,8 @@ public final class AgentLauncher {
     /** A revoked node, by contrast, may run: it removes its peers and reports why. */
     private static void refuseAfterLeaving(Snapshot snapshot, AgentPaths paths) {
         if (snapshot.standing() == Snapshot.Standing.LEFT) {
-            throw AgentException.permanent(noteDeparture(snapshot, paths).text(paths.command()));
+            throw new AgentException(
+                    noteDeparture(snapshot, paths).text(), Remedies.JOIN_AGAIN.selecting(paths.selection()));
         }
     }
 
@@ -332,8 +373,8 @@ public final class AgentLauncher {
     }
 
     /** The interface stays as it is, so that sessions survive a restart. */
-    private static AtomicBoolean endOnSignal(AgentDaemon daemon, ServiceManager manager, Runnable afterwards) {
-        AtomicBoolean ended = new AtomicBoolean();
+    private static Thread endOnSignal(
+            AtomicBoolean ended, AgentDaemon daemon, ServiceManager manager, Runnable afterwards) {
         Thread hook = new Thread(
                 () -> {
                     if (ended.compareAndSet(false, true)) {
@@ -351,18 +392,18 @@ public final class AgentLauncher {
                 },
                 "shutdown");
         Runtime.getRuntime().addShutdownHook(hook);
-        return ended;
+        return hook;
     }
 
-    private static void notifyReady(Snapshot snapshot, AgentConfig config, AgentPaths paths) {
-        long tookMillis = ProcessAge.millis();
+    private static void notifyReady(Snapshot snapshot, RunningSettings running) {
+        long tookMillis = running.ageMillis();
         LOG.atInfo()
                 .addKeyValue("node", snapshot.self().shortText())
                 .addKeyValue("network", snapshot.view().network().shortText())
                 .addKeyValue("standing", snapshot.standing())
                 .addKeyValue("members", snapshot.view().members().size())
-                .addKeyValue("interface", config.interfaceName())
-                .addKeyValue("socket", paths.socket())
+                .addKeyValue("interface", running.config().interfaceName())
+                .addKeyValue("socket", running.paths().socket())
                 .addKeyValue("tookMillis", tookMillis)
                 .log("ready");
     }

@@ -75,12 +75,12 @@ public record AgentPaths(Path stateFolder, Path socket, Path configFile) {
                 .filter(name -> ofInstance(name).equals(this));
     }
 
-    /** The {@code weft} invocation that selects this network. */
-    String command() {
+    /** The options that make a command act on this network, each after a space. */
+    public String selection() {
         return instance()
                 .filter(name -> !name.equals(DEFAULT_INSTANCE))
-                .map(name -> "weft --instance " + name)
-                .orElse("weft");
+                .map(name -> " --instance " + name)
+                .orElse("");
     }
 
     /** Creates the socket's folder if it is a standard one and missing, and the link to the socket. */

@@ -67,17 +67,13 @@ public record Departure(String networkName, String networkId, String at) {
         SecretFiles.write(stateFolder.resolve(FILE), Json.bytes(this));
     }
 
-    /**
-     * What happened, and the next step.
-     *
-     * @param command {@code weft}, with the options that select this network
-     */
-    public String text(String command) {
+    /** What happened, for the user. */
+    public String text() {
         // A machine that no member has answered knows neither the network's name nor itself as a member.
         String what = networkName.isEmpty()
                 ? "gave up joining network " + networkId
                 : "left network " + networkName + " (" + networkId + ") for good"
                         + (at.equals(Instant.EPOCH.toString()) ? "" : " at " + at);
-        return "this machine " + what + ". To join again, use a new invite: " + command + " join";
+        return "this machine " + what;
     }
 }

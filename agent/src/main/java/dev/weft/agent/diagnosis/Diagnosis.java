@@ -2,6 +2,7 @@ package dev.weft.agent.diagnosis;
 
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
+import dev.weft.agent.finding.Remedies;
 import dev.weft.controlplane.ControlPlaneStatus;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Snapshot;
@@ -56,11 +57,21 @@ public final class Diagnosis {
                                         fork.times().stream()
                                                 .map(Instant::toString)
                                                 .toList())))));
-        return add(Code.NOT_A_MEMBER, status.note())
+        return add(ofMembership(status.note()))
                 .add(Code.DISK_FULL, status.storeTrouble())
                 .add(Code.DECISIONS_CONFLICT, status.conflicts())
                 .add(Code.LIMIT_NEAR, status.limits())
                 .add(OwnerFindings.of(snapshot));
+    }
+
+    private List<Finding> ofMembership(String note) {
+        Finding finding = Code.NOT_A_MEMBER.found(note);
+        return note.isEmpty()
+                ? List.of()
+                : List.of(
+                        snapshot.standing() == Snapshot.Standing.REVOKED
+                                ? finding.mendedBy(Remedies.JOIN_AGAIN)
+                                : finding);
     }
 
     /**

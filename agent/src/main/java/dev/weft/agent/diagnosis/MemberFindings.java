@@ -2,19 +2,29 @@ package dev.weft.agent.diagnosis;
 
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
+import dev.weft.agent.finding.Remedies;
 import dev.weft.agent.hosts.HostNames;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.routing.Guest;
+import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.rules.ReservedNames;
+import dev.weft.program.command.Remedy;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Findings about members other than broken tunnels: shared names, invalid records, and tunnels without IPv6. */
 final class MemberFindings {
+    /** Leaves room for a number within the 63 characters of a name. */
+    private static final int MAX_STEM = 56;
+
     private MemberFindings() {}
 
     /** @param skipped members that get no peer, and why */
@@ -22,13 +32,12 @@ final class MemberFindings {
         List<Finding> findings = new ArrayList<>();
         HostNames.of(snapshot.view())
                 .ambiguous()
-                .forEach(
-                        (name, instead) -> findings.add(
-                                Code.NAME_SHARED.found(
-                                        instead.size() + " members are called '" + name
-                                                + "', so they are reached as " + String.join(" and ", domains(instead))
-                                                + ": give them other names (setting 'name'), or revoke the one that no longer exists")));
-        findings.addAll(ofReservedNames(snapshot.view()));
+                .forEach((name, instead) -> findings.add(Code.NAME_SHARED
+                        .found(instead.size() + " members are called '" + name + "', so they are reached as "
+                                + String.join(" and ", domains(instead))
+                                + ": rename all but one, or revoke the one that no longer exists")
+                        .mendedBy(renamingNamesakes(name, snapshot))));
+        findings.addAll(ofReservedNames(snapshot));
         skipped.forEach(reason ->
                 findings.add(Code.PEER_SKIPPED.found("no tunnel to " + reason + "; everybody else is served")));
         snapshot.reach()
@@ -36,6 +45,30 @@ final class MemberFindings {
                 .forEach((member, relay) -> onlyIpv4(snapshot, member, relay).ifPresent(findings::add));
         withoutIpv6(snapshot).ifPresent(findings::add);
         return findings;
+    }
+
+    private static Remedy renamingNamesakes(String name, Snapshot snapshot) {
+        return snapshot.view().members().stream()
+                .filter(member -> member.name().equals(name) && member.status().isPresent())
+                .max(Comparator.comparing((Member member) -> member.id().equals(snapshot.self())))
+                .map(member -> renaming(member, snapshot))
+                .orElse(Remedy.PERSON);
+    }
+
+    /** The name alone does not tell which machine is meant, so its id goes with it. */
+    private static Remedy renaming(Member member, Snapshot snapshot) {
+        Set<String> taken = new HashSet<>(ReservedNames.in(snapshot.view()).hosts());
+        Guest.withMembers(snapshot.view()).forEach(other -> taken.add(other.name()));
+        String stem = member.name().substring(0, Math.min(member.name().length(), MAX_STEM));
+        String free = Stream.iterate(2, number -> number + 1)
+                .map(number -> stem + "-" + number)
+                .filter(name -> !taken.contains(name))
+                .findFirst()
+                .orElseThrow();
+        return Remedy.on(
+                member.id().equals(snapshot.self()) ? "" : MemberNames.withId(member),
+                "For another name",
+                Remedies.set("name", List.of(free)));
     }
 
     private static List<String> domains(List<String> labels) {
@@ -71,17 +104,20 @@ final class MemberFindings {
                                 + ", after accept_ra=2 if it relies on router advertisements")));
     }
 
-    private static List<Finding> ofReservedNames(View view) {
+    private static List<Finding> ofReservedNames(Snapshot snapshot) {
+        View view = snapshot.view();
         ReservedNames reserved = ReservedNames.in(view);
         Stream<Finding> members = reserved.claimants(view).stream()
-                .map(member -> Code.NAME_RESERVED.found(
-                        member,
-                        "the member " + member.id().shortText() + " calls itself '" + member.name()
-                                + "', a name that an owner has given to a "
-                                + (reserved.hosts().contains(member.name()) ? "host or as an alias" : "guest")
-                                + ", so it is reached as "
-                                + HostNames.byId(view).get(member.id().toString())
-                                + ": change its setting 'name', or revoke it"));
+                .map(member -> Code.NAME_RESERVED
+                        .found(
+                                member,
+                                "the member " + member.id().shortText() + " calls itself '" + member.name()
+                                        + "', a name that an owner has given to a "
+                                        + (reserved.hosts().contains(member.name()) ? "host or as an alias" : "guest")
+                                        + ", so it is reached as "
+                                        + HostNames.byId(view).get(member.id().toString())
+                                        + ": rename it, or revoke it")
+                        .mendedBy(renaming(member, snapshot)));
         Stream<Finding> guests = reserved.guests().stream()
                 .filter(reserved.hosts()::contains)
                 .sorted()

@@ -8,6 +8,7 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.plan.OldMembers;
+import dev.weft.program.command.Remedy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -42,13 +43,23 @@ final class OwnerFindings {
             return advice;
         }
         if (owners.bySeniority().isEmpty()) {
-            advice.add(Code.NO_OWNER.found("this network has no owner left, so nobody can change its rules or roles"
-                    + (owners.isRecoverable() ? ": 'weft recover' makes one" : "")));
+            advice.add(Code.NO_OWNER
+                    .found("this network has no owner left, so nobody can change its rules or roles")
+                    .mendedBy(
+                            owners.isRecoverable()
+                                    ? Remedy.here(
+                                            "To make this machine the owner, with the recovery phrase", "weft recover")
+                                    : Remedy.PERSON));
         } else if (!owners.isRecoverable() && owners.contains(snapshot.self())) {
-            advice.add(Code.NO_RECOVERY_PHRASE.found("this network has no recovery phrase, so the "
-                    + (owners.bySeniority().size() == 1 ? "loss or theft of this machine" : "theft of an owner")
-                    + " would be final"
-                    + (owners.contains(founder) ? ": on the founder, run 'weft recover --new-phrase'" : "")));
+            advice.add(Code.NO_RECOVERY_PHRASE
+                    .found("this network has no recovery phrase, so the "
+                            + (owners.bySeniority().size() == 1 ? "loss or theft of this machine" : "theft of an owner")
+                            + " would be final")
+                    .mendedBy(snapshot.view()
+                            .member(founder)
+                            .filter(member -> owners.contains(founder))
+                            .map(member -> Remedy.on(Names.where(member, snapshot), "", "weft recover --new-phrase"))
+                            .orElse(Remedy.PERSON)));
         }
         return advice;
     }

@@ -14,6 +14,7 @@ import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.OfferedRoute;
 import dev.weft.controlplane.rules.MemberNames;
+import dev.weft.program.command.Remedy;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -30,13 +31,19 @@ public final class RoutingFindings {
                 .filter(route ->
                         route.router().equals(snapshot.self()) || view.owners().contains(snapshot.self()))
                 .map(route -> {
-                    String router = name(view, route.router());
                     Offer offer = route.offer();
-                    return Code.ROUTE_UNAPPROVED.found(router + " offers "
-                            + (offer.isExit() ? "an exit" : offer.key()) + "; an owner approves it with: weft "
-                            + (offer.isExit()
-                                    ? "exit approve " + router
-                                    : "route approve " + router + " " + offer.key()));
+                    String router = view.member(route.router())
+                            .map(member -> Names.argument(member, view))
+                            .orElse(route.router().shortText());
+                    return Code.ROUTE_UNAPPROVED
+                            .found(name(view, route.router()) + " offers " + (offer.isExit() ? "an exit" : offer.key())
+                                    + ", which waits for an owner's approval")
+                            .mendedBy(Remedy.on(
+                                    view.owners().contains(snapshot.self()) ? "" : "an owner",
+                                    "To approve it",
+                                    offer.isExit()
+                                            ? "weft exit approve " + router
+                                            : "weft route approve " + router + " " + offer.key()));
                 })
                 .toList();
     }
@@ -51,18 +58,17 @@ public final class RoutingFindings {
         if (exit == null) {
             return List.of();
         }
-        String off = "; 'weft exit off' returns to this machine's own connection";
+
         String fault = exitFault(view, exit, tunnels);
         if (!fault.isEmpty()) {
-            return List.of(Code.EXIT_UNUSABLE.found("nothing reaches the internet, because " + fault + off));
+            return List.of(Code.EXIT_UNUSABLE.found("nothing reaches the internet, because " + fault));
         }
         return List.of(
                 status != null && status.usesExit()
-                        ? Code.EXIT_IN_USE.found("all traffic for the internet leaves at " + name(view, exit)
-                                + "; 'weft exit off' ends that")
-                        : Code.EXIT_UNUSABLE.found("the exit " + name(view, exit)
-                                + " is not fully set up on this machine, so traffic may be blocked or may pass beside it"
-                                + off));
+                        ? Code.EXIT_IN_USE.found("all traffic for the internet leaves at " + name(view, exit))
+                        : Code.EXIT_UNUSABLE.found(
+                                "the exit " + name(view, exit)
+                                        + " is not fully set up on this machine, so traffic may be blocked or may pass beside it"));
     }
 
     private static String exitFault(View view, NodeId exit, Map<PublicKey32, Tunnel> tunnels) {

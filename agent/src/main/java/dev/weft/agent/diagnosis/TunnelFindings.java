@@ -10,6 +10,7 @@ import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.program.command.Remedy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,22 +60,25 @@ final class TunnelFindings {
         List<Member> untried = new ArrayList<>();
         for (Member member : others(MemberStatus.DEAD).toList()) {
             if (tunnel(member).isUp()) {
-                findings.add(Code.AGENT_DOWN.found(
-                        member,
-                        member.name()
-                                + ": agent down, tunnel up: programs reach it as before, but it learns of no change of"
-                                + " the network until its agent runs again, or can be reached"));
+                findings.add(Code.AGENT_DOWN
+                        .found(
+                                member,
+                                member.name()
+                                        + ": agent down, tunnel up: programs reach it as before, but it learns of no change of"
+                                        + " the network until its agent runs again, or can be reached")
+                        .mendedBy(Remedy.on(member.name(), "", "weft up")));
             } else {
                 (tunnel(member).isIdle() ? untried : gone).add(member);
             }
         }
         if (!gone.isEmpty()) {
             findings.add(Code.MEMBERS_DEAD.found("neither the agent nor the tunnel answers on " + Names.of(gone)
-                    + ": 'weft explain NODE' says since when"));
+                    + ": 'weft explain " + Names.argument(gone.get(0), snapshot.view()) + "' says since when"));
         }
         if (!untried.isEmpty()) {
-            findings.add(Code.MEMBERS_DEAD.found("the agent does not answer on " + Names.of(untried)
-                    + ", and the tunnel is idle: 'weft ping NODE' tries it"));
+            findings.add(Code.MEMBERS_DEAD.found(
+                    "the agent does not answer on " + Names.of(untried) + ", and the tunnel is idle: 'weft ping "
+                            + Names.argument(untried.get(0), snapshot.view()) + "' tries it"));
         }
         return findings;
     }
@@ -128,6 +132,6 @@ final class TunnelFindings {
                                 .anyMatch(service -> service.name().equals(Service.RELAY)));
         return hasRelay
                 ? "; no relay that both have a tunnel with was found"
-                : "; a member that both reach can carry their traffic (setting 'relay = true')";
+                : "; a member that both reach can carry their traffic ('weft config set relay true' there)";
     }
 }

@@ -137,16 +137,24 @@ public final class NameService implements AutoCloseable {
         }
         aboutServers = List.of(
                 Code.DNS_SERVER_FAILING.found(failover.review(choice)),
-                Code.DNS_SERVERS_UNUSED.found(whyUnused(choice.forwardedDomains())));
+                Code.DNS_SERVERS_UNUSED
+                        .found(whyUnused(choice.forwardedDomains()))
+                        .mendedBy(DomainConsent.declining(choice.forwardedDomains())));
     }
 
     private String whyUnused(List<DomainName> domains) {
-        if (domains.isEmpty() || (machine != null && machine.resolved().isAvailable())) {
+        if (domains.isEmpty() || obstacle().isEmpty()) {
             return "";
         }
-        return (machine == null ? "hostsFile is \"off\"" : "systemd-resolved does not run")
-                + ", so Weft cannot send this machine's queries to the network's DNS servers for "
+        return obstacle() + ", so Weft cannot send this machine's queries to the network's DNS servers for "
                 + domains.stream().map(domain -> "'" + domain + "'").collect(Collectors.joining(", "));
+    }
+
+    /** Why this machine's programs cannot be sent to the network's DNS servers; empty if they can. */
+    public synchronized String obstacle() {
+        return machine == null
+                ? "hostsFile is \"off\""
+                : machine.resolved().isAvailable() ? "" : "systemd-resolved does not run";
     }
 
     public DomainConsent consent() {

@@ -3,8 +3,10 @@ package dev.weft.agent.doctor;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.weft.agent.finding.Code;
-import dev.weft.agent.finding.Finding;
+import dev.weft.agent.finding.Remedies;
 import dev.weft.agent.http.json.FindingJson;
+import dev.weft.program.command.Remedy;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param state the severity
  * @param text the details, with a remedy unless the state is fine
  * @param code the kind of finding; null if the state is fine
+ * @param commands what ends it; without any, a person must act or nothing is needed
  * @param repair null if Weft cannot repair it; the changes are worked out on demand, since they depend on earlier
  *     repairs
  */
@@ -24,6 +27,7 @@ public record Check(
         State state,
         String text,
         @Nullable String code,
+        List<Remedy.Step> commands,
         @JsonIgnore @Nullable Supplier<Repair> repair) {
     /** The outcome of a check. */
     public enum State {
@@ -42,7 +46,7 @@ public record Check(
 
     /** A check that found nothing. */
     public static Check fine(String topic, String text) {
-        return new Check(topic, State.FINE, text, null, null);
+        return new Check(topic, State.FINE, text, null, List.of(), null);
     }
 
     /** A check that found something. */
@@ -52,10 +56,20 @@ public record Check(
 
     static Check of(String topic, FindingJson finding) {
         return new Check(
-                topic, finding.needsAction() ? State.TROUBLE : State.NOTE, finding.evidence(), finding.code(), null);
+                topic,
+                finding.needsAction() ? State.TROUBLE : State.NOTE,
+                finding.evidence(),
+                finding.code(),
+                finding.commands(),
+                null);
+    }
+
+    /** With another remedy than that of its kind. */
+    public Check mendedBy(Remedy remedy) {
+        return new Check(topic, state, text, code, remedy.steps(), repair);
     }
 
     Check with(Supplier<Repair> offered) {
-        return new Check(topic, state, text + Finding.REPAIRABLE, code, offered);
+        return new Check(topic, state, text, code, Remedies.REPAIR.steps(), offered);
     }
 }

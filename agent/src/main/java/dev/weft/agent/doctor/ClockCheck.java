@@ -28,21 +28,18 @@ final class ClockCheck {
                 .map(KnownMember::since)
                 .max(Comparator.naturalOrder())
                 .orElse(Instant.EPOCH);
-        String set = "; set it: timedatectl set-ntp true";
+
         if (newest.isAfter(now.plus(TOLERATED))) {
             return Check.found(
                     TOPIC,
                     Code.CLOCK_WRONG,
                     "it says " + text(now) + ", and another member wrote at " + text(newest)
-                            + ": one of the two is wrong" + set);
+                            + ": one of the two is wrong");
         }
         return switch (synchronised()) {
             case "yes" -> Check.fine(TOPIC, "it says " + text(now) + ", set by a time service");
             case "no" ->
-                Check.found(
-                        TOPIC,
-                        Code.CLOCK_UNSYNCHRONISED,
-                        "it says " + text(now) + ", and no time service sets it" + set);
+                Check.found(TOPIC, Code.CLOCK_UNSYNCHRONISED, "it says " + text(now) + ", and no time service sets it");
             default -> Check.fine(TOPIC, "it says " + text(now) + "; whether a time service sets it is not known");
         };
     }

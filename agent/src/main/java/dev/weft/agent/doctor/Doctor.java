@@ -21,6 +21,7 @@ import dev.weft.controlplane.feed.DiskReserve;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.routing.Ranges;
+import dev.weft.program.command.Remedy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -93,11 +94,12 @@ public final class Doctor {
         if (finding.has(Code.FORWARDING_BLOCKED)
                 && checks.removeIf(check -> check.topic().equals(FirewallChecks.FORWARDING))) {
             checks.add(Check.found(
-                    FirewallChecks.FORWARDING,
-                    Code.FORWARDING_BLOCKED,
-                    finding.evidence().replace(Finding.REPAIRABLE, "")
-                            + ", by a rule that this command cannot make out; look for rising counters in 'nft list ruleset' and"
-                            + " 'iptables-legacy-save -c'. The next packet that passes ends this finding"));
+                            FirewallChecks.FORWARDING,
+                            Code.FORWARDING_BLOCKED,
+                            finding.evidence().replace(Finding.REPAIRABLE, "")
+                                    + ", by a rule that this command cannot make out; look for rising counters in 'nft list ruleset' and"
+                                    + " 'iptables-legacy-save -c'. The next packet that passes ends this finding")
+                    .mendedBy(Remedy.PERSON));
             return;
         }
         Optional<String> shared = Code.of(finding.code()).map(SHARED::get);
@@ -152,14 +154,12 @@ public final class Doctor {
                 + status.network().name();
         String note = status.controlPlane().note();
         if (!note.isEmpty()) {
-            return Check.found("agent", Code.NOT_A_MEMBER, text + ": " + note);
+            return Check.found("agent", Code.NOT_A_MEMBER, text + ": " + note)
+                    .mendedBy(status.remedy(Code.NOT_A_MEMBER));
         }
         return status.version().equals(version)
                 ? Check.fine("agent", text)
-                : Check.found(
-                        "agent",
-                        Code.AGENT_OUTDATED,
-                        text + "; this command has version " + version + ": restart the agent");
+                : Check.found("agent", Code.AGENT_OUTDATED, text + "; this command has version " + version);
     }
 
     private static Check interfaceOf(StatusJson status) {

@@ -7,6 +7,7 @@ import dev.weft.agent.firewall.Needs;
 import dev.weft.agent.firewall.Opening;
 import dev.weft.agent.os.Change;
 import dev.weft.agent.os.InstallHint;
+import dev.weft.program.command.Remedy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -74,11 +75,12 @@ final class FirewallChecks {
                             gap.manager().open(gap.openings())));
         }
         return Check.found(
-                topic,
-                code,
-                text + "; add this to the firewall's saved rules too, or a reboot undoes it; as root: "
-                        + gap.manager().open(gap.openings()).stream()
-                                .map(Change::show)
-                                .collect(Collectors.joining("; ")));
+                        topic,
+                        code,
+                        text + "; add this to the firewall's saved rules too, or a reboot undoes it; as root: "
+                                + gap.manager().open(gap.openings()).stream()
+                                        .map(Change::show)
+                                        .collect(Collectors.joining("; ")))
+                .mendedBy(Remedy.PERSON);
     }
 }

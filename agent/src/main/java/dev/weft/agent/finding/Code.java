@@ -1,12 +1,13 @@
 package dev.weft.agent.finding;
 
 import dev.weft.controlplane.Member;
+import dev.weft.program.command.Remedy;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Every kind of finding, with its symptom, severity, cause and remedy. Programs rely on the {@linkplain #word words},
+ * Every kind of finding, with its symptom, severity, cause and advice. Programs rely on the {@linkplain #word words},
  * so a constant is never renamed. {@code docs/4-troubleshoot/troubleshooting.md} is generated from this list.
  */
 public enum Code {
@@ -15,26 +16,32 @@ public enum Code {
             Severity.WARNING,
             "The machine belongs to a network, but its agent is not running. Existing tunnels go on working, but"
                     + " they follow no change.",
-            "Start the agent with 'weft up'. If it ends again, 'journalctl -u weft@NAME' says why. A machine that"
-                    + " has left needs a new invite."),
+            "Start the agent with 'weft up', which says why if it ends again. A machine that has left needs a new invite.",
+            Remedy.here("To start it", "weft up")),
     NO_NETWORK(
             Symptom.START,
             Severity.NOTE,
             "This instance has no state folder yet.",
             "Create a network with 'weft init', or join one with 'weft join'. If the machine has one under"
-                    + " another name, add '--instance NAME'."),
+                    + " another name, add '--instance NAME'.",
+            Remedy.here("To create one", "weft init").and(Remedy.here("To join one", "weft join"))),
     SETTINGS_INVALID(
             Symptom.START,
             Severity.WARNING,
             "The settings file cannot be read, or one of its values is not allowed.",
-            "Correct the line that is named, check the file with 'weft config check', and start the agent."),
+            "Give the setting a valid value with 'weft config set KEY VALUE', or its default with 'weft config unset KEY'. Correct any other line in an editor, and run 'weft up'."),
+    SETTINGS_CHANGED(
+            Symptom.START,
+            Severity.NOTE,
+            "The settings file has been changed since the agent read it.",
+            "Apply it with 'weft up'. The tunnels stay up.",
+            Remedy.here("To apply the file", "weft up")),
     STATE_DAMAGED(
             Symptom.START,
             Severity.WARNING,
             "A file in the state folder is missing, truncated or otherwise damaged. Weft never resets it by"
                     + " itself.",
-            "Restore the folder from a backup, or put it aside and join again with an invite from 'weft invite"
-                    + " --replace NODE'."),
+            "Restore a backup with 'weft restore FILE', or put the folder aside and join again with an invite from 'weft invite --replace NODE'."),
     PROGRAMS_MISSING(
             Symptom.START,
             Severity.WARNING,
@@ -49,30 +56,32 @@ public enum Code {
             Symptom.START,
             Severity.WARNING,
             "Another program or interface holds a UDP port that the agent needs.",
-            "Stop that program, or choose another port with the setting 'listenPort' or 'controlPort'."),
+            "Stop that program, or choose another port with 'weft config set listenPort PORT' or 'weft config set controlPort PORT'."),
     HTTP_PORT_TAKEN(
             Symptom.START,
             Severity.NOTE,
             "Another program holds the TCP port on which the agent serves its page and its metrics.",
-            "Stop that program, or choose another port with the setting 'httpListen'."),
+            "Stop that program, or choose another port with 'weft config set httpListen 127.0.0.1:PORT'."),
     NOT_PERMITTED(
             Symptom.START,
             Severity.NOTE,
             "This user may not use the agent's socket or read its state folder, or the agent gave no usable"
                     + " answer.",
-            "Run the command as root, or join the group 'weft' and log in again."),
+            "Run the command as root, or join the group 'weft' and log in again.",
+            Remedy.here("", "weft doctor")),
     AGENT_OUTDATED(
             Symptom.START,
             Severity.NOTE,
             "The running agent has another version than this command, as it does between an upgrade and the next"
                     + " restart.",
-            "Restart the agent with 'systemctl restart weft@NAME'. Its tunnels stay up."),
+            "Restart the agent with 'weft restart'. Its tunnels stay up.",
+            Remedy.here("", "weft restart")),
     AGENT_STUCK(
             Symptom.START,
             Severity.WARNING,
             "The thread that talks to the other members has stopped responding, usually because the disk hangs or"
                     + " the machine is swapping.",
-            "Check the disk and the memory, then restart the agent. Under systemd, the watchdog restarts it."),
+            "Check the disk and the memory, then run 'weft restart'. Under systemd, the watchdog restarts the agent."),
 
     NOT_A_MEMBER(
             Symptom.MEMBERSHIP,
@@ -110,7 +119,8 @@ public enum Code {
             Severity.WARNING,
             "The control plane in use does not hear from its coordinator or cannot read its members file, or this"
                     + " machine could not follow a switch of planes.",
-            "'weft plane' shows the source. Repair it, or go back with 'weft plane use gossip'."),
+            "'weft plane' shows the source. Repair it, or go back with 'weft plane use gossip'.",
+            Remedy.here("To do without that plane", "weft plane use gossip")),
     CLONED(
             Symptom.MEMBERSHIP,
             Severity.ERROR,
@@ -142,8 +152,7 @@ public enum Code {
             Symptom.TUNNELS,
             Severity.WARNING,
             "No member that offers TCP is reached over UDP, and the connection over TCP fails too.",
-            "Check that the member is up, and its setting 'tcpUrl'. If this network has a proxy, give the service"
-                    + " HTTPS_PROXY with 'systemctl edit weft@'."),
+            "Check that the member is up, and its setting 'tcpUrl'. If this network has a proxy, give the service HTTPS_PROXY with 'systemctl edit weft@', and run 'weft restart'."),
     TCP_NOT_ACCEPTING(
             Symptom.TUNNELS,
             Severity.WARNING,
@@ -161,14 +170,13 @@ public enum Code {
             Symptom.TUNNELS,
             Severity.WARNING,
             "This machine is a relay, but cannot set up the table or the rules for that. Its own tunnels are unaffected.",
-            "Mend what the message names, usually a missing nft, or set 'relay = false'. The agent keeps trying."),
+            "Mend what the message names, usually a missing nft, or run 'weft config set relay false'. The agent keeps trying."),
     BEHIND_NAT(
             Symptom.TUNNELS,
             Severity.NOTE,
             "A router translates this machine's address. Behind an easy NAT most paths are direct; behind a symmetric"
                     + " one, other members behind NATs are reached through a relay.",
-            "Nothing, while the tunnels work. For more direct paths, allow UPnP on the router, or forward both UDP"
-                    + " ports and set 'publicEndpoint'. Behind a double NAT, both routers must forward them."),
+            "Nothing, while the tunnels work. For more direct paths, allow UPnP on the router, or forward both UDP ports and run 'weft config set publicEndpoint HOST'. Behind a double NAT, both routers must forward them."),
     IPV4_UNREACHABLE(
             Symptom.TUNNELS,
             Severity.WARNING,
@@ -180,7 +188,8 @@ public enum Code {
             Severity.NOTE,
             "Other members reach this machine directly, so it passes on the encrypted traffic of pairs that have no"
                     + " direct path. That uses its bandwidth.",
-            "Set 'relay = false' to decline, or 'relay = true' to keep it without this note."),
+            "Decline with 'weft config set relay false', or keep it without this note with 'weft config set relay true'.",
+            Remedy.here("To decline", "weft config set relay false")),
     NO_TUNNEL_WORKS(
             Symptom.TUNNELS,
             Severity.WARNING,
@@ -192,8 +201,7 @@ public enum Code {
             Severity.WARNING,
             "No WireGuard handshake with the member succeeds. Its port is blocked, or both machines are behind"
                     + " NATs that allow no direct path.",
-            "Open or forward the WireGuard port, UDP 51820 by default, on one side, or set 'relay = true' on a"
-                    + " member that both can reach."),
+            "Open or forward the WireGuard port, UDP 51820 by default, on one side, or run 'weft config set relay true' on a member that both can reach."),
     TUNNEL_SILENT(
             Symptom.TUNNELS,
             Severity.WARNING,
@@ -275,17 +283,20 @@ public enum Code {
             Symptom.ROUTES,
             Severity.WARNING,
             "This machine is a router, an exit, a gateway or a relay, but Docker, ufw, firewalld or another packet filter drops packets that it should pass. The agent notices when the first ones are dropped, and 'weft doctor' reads it from the firewall's rules.",
-            "Run 'sudo weft doctor --fix', which changes ufw, firewalld or Docker's user chain. For other firewalls it prints the rules, which you add to their saved configuration. Weft's own tables still limit where packets go."),
+            "Run 'sudo weft doctor --fix', which changes ufw, firewalld or Docker's user chain. For other firewalls it prints the rules, which you add to their saved configuration. Weft's own tables still limit where packets go.",
+            Remedies.REPAIR),
     IPV6_NOT_FORWARDED(
             Symptom.ROUTES,
             Severity.WARNING,
             "This machine routes an IPv6 range, but its kernel forwards no IPv6. The agent leaves that setting alone, because it affects every interface.",
-            "Run 'sudo weft doctor --fix'. It sets accept_ra=2 where the machine relies on router advertisements, and then net.ipv6.conf.all.forwarding=1."),
+            "Run 'sudo weft doctor --fix'. It sets accept_ra=2 where the machine relies on router advertisements, and then net.ipv6.conf.all.forwarding=1.",
+            Remedies.REPAIR),
     IPV4_ONLY(
             Symptom.ROUTES,
             Severity.NOTE,
             "This machine is an exit or a gateway, but its kernel forwards no IPv6. The programs of its users fall back to IPv4.",
-            "None is needed. For IPv6, run 'sudo weft doctor --fix'."),
+            "None is needed. For IPv6, run 'sudo weft doctor --fix'.",
+            Remedies.REPAIR),
     PREFERENCE_IGNORED(
             Symptom.ROUTES,
             Severity.WARNING,
@@ -295,32 +306,36 @@ public enum Code {
             Symptom.ROUTES,
             Severity.WARNING,
             "The machine got its IPv6 address from router advertisements. While it forwards IPv6, the kernel ignores them unless accept_ra is 2, and removes the default route.",
-            "Run 'sudo weft doctor --fix'. The route returns with the next advertisement, which may take ten minutes."),
+            "Run 'sudo weft doctor --fix'. The route returns with the next advertisement, which may take ten minutes.",
+            Remedies.REPAIR),
     EXIT_IN_USE(
             Symptom.ROUTES,
             Severity.NOTE,
             "This machine sends all traffic for the internet through another member.",
-            "None is needed. 'weft exit off' ends it."),
+            "None is needed. 'weft exit off' ends it.",
+            Remedy.here("To end that", "weft exit off")),
     EXIT_UNUSABLE(
             Symptom.ROUTES,
             Severity.WARNING,
             "The chosen exit does not answer, cannot forward, or is no longer one. Traffic is blocked rather than sent past it.",
-            "Choose another with 'weft exit use', or return to this machine's own connection with 'weft exit off'."),
+            "Choose another with 'weft exit use', or return to this machine's own connection with 'weft exit off'.",
+            Remedy.here("To use this machine's own connection", "weft exit off")),
     NAME_RESERVED(
             Symptom.NAMES,
             Severity.WARNING,
             "A member or a guest has a name that an owner has given to something else. What the owner has named keeps it.",
-            "Change the setting 'name' on that member, or remove the name or the guest. If the member took the name on purpose, revoke it."),
+            "Run 'weft config set name NAME' on that member, or remove the name or the guest. If the member took the name on purpose, revoke it."),
     NAME_SHARED(
             Symptom.NAMES,
             Severity.WARNING,
             "Several members have the same name, so each gets its short id added.",
-            "Change the setting 'name' on all but one, or revoke the member that no longer exists."),
+            "Run 'weft config set name NAME' on all but one, or revoke the member that no longer exists."),
     HOSTS_FILE_FAILED(
             Symptom.NAMES,
             Severity.WARNING,
             "The members' names cannot be written to the hosts file, or read from it.",
-            "Check the file and the unit weft-hosts@NAME, or name another file with the setting 'hostsFile'."),
+            "Run 'weft hosts --apply' as root, which writes the names or says why it cannot. 'weft config set hostsFile FILE' names another file.",
+            Remedy.here("", "weft hosts --apply")),
     RESOLVER_PORT_TAKEN(
             Symptom.NAMES,
             Severity.WARNING,
@@ -330,20 +345,19 @@ public enum Code {
             Symptom.NAMES,
             Severity.WARNING,
             "The resolver is not registered with systemd-resolved, so wildcards and services are not found.",
-            "Run 'weft hosts --apply' as root, which registers it or says why it cannot."),
+            "Run 'weft hosts --apply' as root, which registers it or says why it cannot.",
+            Remedy.here("", "weft hosts --apply")),
     DNS_OVER_TLS_SUSPENDED(
             Symptom.NAMES,
             Severity.WARNING,
             "An exit's resolver or the network's DNS servers replace those that systemd-resolved asks by DNS over TLS.",
-            "To keep TLS, set 'DNS=' to servers on the internet, 'DNSOverTLS=yes' and 'Domains=~.' in"
-                    + " /etc/systemd/resolved.conf, remove '.' from 'acceptDomains', and restart systemd-resolved and the agent."),
+            "To keep TLS, set 'DNS=' to servers on the internet, 'DNSOverTLS=yes' and 'Domains=~.' in /etc/systemd/resolved.conf, restart systemd-resolved, and run 'weft dns decline .' as root."),
     DOMAIN_NOT_ACCEPTED(
             Symptom.NAMES,
             Severity.NOTE,
             "The owners have given the network a domain, or DNS servers for one, that this machine uses only if its"
                     + " root agrees. Names in .weft work all the same.",
-            "Add the domain to 'acceptDomains' in /etc/weft/NAME.toml, which lets the owners redirect every name in"
-                    + " it, or to 'declineDomains'. Then run 'systemctl restart weft@NAME'."),
+            "Run 'weft dns accept', which lets the owners redirect every name in those domains, or 'weft dns decline'."),
     DNS_SERVER_FAILING(
             Symptom.NAMES,
             Severity.WARNING,
@@ -357,28 +371,31 @@ public enum Code {
             Severity.NOTE,
             "The network has DNS servers, but Weft can direct this machine's programs to them only through"
                     + " systemd-resolved.",
-            "Run systemd-resolved and leave 'hostsFile' on, or let your own resolver forward the domains to port 61053"
-                    + " of this machine's mesh address. To do without them, add them to 'declineDomains'."),
+            "Run systemd-resolved and leave 'hostsFile' on, or let your own resolver forward the domains to port 61053 of this machine's mesh address. To do without them, run 'weft dns decline DOMAIN'."),
     KNOWN_HOSTS_FAILED(
             Symptom.NAMES,
             Severity.WARNING,
             "The members' SSH host keys cannot be written to the known-hosts file.",
-            "Run 'weft hosts --apply' as root, which writes them or says why it cannot."),
+            "Run 'weft hosts --apply' as root, which writes them or says why it cannot.",
+            Remedy.here("", "weft hosts --apply")),
     SSH_KEY_UNUSABLE(
             Symptom.NAMES,
             Severity.WARNING,
             "This machine's SSH host key cannot be published.",
-            "Set 'sshHostKey' to a public Ed25519 key that the agent may read, or to \"off\"."),
+            "Name a public Ed25519 key that the agent may read with 'weft config set sshHostKey FILE', or publish none with 'weft config set sshHostKey off'.",
+            Remedy.here("To publish no key", "weft config set sshHostKey off")),
     HOSTS_FILE_EMPTY(
             Symptom.NAMES,
             Severity.NOTE,
             "The hosts file holds no names of this network.",
-            "Start the agent, which writes them."),
+            "Start the agent, which writes them.",
+            Remedy.here("", "weft up")),
     NO_PUBLIC_MEMBER(
             Symptom.MEMBERSHIP,
             Severity.NOTE,
             "No member announces a public address or a name, so machines in other networks cannot join or find the members.",
-            "Nothing is needed if all machines share a local network. Otherwise forward two UDP ports to one member and set its 'publicEndpoint', or have an owner run 'weft rendezvous on'."),
+            "Nothing is needed if all machines share a local network. Otherwise forward two UDP ports to one member and run 'weft config set publicEndpoint HOST' there, or have an owner run 'weft rendezvous on'.",
+            Remedy.on("an owner", "If no port can be forwarded", "weft rendezvous on")),
 
     DHT_UNREACHABLE(
             Symptom.MEMBERSHIP,
@@ -402,14 +419,14 @@ public enum Code {
             Symptom.MEMBERSHIP,
             Severity.WARNING,
             "All anchors of the rendezvous have left or were revoked, so the members no longer look for each other.",
-            "On an owner, name members that are usually on with 'weft rendezvous on MEMBER', or run 'weft rendezvous off'."),
+            "On an owner, name members that are usually on with 'weft rendezvous on MEMBER', or run 'weft rendezvous off'.",
+            Remedy.on("an owner", "To make that machine the anchor", "weft rendezvous on")),
 
     ENDPOINT_UNRESOLVED(
             Symptom.NAMES,
             Severity.WARNING,
             "A silent member announces a DNS name as its public address, and that name does not resolve.",
-            "If no name server answers, check this machine's connection and resolver. Otherwise check the DNS record,"
-                    + " or correct the setting 'publicEndpoint' on that member."),
+            "If no name server answers, check this machine's connection and resolver. Otherwise check the DNS record, or run 'weft config set publicEndpoint HOST' on that member."),
 
     ENFORCEMENT_FAILED(
             Symptom.RULES,
@@ -478,20 +495,30 @@ public enum Code {
             Severity.WARNING,
             "Another member wrote an entry that lies in this machine's future, so one of the two clocks is wrong."
                     + " Invites and handshakes depend on the time.",
-            "Run 'timedatectl set-ntp true' on both machines."),
+            "Run 'timedatectl set-ntp true' on both machines.",
+            Remedy.here("If this machine's is the wrong one", "timedatectl set-ntp true")),
     CLOCK_UNSYNCHRONISED(
             Symptom.MACHINE,
             Severity.NOTE,
             "No time service sets this machine's clock.",
-            "Run 'timedatectl set-ntp true'."),
+            "Run 'timedatectl set-ntp true'.",
+            Remedy.here("", "timedatectl set-ntp true")),
     ;
 
     private final Symptom symptom;
     private final Severity severity;
     private final String cause;
-    private final String remedy;
+    private final String advice;
 
-    Code(Symptom symptom, Severity severity, String cause, String remedy) {
+    @SuppressWarnings("ImmutableEnumChecker") // its list is a copy that cannot change
+    private final Remedy remedy;
+
+    Code(Symptom symptom, Severity severity, String cause, String advice) {
+        this(symptom, severity, cause, advice, Remedy.PERSON);
+    }
+
+    Code(Symptom symptom, Severity severity, String cause, String advice, Remedy remedy) {
+        this.advice = advice;
         this.symptom = symptom;
         this.severity = severity;
         this.cause = cause;
@@ -530,7 +557,13 @@ public enum Code {
         return cause;
     }
 
-    public String remedy() {
+    /** What to do about findings of this kind, in sentences. */
+    public String advice() {
+        return advice;
+    }
+
+    /** That of a finding which brings none of its own. */
+    public Remedy remedy() {
         return remedy;
     }
 }

@@ -1,18 +1,30 @@
 package dev.weft.agent.finding;
 
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.program.command.Remedy;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Something that the user should know about. {@link Code#found} makes one.
  *
- * @param code its kind, which has the severity, the general cause and the remedy
+ * @param code its kind, which has the severity, the general cause and the general advice
  * @param member the one member that it is about, if any
  * @param name that member's name
  * @param evidence what was observed, with names and addresses, and what follows from it in this case
+ * @param remedy what ends it
  */
 public record Finding(
-        Code code, @Nullable NodeId member, @Nullable String name, String evidence) {
+        Code code, @Nullable NodeId member, @Nullable String name, String evidence, Remedy remedy) {
     /** Ends the evidence of a fault that a command repairs. */
     public static final String REPAIRABLE = "; 'sudo weft doctor --fix' shows the change and makes it";
+
+    /** With the remedy that all findings of its kind have. */
+    public Finding(Code code, @Nullable NodeId member, @Nullable String name, String evidence) {
+        this(code, member, name, evidence, code.remedy());
+    }
+
+    /** For a remedy that has to name a member, a range or a file. */
+    public Finding mendedBy(Remedy own) {
+        return new Finding(code, member, name, evidence, own);
+    }
 }

@@ -157,7 +157,7 @@ public final class EventHook implements AutoCloseable {
             failed.incrementAndGet();
             LOG.atWarn()
                     .addKeyValue("reason", "nobody runs the program that onEvent names")
-                    .addKeyValue("wayOut", "systemctl start weft-event@NAME.path")
+                    .addKeyValue("wayOut", "weft restart")
                     .log("hook.failed");
         }
     }

@@ -6,7 +6,7 @@ import dev.weft.controlplane.View;
 import dev.weft.controlplane.naming.DnsServers;
 import dev.weft.controlplane.naming.DomainName;
 import dev.weft.controlplane.naming.OwnDomain;
-import java.util.Collection;
+import dev.weft.program.command.Remedy;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -42,6 +42,10 @@ public record DomainConsent(Set<DomainName> listed, Set<DomainName> declined) {
         return !declines(host) && isNamedIn(listed, host);
     }
 
+    public boolean isUndecided(DomainName domain) {
+        return !accepts(domain) && !declines(domain);
+    }
+
     private boolean declines(DomainName domain) {
         return declined.contains(domain) || isNamedIn(declined, domain);
     }
@@ -50,29 +54,35 @@ public record DomainConsent(Set<DomainName> listed, Set<DomainName> declined) {
         return domains.stream().anyMatch(each -> !each.isRoot() && each.contains(domain));
     }
 
-    /** Names the network's domains that root has neither accepted nor declined; without evidence if there are none. */
-    Finding undecided(View view) {
-        List<DomainName> open = Stream.concat(
+    /** The network's own domain, and those that have DNS servers. */
+    public static List<DomainName> offered(View view) {
+        return Stream.concat(
                         OwnDomain.in(view).stream(),
                         DnsServers.in(view).stream().map(DnsServers::domain))
-                .filter(domain -> !accepts(domain) && !declines(domain))
                 .distinct()
                 .toList();
-        String names = open.stream()
-                .map(domain -> domain.isRoot() ? "all domains (\".\")" : domain.text())
-                .collect(Collectors.joining(" and "));
-        return Code.DOMAIN_NOT_ACCEPTED.found(
-                open.isEmpty()
-                        ? ""
-                        : "this machine does not use the network's answers for " + names + ": set acceptDomains = "
-                                + list(listed, open) + " to use them, or declineDomains = " + list(declined, open)
-                                + " to do without, and restart the agent");
     }
 
-    private static String list(Collection<DomainName> present, List<DomainName> added) {
-        return Stream.concat(present.stream(), added.stream())
-                .map(DomainName::text)
-                .sorted()
-                .collect(Collectors.joining("\", \"", "[\"", "\"]"));
+    /** Names the network's domains that root has neither accepted nor declined; without evidence if there are none. */
+    public Finding undecided(View view) {
+        List<DomainName> open = offered(view).stream().filter(this::isUndecided).toList();
+        return Code.DOMAIN_NOT_ACCEPTED
+                .found(open.isEmpty() ? "" : "this machine does not use the network's answers for " + describe(open))
+                .mendedBy(Remedy.here("To use them", command("accept", open)).and(declining(open)));
+    }
+
+    public static String describe(List<DomainName> domains) {
+        return domains.stream()
+                .map(domain -> domain.isRoot() ? "all domains (\".\")" : domain.text())
+                .collect(Collectors.joining(" and "));
+    }
+
+    public static Remedy declining(List<DomainName> domains) {
+        return Remedy.here("To do without", command("decline", domains));
+    }
+
+    /** @param verb accept or decline */
+    public static String command(String verb, List<DomainName> domains) {
+        return "weft dns " + verb + " " + domains.stream().map(DomainName::text).collect(Collectors.joining(" "));
     }
 }

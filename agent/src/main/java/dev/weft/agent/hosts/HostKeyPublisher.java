@@ -91,7 +91,8 @@ public final class HostKeyPublisher {
                 LOG.atWarn()
                         .addKeyValue("file", file)
                         .addKeyValue("reason", reason)
-                        .addKeyValue("wayOut", "set sshHostKey to a readable Ed25519 .pub file, or to \"off\"")
+                        .addKeyValue(
+                                "wayOut", "weft config set sshHostKey FILE, for a readable Ed25519 .pub file; or off")
                         .log("ssh.key-unusable");
             }
             return "";

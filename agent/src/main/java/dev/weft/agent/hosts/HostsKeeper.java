@@ -26,8 +26,7 @@ public final class HostsKeeper {
     static final long HAND_OVER_TIMEOUT_MILLIS = 30_000;
 
     private static final String REMEDY =
-            "under systemd: systemctl start weft-hosts@NAME.path; else as root now and then:"
-                    + " weft hosts --apply; or hostsFile = \"off\" in the settings";
+            "'weft hosts --apply' as root writes them now, and under systemd 'weft restart' lets that happen by itself again";
 
     private static final Finding ALL_DECIDED = Code.DOMAIN_NOT_ACCEPTED.found("");
     private static final Logger LOG = LoggerFactory.getLogger(HostsKeeper.class);

@@ -1,5 +1,7 @@
 package dev.weft.agent.http;
 
+import dev.weft.agent.hosts.AcceptedDomains;
+import dev.weft.agent.hosts.DomainConsent;
 import dev.weft.agent.http.json.DnsJson;
 import dev.weft.agent.http.json.DomainJson;
 import dev.weft.agent.http.json.NamedNodeJson;
@@ -20,8 +22,8 @@ import io.javalin.http.Context;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -76,10 +78,15 @@ final class DomainRoutes {
 
     private DomainJson showDomain(View view) {
         return OwnDomain.in(view)
-                .map(domain -> new DomainJson(domain.text(), agent.consent().accepts(domain), notes(List.of(domain))))
+                .map(domain -> new DomainJson(
+                        domain.text(),
+                        agent.consent().accepts(domain),
+                        acceptedBy(domain, view),
+                        notes(List.of(domain))))
                 .orElse(new DomainJson(
                         null,
                         false,
+                        null,
                         OwnDomain.withheld(view).stream()
                                 .map(domain -> "queries for " + domain + " fail until an owner decides: run 'weft"
                                         + " domain set DOMAIN', or 'weft domain remove'")
@@ -96,9 +103,20 @@ final class DomainRoutes {
                                         .filter(server -> !stated.isWithheld())
                                         .map(server -> json(server, view))
                                         .toList(),
-                                agent.consent().accepts(stated.domain())))
+                                agent.consent().accepts(stated.domain()),
+                                agent.dnsObstacle().isEmpty() ? null : agent.dnsObstacle(),
+                                acceptedBy(stated.domain(), view)))
                         .toList(),
                 all.isEmpty() ? List.of() : serverNotes(all));
+    }
+
+    private static @Nullable List<NamedNodeJson> acceptedBy(DomainName domain, View view) {
+        return domain.isPrivate()
+                ? null
+                : AcceptedDomains.by(domain, view).stream()
+                        .map(member -> NamedNodeJson.of(member.id(), view))
+                        .sorted(Comparator.comparing(NamedNodeJson::name))
+                        .toList();
     }
 
     private static DnsJson.ServerJson json(DnsServers.Server server, View view) {
@@ -120,15 +138,14 @@ final class DomainRoutes {
     /** Who does not follow a decision about these domains. */
     private List<String> notes(List<DomainName> domains) {
         List<String> notes = new ArrayList<>();
-        String needConsent = domains.stream()
-                .filter(domain -> !domain.isPrivate())
-                .map(domain -> "\"" + domain + "\"")
-                .collect(Collectors.joining(", "));
+        List<DomainName> needConsent =
+                domains.stream().filter(domain -> !domain.isPrivate()).toList();
         if (!needConsent.isEmpty()) {
-            notes.add("each member needs acceptDomains = [" + needConsent
-                    + "] in its settings, and then a restart of its agent; this machine "
-                    + (domains.stream().allMatch(agent.consent()::accepts) ? "has that" : "does not have that yet")
-                    + ", and guests need nothing");
+            notes.add(
+                    "a member uses this once its root has agreed, with '" + DomainConsent.command("accept", needConsent)
+                            + "' or, before version 0.6, with the setting acceptDomains; this machine "
+                            + (domains.stream().allMatch(agent.consent()::accepts) ? "has agreed" : "has not yet")
+                            + ", and guests need nothing");
         }
         OldMembers.namingNote(plan().view(), "this").ifPresent(notes::add);
         return notes;

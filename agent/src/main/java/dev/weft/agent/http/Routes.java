@@ -1,5 +1,6 @@
 package dev.weft.agent.http;
 
+import dev.weft.agent.config.ConfigException;
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.event.EventRoutes;
 import dev.weft.agent.http.json.EmptyBodyJson;
@@ -81,6 +82,11 @@ final class Routes {
         routes.post("/v1/rotate-key", this::rotateKey);
         routes.post("/v1/leave", this::leave);
         routes.post("/v1/down", this::down);
+        Answers.read(
+                routes,
+                "/v1/settings",
+                context -> Answers.json(context, agent.settings().state()));
+        routes.post("/v1/restart", this::restart);
         operations.register(routes);
         // A mistyped value is refused even where no expectation is at stake.
         routes.before(Guard::isOverridden);
@@ -146,9 +152,23 @@ final class Routes {
         end(context, Views.status(agent, snapshot()));
     }
 
-    /** Sends the whole response before asking the agent to stop. */
+    private void restart(Context context) throws IOException {
+        RequestBody.read(context, EmptyBodyJson.class, AgentServer.MAX_BODY_BYTES);
+        try {
+            agent.settings().prepareRestart();
+        } catch (ConfigException e) {
+            throw new Problem(409, String.valueOf(e.getMessage()));
+        }
+        stop(context, agent.settings().state());
+    }
+
     private void end(Context context, Object last) throws IOException {
         agent.down();
+        stop(context, last);
+    }
+
+    /** Sends the whole response before asking the agent to stop. */
+    private void stop(Context context, Object last) throws IOException {
         context.res().setStatus(200);
         context.res().setContentType(Answers.JSON);
         context.res().getOutputStream().write(Json.bytes(last));

@@ -33,7 +33,13 @@ final class TextRoutes {
 
     private void status(Context context) throws IOException {
         StatusJson status = Views.status(agent, snapshot());
-        write(context, isJson(context) ? json(status) : agent.text().of(status, width(context), hasColour(context)));
+        MembersJson members = Routes.flag(context, "summary") ? Views.members(agent) : null;
+        write(
+                context,
+                isJson(context)
+                        ? json(status)
+                        : agent.text()
+                                .of(status, members, Routes.flag(context, "sudo"), width(context), hasColour(context)));
     }
 
     private void members(Context context) throws IOException {

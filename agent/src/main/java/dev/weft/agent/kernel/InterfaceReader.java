@@ -81,7 +81,7 @@ public final class InterfaceReader {
             throw new MachineException(
                     "interface " + name + " exists but does not answer as WireGuard (" + e.errorOutput()
                             + "): delete it (ip link delete " + name + ") if nobody needs it,"
-                            + " or give the mesh another interface name in weft.toml",
+                            + " or give the mesh another interface with 'weft config set interface wg1'",
                     e);
         }
     }

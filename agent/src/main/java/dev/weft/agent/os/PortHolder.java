@@ -51,7 +51,7 @@ public final class PortHolder {
      */
     public static String text(int port, Optional<String> holder, String setting) {
         return "UDP port " + port + " is taken by " + holder.orElse("another program")
-                + ": stop that, or choose another port in the settings (" + setting + " = …)";
+                + ": stop that, or choose another port with 'weft config set " + setting + " PORT'";
     }
 
     private static String programs(String sockets) {

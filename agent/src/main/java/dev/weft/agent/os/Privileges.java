@@ -30,7 +30,7 @@ public final class Privileges {
                 .anyMatch(effective -> (effective >>> CAP_NET_ADMIN & 1) == 1);
         if (!allowed) {
             throw new MachineException("no permission to configure network interfaces (CAP_NET_ADMIN is missing):"
-                    + " run it with sudo, or start the weft service with systemctl");
+                    + " run it with sudo, or start the service with 'sudo weft up'");
         }
     }
 }

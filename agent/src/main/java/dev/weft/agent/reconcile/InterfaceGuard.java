@@ -86,7 +86,7 @@ final class InterfaceGuard {
                                     + actual.publicKey().map(Object::toString).orElse("")
                                     + "): delete it (ip link delete "
                                     + name
-                                    + ") if nobody needs it, or give the mesh another interface name in weft.toml"
+                                    + ") if nobody needs it, or give the mesh another interface with 'weft config set interface wg1'"
                             : actual.failure());
         }
         if (!rangesChecked) {

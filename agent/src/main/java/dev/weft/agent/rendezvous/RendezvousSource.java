@@ -195,10 +195,7 @@ public final class RendezvousSource implements EndpointSource, RendezvousControl
                         missesInviter
                                 ? "the inviter has no record in the DHT yet: its agent must run, and the invite must be open"
                                 : wanted.problem()),
-                Code.ANCHORS_GONE.found(
-                        lacksAnchor
-                                ? "no anchor of the rendezvous is a member any more: run 'weft rendezvous on MEMBER'"
-                                : "")));
+                Code.ANCHORS_GONE.found(lacksAnchor ? "no anchor of the rendezvous is a member any more" : "")));
     }
 
     @Override

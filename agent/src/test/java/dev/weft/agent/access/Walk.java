@@ -75,7 +75,7 @@ public final class Walk {
         probed = Probes.of(network, cast);
         beginning.gains.addAll(probed.keySet());
         // It does not vouch for itself, and reaches nothing so far.
-        beginning.gains.addAll(List.of(Access.key(SERVER), Access.place(SERVER)));
+        beginning.gains.addAll(List.of(Access.key(SERVER), Access.place(SERVER), Access.name(SERVER)));
         cast.all().forEach(device -> device.hasArrived = true);
     }
 

@@ -95,7 +95,7 @@ class DoctorCommandTest {
     @Test
     void pastedFindingCodeIsExplained() {
         assertThat(CommandRun.in(folder, "doctor", "[disk-full]").out())
-                .contains("remedy     " + Code.DISK_FULL.remedy());
+                .contains("remedy     " + Code.DISK_FULL.advice());
         CommandRun unknown = CommandRun.in(folder, "doctor", "disk");
         assertThat(unknown.exitCode()).isEqualTo(ExitCode.WRONG_USAGE);
         assertThat(unknown.err()).contains("no finding has the code 'disk'");

@@ -114,7 +114,10 @@ class AgentDaemonTest {
                                 health),
                         Optional.empty(),
                         new RouteWatch(new Netlink(), ProcessRunner.local(), "weft-absent"),
-                        Path.of("no-such-phrase"),
+                        new RunningSettings(
+                                new AgentPaths(Path.of("none"), Path.of("none"), Path.of("none")),
+                                config,
+                                config::name),
                         text -> {}),
                 "1.2.3",
                 new CommandText(),

@@ -39,7 +39,7 @@ class DepartureTest {
 
     @Test
     void aJoinThatWasGivenUpHasNoDate() {
-        assertThat(new Departure("", "a".repeat(26), "1970-01-01T00:00:00Z").text("weft"))
+        assertThat(new Departure("", "a".repeat(26), "1970-01-01T00:00:00Z").text())
                 .contains("gave up joining network " + "a".repeat(26))
                 .doesNotContain("1970");
     }

@@ -108,7 +108,10 @@ class SecretsTest {
                                 health),
                         Optional.empty(),
                         new RouteWatch(new Netlink(), ProcessRunner.local(), "weft-absent"),
-                        Path.of("no-such-phrase"),
+                        new RunningSettings(
+                                new AgentPaths(Path.of("none"), Path.of("none"), Path.of("none")),
+                                config,
+                                config::name),
                         text -> {}),
                 "1.2.3",
                 new CommandText(),

@@ -4,12 +4,14 @@ import dev.weft.agent.announcement.FactsSource;
 import dev.weft.agent.announcement.OwnAddresses;
 import dev.weft.agent.announcement.OwnAnnouncement;
 import dev.weft.agent.cli.CommandText;
+import dev.weft.agent.cli.command.Version;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.PublicEndpoint;
 import dev.weft.agent.diagnosis.Diagnosis;
 import dev.weft.agent.endpoint.ManualSource;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Health;
+import dev.weft.agent.hosts.DomainConsent;
 import dev.weft.agent.http.json.PlanJson;
 import dev.weft.agent.http.json.RotationJson;
 import dev.weft.agent.http.json.TunnelJson;
@@ -37,8 +39,10 @@ import dev.weft.controlplane.nodeplane.SteppedPlane;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** The parts of {@link AgentDaemon} that decide about access, wired the same way, but driven by a test. */
 public final class SteppedAgent implements AgentNode {
@@ -48,10 +52,19 @@ public final class SteppedAgent implements AgentNode {
     private final Reconciler reconciler;
     private final OwnAnnouncement announcement;
     private final PublicKey32 key;
+    private final RunningSettings running;
+    private final DomainConsent consent;
     private volatile boolean isDown;
 
-    public SteppedAgent(SteppedPlane plane, Machine machine, AgentConfig config, Path stateFolder) {
+    public SteppedAgent(SteppedPlane plane, Machine machine, RunningSettings running) {
         this.plane = plane;
+        this.running = running;
+        if (running.isRestarting()) {
+            running.beginAgain();
+        }
+        AgentConfig config = running.config();
+        Path stateFolder = running.paths().stateFolder();
+        consent = new DomainConsent(config.acceptDomains(), config.declineDomains());
         Path keyFile = stateFolder.resolve(IdentityKeys.FOLDER).resolve(IdentityKeys.WIREGUARD_FILE);
         key = new BouncyCastleCrypto().agreementPublicKey(IdentityKeys.read(keyFile));
         LocalSettings settings = new LocalSettings(
@@ -68,11 +81,35 @@ public final class SteppedAgent implements AgentNode {
         });
         facts.mapping(PortMapping.NONE);
         announcement = new OwnAnnouncement(plane, facts, new OwnAddresses(machine, facts, () -> {}), reconciler);
-        health.register((snapshot, status) -> new Diagnosis(snapshot)
-                .controlPlane(status)
-                .add(Code.RULES_INEFFECTIVE, rules().warnings())
-                .add(Code.EXPECTATION_BROKEN, rules().brokenExpectations())
-                .findings());
+        health.register((snapshot, status) -> {
+            Diagnosis diagnosis = new Diagnosis(snapshot)
+                    .controlPlane(status)
+                    .add(Code.RULES_INEFFECTIVE, rules().warnings())
+                    .add(Code.EXPECTATION_BROKEN, rules().brokenExpectations());
+            AgentFindings.ofFiles(diagnosis, running);
+            AgentFindings.ofRouting(diagnosis, snapshot, reconciler, tunnels());
+            return diagnosis
+                    .members(List.of(), Set.of())
+                    .add(Stream.of(consent.undecided(snapshot.view()))
+                            .filter(finding -> !finding.evidence().isEmpty())
+                            .toList())
+                    .findings();
+        });
+    }
+
+    /** Whether a command has asked it to start again. */
+    public boolean isRestarting() {
+        return running.isRestarting();
+    }
+
+    @Override
+    public RunningSettings settings() {
+        return running;
+    }
+
+    @Override
+    public DomainConsent consent() {
+        return consent;
     }
 
     public void start() {
@@ -110,7 +147,7 @@ public final class SteppedAgent implements AgentNode {
 
     @Override
     public String version() {
-        return "0.0.0";
+        return Version.text();
     }
 
     @Override

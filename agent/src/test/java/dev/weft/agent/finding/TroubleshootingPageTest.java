@@ -39,7 +39,7 @@ class TroubleshootingPageTest {
             assertThat(sources.stream().anyMatch(source -> source.contains("Code." + code.name())))
                     .as("something reports %s", code)
                     .isTrue();
-            assertThat(List.of(code.cause(), code.remedy())).allMatch(text -> text.matches("[A-Z'].*\\."));
+            assertThat(List.of(code.cause(), code.advice())).allMatch(text -> text.matches("[A-Z'].*\\."));
         }
     }
 
@@ -54,7 +54,7 @@ class TroubleshootingPageTest {
                                     code.word(),
                                     code.severity().word(),
                                     markdown(code.cause()),
-                                    markdown(code.remedy())));
+                                    markdown(code.advice())));
                 }
             }
         }

@@ -3,14 +3,13 @@ package dev.weft.agent.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.config.ConfigKey;
-import dev.weft.agent.config.SettingsWriter;
+import dev.weft.agent.config.SettingsFile;
 import dev.weft.agent.os.ProcessRunner;
 import dev.weft.agent.testing.Samples;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -68,7 +67,7 @@ class SecurityLabelTest {
 
     @Test
     void settingsKeepIt() throws IOException {
-        SettingsWriter.set(settings, Map.of(ConfigKey.MTU, 1300));
+        SettingsFile.read(settings).with(ConfigKey.MTU.key(), 1300).save();
         assertLabelled(settings, "1300");
     }
 }

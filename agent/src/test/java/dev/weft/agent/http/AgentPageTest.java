@@ -180,7 +180,7 @@ class AgentPageTest extends PageInBrowser {
         browser.awaitText("#headline", "1 problem found");
         assertThat(browser.text("#views")).doesNotContain("Problems");
         browser.click("#notices summary");
-        assertThat(browser.text("#notices")).contains("5 KiB are left [disk-full]", Code.DISK_FULL.remedy());
+        assertThat(browser.text("#notices")).contains("5 KiB are left [disk-full]", Code.DISK_FULL.advice());
         assertThat(browser.run("return document.querySelector('#notices details a').href")
                         .asText())
                 .endsWith("/manual/4-troubleshoot/troubleshooting.html#disk-full");

@@ -204,7 +204,9 @@ class OpenApiTest {
     private void showEverything() {
         NamedNodeJson relay = new NamedNodeJson(Samples.node(3).toString(), "node3");
         agent.tunnels = Map.of(Samples.key(2), new TunnelJson("relayed", relay, "2026-01-02T03:04:06Z", 3L, 10, 20));
-        agent.findings = List.of(new Finding(Code.TUNNEL_SILENT, Samples.node(3), relay.name(), "its tunnel is dead"));
+        agent.findings = List.of(
+                new Finding(Code.TUNNEL_SILENT, Samples.node(3), relay.name(), "its tunnel is dead"),
+                Code.EXIT_IN_USE.found("all leaves at node2"));
         Snapshot before = agent.controlPlane.snapshot;
         Reach reach =
                 new Reach(List.of(Endpoint.parse("192.0.2.1:41820")), List.of(), new TreeMap<>(), new TreeSet<>());
@@ -237,6 +239,8 @@ class OpenApiTest {
                         "POST|/v1/console/qr|/v1/console/qr|{\"text\":\"a\"}",
                         "DELETE|/v1/console|/v1/console|",
                         "GET|/v1/plan|/v1/plan|",
+                        "GET|/v1/settings|/v1/settings|",
+                        "POST|/v1/restart|/v1/restart|{}",
                         "GET|/v1/plane|/v1/plane|",
                         "POST|/v1/plane/check|/v1/plane/check|{\"plane\":\"static\"}",
                         "POST|/v1/plane/check|/v1/plane/check|{\"plane\":\"coordinator\"}",

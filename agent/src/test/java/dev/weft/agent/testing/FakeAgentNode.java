@@ -1,7 +1,10 @@
 package dev.weft.agent.testing;
 
 import dev.weft.agent.cli.CommandText;
+import dev.weft.agent.config.AgentConfigReader;
 import dev.weft.agent.config.PublicEndpoint;
+import dev.weft.agent.daemon.AgentPaths;
+import dev.weft.agent.daemon.RunningSettings;
 import dev.weft.agent.diagnosis.Diagnosis;
 import dev.weft.agent.endpoint.ManualSource;
 import dev.weft.agent.finding.Code;
@@ -14,6 +17,7 @@ import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.http.routing.RoutingMachine;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.http.view.AnswerText;
+import dev.weft.agent.http.view.SettingsControl;
 import dev.weft.agent.metrics.DiskMetrics;
 import dev.weft.agent.plane.PlaneControl;
 import dev.weft.agent.rendezvous.RendezvousControl;
@@ -39,6 +43,10 @@ import org.jspecify.annotations.Nullable;
 
 /** An agent without a WireGuard interface that records the commands it receives. */
 public final class FakeAgentNode implements AgentNode {
+    private static final Path NOWHERE = Path.of("/nonexistent/weft");
+
+    public volatile SettingsControl settings = new RunningSettings(
+            new AgentPaths(NOWHERE, NOWHERE, NOWHERE), AgentConfigReader.read(NOWHERE, "node1"), () -> "node1");
     public final FakeControlPlane controlPlane = new FakeControlPlane();
     public final FakeRouting routing = new FakeRouting();
     public final FakePlanes planes = new FakePlanes();
@@ -104,6 +112,11 @@ public final class FakeAgentNode implements AgentNode {
     @Override
     public RoutingMachine routing() {
         return routing;
+    }
+
+    @Override
+    public SettingsControl settings() {
+        return settings;
     }
 
     @Override

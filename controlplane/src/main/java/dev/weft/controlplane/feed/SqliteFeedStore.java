@@ -48,7 +48,7 @@ public final class SqliteFeedStore implements FeedStore {
 
     /** What to do about a damaged store of a member. */
     public static final String MEMBERS_REMEDY =
-            "Restore it from a backup, or move the state folder away and join again with a new invite.";
+            "Restore it from a backup with 'weft restore FILE', or move the state folder away and join again with a new invite.";
 
     private final Path file;
     private final String remedy;

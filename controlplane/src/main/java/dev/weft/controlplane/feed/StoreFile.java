@@ -3,15 +3,18 @@ package dev.weft.controlplane.feed;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConfig;
+import org.sqlite.SQLiteOpenMode;
 
 /** SQLite file handling shared by all stores. */
 public final class StoreFile {
     private static final int HEADER_BYTES = 100;
+    private static final int BUSY_MILLIS = 10_000;
 
     private StoreFile() {}
 
@@ -34,6 +37,21 @@ public final class StoreFile {
     static StoreException damaged(Path file, String remedy, String detail, @Nullable Throwable cause) {
         String message = file + " is damaged (" + detail + "). Nothing was changed. " + remedy;
         return cause == null ? new StoreException(message) : new StoreException(message, cause);
+    }
+
+    /** Copies a store as of one moment, also while another process writes to it. */
+    public static void copy(Path file, Path copy, String remedy) {
+        requireHeader(file, remedy);
+        SQLiteConfig config = new SQLiteConfig();
+        config.resetOpenMode(SQLiteOpenMode.CREATE);
+        config.setBusyTimeout(BUSY_MILLIS);
+        try (Connection connection = config.createConnection("jdbc:sqlite:" + file);
+                PreparedStatement vacuum = connection.prepareStatement("VACUUM INTO ?")) {
+            vacuum.setString(1, copy.toString());
+            vacuum.execute();
+        } catch (SQLException e) {
+            throw new StoreException("cannot copy " + file + ": " + e.getMessage(), e);
+        }
     }
 
     /** Whether the file is a store with more than the one entry that an interrupted enrolment leaves behind. */

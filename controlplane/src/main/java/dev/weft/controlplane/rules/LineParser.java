@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads one line of a file of access rules. Case, tabs and spaces do not matter. */
@@ -24,6 +25,10 @@ final class LineParser {
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Z}]");
     private static final Pattern ADDRESS =
             Pattern.compile("([0-9]+(\\.[0-9]+)+|[0-9a-f]*:[0-9a-f]*:[0-9a-f:.]*)(/.*)?");
+    /** A tag or a service may have a number for its name, and an IPv6 address needs brackets before a port. */
+    private static final Pattern WITH_PORT =
+            Pattern.compile("(\\[[^]]+]|(?:tag|service):[^:]+|(?!(?:tag|service):)[^:]+):([0-9][0-9-]*(?:/[a-z]+)?)");
+
     private static final Pattern CLASH = Pattern.compile("\\s*(<{7}|={7}|>{7})");
     private static final String RULE = "'allow MEMBER to MEMBER port 22,443'";
     private static final String BEHIND_ROUTER = "Hosts behind a router send with its rights, so name the router";
@@ -78,7 +83,20 @@ final class LineParser {
         }
     }
 
-    private List<Line> rules(List<String> words, int number, String comment) {
+    /** Reads {@code home:22} as {@code home port 22}. */
+    private static List<String> withPortKeyword(List<String> words) {
+        Matcher receiver = WITH_PORT.matcher(words.size() < 4 ? "" : words.get(3));
+        if (!receiver.matches()) {
+            return words;
+        }
+        List<String> spelt = new ArrayList<>(words);
+        spelt.set(3, receiver.group(1).replaceAll("[\\[\\]]", ""));
+        spelt.addAll(4, List.of("port", receiver.group(2)));
+        return spelt;
+    }
+
+    private List<Line> rules(List<String> typed, int number, String comment) {
+        List<String> words = withPortKeyword(typed);
         if (words.size() < 4 || !words.get(2).equals("to")) {
             throw new IllegalArgumentException(
                     "a rule names one sender and one receiver, like " + RULE + "; for several, give them a tag");

@@ -47,7 +47,8 @@ public final class MemberNames {
         return member.status() != MemberStatus.LEFT && member.status() != MemberStatus.REVOKED;
     }
 
-    static String withId(Member member) {
+    /** For where the name alone may mean another member too. */
+    public static String withId(Member member) {
         return member.name() + " (" + member.id().shortText() + ")";
     }
 

@@ -88,10 +88,11 @@ final class AgentHttp {
         }
         String message = switch (SocketFailure.of(socket, e)) {
             case NO_PERMISSION ->
-                "no permission to use the agent's socket " + socket
-                        + ": run weft-chat as a user of the group that owns its folder";
+                "no permission to use the agent's socket " + socket + ": only root and the group '"
+                        + SocketFailure.group(socket)
+                        + "' have it. 'sudo weft-chat setup' runs the daemon with that group";
             case NO_AGENT ->
-                "no agent listens on " + socket + ": start it (weft agent), or name its socket with --agent-socket";
+                "no agent listens on " + socket + ": start it (weft up), or name its socket with --agent-socket";
             case OTHER -> SocketFailure.describe(socket, e);
         };
         return new AgentException(message, e);

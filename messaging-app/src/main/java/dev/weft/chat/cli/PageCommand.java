@@ -20,7 +20,7 @@ import picocli.CommandLine.Command;
 final class PageCommand extends ChatCommand {
     @Override
     protected void run() {
-        out().println(of(new DaemonFile(stateFolder()).read()));
+        out().println(of(new DaemonFile(stateFolder()).read(setup(stateFolder()))));
     }
 
     /** The token is in the fragment, which browsers never send. */

@@ -4,6 +4,7 @@ import dev.weft.chat.ChatDaemon;
 import dev.weft.chat.ChatException;
 import dev.weft.chat.ChatSettings;
 import dev.weft.chat.cli.command.ChatCommand;
+import dev.weft.chat.cli.command.ChatFolders;
 import dev.weft.chat.cli.command.DaemonFile;
 import dev.weft.chat.cli.text.ErrorText;
 import dev.weft.chat.core.step.FileLimits;
@@ -29,8 +30,8 @@ import picocli.CommandLine.Spec;
         description = "Run the chat's daemon in the foreground, with its log on standard error.",
         footer = {
             "",
-            "Needs no privileges, only access to the agent's socket: this user has to be in the group that owns the",
-            "socket's folder. Waits for an agent that is not running yet. Ends cleanly on SIGTERM.",
+            "Needs no privileges, only access to the agent's socket, which the group weft has. 'weft-chat setup' runs it",
+            "as a service instead. Waits for an agent that is not running yet. Ends cleanly on SIGTERM.",
             "The address that it prints lets a browser on this machine in; anyone who knows it can read and write.",
             "",
             "Examples:",
@@ -174,7 +175,7 @@ final class RunCommand extends ChatCommand {
         }
         String named = parent().environment().getOrDefault("WEFT_SOCKET", "");
         String instance = instance();
-        if (!instance.equals(WeftChat.DEFAULT_INSTANCE)) {
+        if (!instance.equals(ChatFolders.DEFAULT_INSTANCE)) {
             return SOCKETS.resolve(instance).resolve(SOCKET);
         }
         return named.isEmpty() ? SOCKETS.resolve(SOCKET) : Path.of(named);

@@ -97,6 +97,7 @@ final class StatusCommand extends ChatCommand {
             refused(status.path("counters"));
         }
         problem(status.path("banner").asText());
+        mentionOther(stateFolder());
     }
 
     private String details(String text) {

@@ -1,5 +1,7 @@
 package dev.weft.chat.cli;
 
+import dev.weft.chat.cli.command.ChatCommand;
+import dev.weft.chat.cli.command.ChatFolders;
 import dev.weft.chat.cli.command.DaemonFile;
 import dev.weft.chat.cli.command.Invocation;
 import dev.weft.chat.cli.command.PlaceOptions;
@@ -11,11 +13,11 @@ import dev.weft.program.command.CliException;
 import dev.weft.program.command.ExitCode;
 import dev.weft.program.command.ProgramContext;
 import dev.weft.program.command.ProgramOptions;
+import dev.weft.program.command.Remedy;
 import dev.weft.program.command.WrongUsage;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
@@ -34,6 +36,7 @@ import picocli.CommandLine.Mixin;
         versionProvider = Version.class,
         // One line per command.
         subcommands = {
+            SetupCommand.class,
             RunCommand.class,
             SendCommand.class,
             DirectCommand.class,
@@ -60,14 +63,14 @@ import picocli.CommandLine.Mixin;
             "Exit codes: 0 done, 1 failed, 2 wrong usage.",
             "",
             "Examples:",
-            "  weft-chat run &                 run the daemon; it needs a running weft agent",
+            "  sudo weft-chat setup            run the daemon for you, now and at every boot",
             "  weft-chat send \"hello\"          to Everyone",
             "  weft-chat dm node2 \"psst\"       a direct message",
             "  weft-chat log                   the newest messages",
             "  weft-chat                       open the chat in this terminal",
         })
 public final class WeftChat extends ProgramContext implements Callable<Integer>, Invocation {
-    static final String DEFAULT_INSTANCE = "weft";
+
     private static final String INSTANCE = "WEFT_INSTANCE";
     private static final Pattern INSTANCE_NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,29}[a-z0-9])?");
 
@@ -98,6 +101,9 @@ public final class WeftChat extends ProgramContext implements Callable<Integer>,
         return new CommandLine(new WeftChat(input, environment))
                 .setExecutionExceptionHandler((e, commandLine, parsed) -> {
                     commandLine.getErr().println("weft-chat: " + ErrorText.of(e));
+                    if (e instanceof Remedy.Known known) {
+                        known.remedy().lines(Remedy.needsSudo(environment)).forEach(commandLine.getErr()::println);
+                    }
                     return ExitCode.FAILED;
                 })
                 .setParameterExceptionHandler(new WrongUsage())
@@ -109,7 +115,8 @@ public final class WeftChat extends ProgramContext implements Callable<Integer>,
 
     @Override
     public Integer call() throws Exception {
-        TerminalInterface.run(new DaemonFile(stateFolder(null, null)).read());
+        TerminalInterface.run(new DaemonFile(stateFolder(null, null))
+                .read(ChatCommand.setup(this, stateFolder(null, null), instance(null))));
         return ExitCode.DONE;
     }
 
@@ -127,23 +134,12 @@ public final class WeftChat extends ProgramContext implements Callable<Integer>,
             return Path.of(chosen);
         }
         String name = instance(network);
-        Path usual = defaultFolder();
-        // The weft-chat@weft unit uses a subfolder for every network, including the default one.
-        boolean isOfUnit = Files.notExists(usual.resolve("identity.key"))
-                && Files.exists(usual.resolve(DEFAULT_INSTANCE).resolve("identity.key"));
-        return name.equals(DEFAULT_INSTANCE) && !isOfUnit ? usual : usual.resolve(name);
-    }
-
-    private Path defaultFolder() {
         String states = environment.getOrDefault("XDG_STATE_HOME", "");
-        if (!states.isEmpty()) {
-            return Path.of(states, "weft-chat");
-        }
         String home = environment.getOrDefault("HOME", "");
-        if (home.isEmpty()) {
+        if (states.isEmpty() && home.isEmpty()) {
             throw new CliException("there is no $HOME: name a state folder with --state");
         }
-        return Path.of(home, ".local", "state", "weft-chat");
+        return ChatFolders.find(states.isEmpty() ? ChatFolders.statesIn(Path.of(home)) : Path.of(states), name);
     }
 
     /**
@@ -154,7 +150,7 @@ public final class WeftChat extends ProgramContext implements Callable<Integer>,
         String named = option != null
                 ? option
                 : place.instance != null ? place.instance : environment.getOrDefault(INSTANCE, "");
-        String name = named.isEmpty() ? DEFAULT_INSTANCE : named;
+        String name = named.isEmpty() ? ChatFolders.DEFAULT_INSTANCE : named;
         if (!INSTANCE_NAME.matcher(name).matches()) {
             throw new CliException(
                     "'" + name + "' is not a valid instance name: 1 to 31 lower-case letters, digits and '-'");

@@ -117,7 +117,8 @@ final class Session {
     }
 
     private void refresh() {
-        requests.get("/v1/status", Map.of(), json -> screenState.status = Status.read(json), this::failed);
+        requests.get(
+                "/v1/status", Map.of("rules", "true"), json -> screenState.status = Status.read(json), this::failed);
         requests.get("/v1/members", Map.of(), this::members, this::failed);
         // An older daemon has no rooms.
         requests.get("/v1/rooms", Map.of(), this::rooms, why -> {});

@@ -5,6 +5,7 @@ import java.net.SocketTimeoutException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributes;
 
 /** Why an exchange with the agent failed. Each program names its own remedy for the first two causes. */
 public enum SocketFailure {
@@ -28,6 +29,20 @@ public enum SocketFailure {
             return NO_AGENT;
         }
         return OTHER;
+    }
+
+    /** The group that may use the socket, as far as this user can see. */
+    public static String group(Path socket) {
+        for (Path folder = socket.toAbsolutePath().getParent(); folder != null; folder = folder.getParent()) {
+            try {
+                return Files.readAttributes(folder, PosixFileAttributes.class)
+                        .group()
+                        .getName();
+            } catch (IOException e) {
+                // A folder above keeps this user out, so its group is the one that counts.
+            }
+        }
+        return "root";
     }
 
     /** The message for a failure of the kind {@link #OTHER}. */

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Suggests the word that was probably meant, within a typo or two. */
-final class TypoSuggestion {
+public final class TypoSuggestion {
     /** Longer words may contain more typos. */
     private static final int LETTERS_PER_TYPO = 3;
 

@@ -46,7 +46,8 @@ public final class DryRunOptions {
         } catch (RefusedException e) {
             if (e.status() == 404 && String.valueOf(e.getMessage()).startsWith("there is nothing at")) {
                 throw new CliException(
-                        "the running agent is of an earlier version, and cannot show what would change: restart it", e);
+                        "the running agent is of an earlier version, and cannot show what would change: run 'weft restart'",
+                        e);
             }
             throw e;
         }

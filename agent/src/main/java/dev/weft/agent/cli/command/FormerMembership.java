@@ -50,12 +50,10 @@ public final class FormerMembership {
                             : "in network " + network.name() + " (" + network.id() + ")")
                     + ". To leave it for good: weft leave");
         }
-        if (running.isPresent() && service.isPresent()) {
-            service.get().stop(); // a revoked agent would keep running, only to report why it is idle
-        }
-        // An agent that still runs holds the folder, and opening it says so.
+        // A revoked agent keeps running, only to report why it is idle.
         if (running.isPresent()) {
-            lastKnown(paths);
+            end(paths, service);
+            return Optional.of(move(state));
         }
         if (stage(paths) != Stage.OVER) {
             return Optional.empty();
@@ -109,14 +107,18 @@ public final class FormerMembership {
         Enrolment.requireUnexpired(Enrolment.read(token));
         // The interface has the key that is given up, so the next agent would not accept it as its own.
         if (ask(paths).isPresent()) {
-            new AgentClient(paths.clientSocket()).post("/v1/down", Map.of(), StatusJson.class);
-            service.ifPresent(Service::stop);
-            Startup.awaitEnd(() -> Enrolment.isInUse(paths.stateFolder()), Clock.system());
+            end(paths, service);
         } else {
             service.ifPresent(Service::stop);
             takeDownIfPossible(paths, config.get());
         }
         return Optional.of(move(paths.stateFolder()));
+    }
+
+    private static void end(AgentPaths paths, Optional<Service> service) {
+        new AgentClient(paths.clientSocket()).post("/v1/down", Map.of(), StatusJson.class);
+        service.ifPresent(Service::stop);
+        Startup.awaitEnd(() -> Enrolment.isInUse(paths.stateFolder()), Clock.system());
     }
 
     private static void takeDownIfPossible(AgentPaths paths, AgentConfig config) {

@@ -3,7 +3,9 @@ package dev.weft.agent.cli.command;
 import dev.weft.agent.cli.text.InstanceConverter;
 import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.program.command.CliException;
+import dev.weft.program.command.Remedy;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -72,7 +74,7 @@ public final class Locations {
     }
 
     /** These options as given, for use in a suggested command. */
-    String words() {
+    public String words() {
         StringBuilder words = new StringBuilder();
         append(words, "--instance", instance);
         append(words, "--state", state);
@@ -83,7 +85,7 @@ public final class Locations {
 
     private static void append(StringBuilder words, String option, @Nullable Object value) {
         if (value != null) {
-            words.append(' ').append(option).append(' ').append(value);
+            words.append(' ').append(Remedy.quoted(List.of(option, value.toString())));
         }
     }
 

@@ -3,6 +3,7 @@ package dev.weft.agent.cli.command;
 import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.instance.FolderOwner;
 import dev.weft.agent.instance.Service;
+import dev.weft.program.command.Remedy;
 import java.util.Optional;
 
 /** Suggests the command that starts an agent: as a service if the machine has one, else in the foreground. */
@@ -19,8 +20,7 @@ public final class NextStep {
         return FolderOwner.isRoot() ? service(paths) : Optional.empty();
     }
 
-    /** @param command {@code weft}, with the options that select this network */
-    public static String start(AgentPaths paths, String command) {
-        return (FolderOwner.isRoot() ? "" : "sudo ") + command + (service(paths).isPresent() ? " up" : " agent");
+    public static Remedy start(AgentPaths paths) {
+        return Remedy.here("To start the agent", service(paths).isPresent() ? "weft up" : "weft agent");
     }
 }

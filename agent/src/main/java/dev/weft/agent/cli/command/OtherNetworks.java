@@ -2,7 +2,8 @@ package dev.weft.agent.cli.command;
 
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.AgentConfigReader;
-import dev.weft.agent.config.SettingsWriter;
+import dev.weft.agent.config.ConfigKey;
+import dev.weft.agent.config.SettingsFile;
 import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.daemon.Departure;
 import dev.weft.agent.http.json.StatusJson;
@@ -22,7 +23,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -67,11 +70,10 @@ public final class OtherNetworks {
             return FreeSettings.Choice.NONE;
         }
         AgentConfig wanted = settings.get();
-        try {
-            return new FreeSettings(others, SettingsWriter.keysIn(own.configFile())).choose(wanted);
-        } catch (IOException e) {
-            throw new CliException("cannot read " + own.configFile() + ": " + e, e);
-        }
+        Set<ConfigKey> explicit = SettingsFile.read(own.configFile()).keys().stream()
+                .flatMap(key -> ConfigKey.of(key).stream())
+                .collect(Collectors.toSet());
+        return new FreeSettings(others, explicit).choose(wanted);
     }
 
     /**

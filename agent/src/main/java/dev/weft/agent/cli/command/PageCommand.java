@@ -32,6 +32,10 @@ public abstract class PageCommand<T> extends WeftCommand {
             description = "Refresh every 2s, or as often as given, such as 10s.")
     private @Nullable Duration watch;
 
+    protected final boolean isWide() {
+        return wide;
+    }
+
     protected abstract T fetch(AgentClient agent);
 
     protected abstract void show(T answer, Screen screen);

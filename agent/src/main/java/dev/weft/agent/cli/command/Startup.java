@@ -1,5 +1,6 @@
 package dev.weft.agent.cli.command;
 
+import dev.weft.agent.finding.Remedies;
 import dev.weft.agent.hosts.HostsException;
 import dev.weft.agent.hosts.WantedNames;
 import dev.weft.agent.http.client.AgentClient;
@@ -9,9 +10,12 @@ import dev.weft.agent.instance.Service;
 import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.program.command.CliException;
+import dev.weft.program.command.Remedy;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -30,6 +34,7 @@ final class Startup {
     private static final Duration MEMBERS_LIMIT = Duration.ofSeconds(10);
     private static final Duration NAMES_LIMIT = Duration.ofSeconds(10);
     private static final Duration END_LIMIT = Duration.ofSeconds(20);
+    private static final Duration SILENCE = Duration.ofSeconds(4);
     private static final Duration PAUSE = Duration.ofMillis(200);
 
     private final Service service;
@@ -37,14 +42,24 @@ final class Startup {
     private final @Nullable Path hosts;
     private final Clock clock;
     private final Consumer<String> progress;
+    private final Consumer<String> waiting;
+    private final Set<String> explained = new HashSet<>();
 
     /**
      * Does not start anything yet.
      *
      * @param hosts the hosts file; null if names are disabled
      * @param progress receives a line for each completed stage
+     * @param waiting receives one for each stage that takes long
      */
-    Startup(Service service, Path socket, @Nullable Path hosts, Clock clock, Consumer<String> progress) {
+    Startup(
+            Service service,
+            Path socket,
+            @Nullable Path hosts,
+            Clock clock,
+            Consumer<String> progress,
+            Consumer<String> waiting) {
+        this.waiting = waiting;
         this.service = service;
         this.socket = socket;
         this.hosts = hosts;
@@ -53,7 +68,7 @@ final class Startup {
     }
 
     /** @throws CliException when startup fails, with the reason from the service's log */
-    void run() {
+    void run(Remedy ifUnanswered) {
         long start = clock.monotonicMillis();
         service.start();
         awaitService(start);
@@ -61,7 +76,7 @@ final class Startup {
                 "service     " + service.unit() + " runs after " + seconds(start) + ", and starts with the machine");
         StatusJson status = awaitInterface(start);
         progress.accept("interface   " + status.interfaceName() + " is up");
-        status = awaitMembers(clock.monotonicMillis());
+        status = awaitMembers(clock.monotonicMillis(), ifUnanswered);
         progress.accept("members     " + members(status) + ", after " + seconds(start));
         awaitNames(status, clock.monotonicMillis());
     }
@@ -74,7 +89,7 @@ final class Startup {
                     progress.accept("names       not in " + hosts + " yet; weft doctor tells why");
                     return;
                 }
-                pause();
+                pause(start, "for the members' names");
             }
         } catch (HostsException e) {
             progress.accept("names       " + e.getMessage() + "; names will appear once that is fixed");
@@ -98,7 +113,7 @@ final class Startup {
             if (state.hasEnded() || isOver(start, START_LIMIT)) {
                 throw failed();
             }
-            pause();
+            pause(start, "for the agent to start");
         }
     }
 
@@ -115,13 +130,16 @@ final class Startup {
                                 + status.get().interfaceProblem()
                                 + ". The agent keeps trying; check with weft status");
             }
-            pause();
+            pause(start, "for the interface");
         }
     }
 
-    private StatusJson awaitMembers(long start) {
+    private StatusJson awaitMembers(long start, Remedy ifUnanswered) {
         while (true) {
             Optional<StatusJson> status = ask();
+            if (status.isPresent() && status.get().node().standing().equals("revoked")) {
+                throw new CliException(status.get().controlPlane().note(), Remedies.JOIN_AGAIN);
+            }
             if (status.isPresent() && hasArrived(status.get(), start)) {
                 return status.get();
             }
@@ -130,10 +148,12 @@ final class Startup {
             }
             if (isOver(start, JOIN_LIMIT)) {
                 String note = status.map(known -> known.controlPlane().note()).orElse("");
-                throw new CliException((note.isEmpty() ? "no member answers" : note) + ". " + service.unit()
-                        + " keeps trying; check with weft status");
+                throw new CliException(
+                        (note.isEmpty() ? "no member answers" : note) + ". " + service.unit()
+                                + " keeps trying; check with weft status",
+                        ifUnanswered);
             }
-            pause();
+            pause(start, "for a member to answer");
         }
     }
 
@@ -188,6 +208,13 @@ final class Startup {
             }
             pause();
         }
+    }
+
+    private void pause(long startMillis, String reason) {
+        if (isOver(startMillis, SILENCE) && explained.add(reason)) {
+            waiting.accept("Waiting " + reason + " …");
+        }
+        pause();
     }
 
     private static void pause() {

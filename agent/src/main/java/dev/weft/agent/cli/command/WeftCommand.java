@@ -3,9 +3,12 @@ package dev.weft.agent.cli.command;
 import dev.weft.agent.cli.text.Query;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.AgentConfigReader;
+import dev.weft.agent.config.ConfigException;
 import dev.weft.agent.daemon.AgentLauncher;
 import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.daemon.Departure;
+import dev.weft.agent.finding.Code;
+import dev.weft.agent.finding.Remedies;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.client.AgentNotRunningException;
 import dev.weft.agent.instance.FolderOwner;
@@ -17,14 +20,19 @@ import dev.weft.agent.routing.ExitChoice;
 import dev.weft.program.command.CliException;
 import dev.weft.program.command.ExitCode;
 import dev.weft.program.command.HelpOption;
+import dev.weft.program.command.Remedy;
 import dev.weft.program.json.Json;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -35,6 +43,9 @@ import picocli.CommandLine.Spec;
 /** The base class of all commands. A command does its work in {@link #run} and throws when it fails. */
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 public abstract class WeftCommand implements Callable<Integer> {
+    /** For longer than this, a silent command seems to hang. */
+    private static final long SILENCE_MILLIS = 3_000;
+
     /** {@code weft} itself, or the parent command. */
     @ParentCommand
     private Object parent;
@@ -71,9 +82,58 @@ public abstract class WeftCommand implements Callable<Integer> {
         return effectiveLocations().resolve(weft().environment());
     }
 
-    /** {@code weft} with the options that select the current network. */
+    /** {@code weft} as the user has typed it: with sudo, and with the options that select the current network. */
     public final String command() {
-        return "weft" + effectiveLocations().words();
+        return (weft().environment().containsKey("SUDO_USER") ? "sudo weft" : "weft")
+                + effectiveLocations().words();
+    }
+
+    public final boolean needsSudo() {
+        return Remedy.needsSudo(weft().environment());
+    }
+
+    /** The remedy, with its commands acting on the current network. */
+    public final Remedy selected(Remedy remedy) {
+        return remedy.selecting(effectiveLocations().words());
+    }
+
+    /** The remedy as this user can paste it. */
+    public final List<String> lines(Remedy remedy) {
+        return selected(remedy).lines(needsSudo());
+    }
+
+    /** The remedy of a command that only root may run. */
+    public Remedy again() {
+        return Remedy.here(
+                "",
+                "weft "
+                        + Remedy.quoted(
+                                spec.root().commandLine().getParseResult().originalArgs()));
+    }
+
+    /** Refuses other users the files and the service of an instance. Elsewhere, the files' permissions decide. */
+    public final void requireRoot(String deed) {
+        if (paths().instance().isPresent() && !FolderOwner.isRoot()) {
+            throw new CliException("only root may " + deed, again());
+        }
+    }
+
+    /** Does something that may take a while, and if it does, tells a user who watches what the wait is for. */
+    public final <T> T waiting(String reason, Supplier<T> work) {
+        if (!weft().isWatched()) {
+            return work.get();
+        }
+        CompletableFuture<Boolean> isLate =
+                new CompletableFuture<Boolean>().completeOnTimeout(true, SILENCE_MILLIS, TimeUnit.MILLISECONDS);
+        isLate.thenRun(() -> {
+            err().println("Waiting " + reason + " …");
+            err().flush();
+        });
+        try {
+            return work.get();
+        } finally {
+            isLate.cancel(false);
+        }
     }
 
     public final String instanceName() {
@@ -87,33 +147,45 @@ public abstract class WeftCommand implements Callable<Integer> {
     /** Queries the running agent; if there is none, the error says what to do first. */
     public final <T> T ask(Function<AgentClient, T> question) {
         try {
-            return question.apply(new AgentClient(paths().clientSocket()));
+            return waiting("for the agent to answer", () -> question.apply(new AgentClient(paths().clientSocket())));
         } catch (AgentNotRunningException e) {
             requireMembership();
-            Optional<Departure> left = Departure.read(paths().stateFolder());
-            throw new AgentNotRunningException(
-                    left.isEmpty()
-                            ? e.getMessage() + "; start it: " + NextStep.start(paths(), command()) + exitInUse()
-                            : left.get().text(command()),
-                    e);
+            throw explained(e);
         }
     }
 
-    private String exitInUse() {
+    private AgentNotRunningException explained(AgentNotRunningException e) {
+        Optional<Departure> left = Departure.read(paths().stateFolder());
+        if (left.isPresent()) {
+            return new AgentNotRunningException(left.get().text(), Remedies.JOIN_AGAIN, e);
+        }
+        Remedy start = NextStep.start(paths());
+        try {
+            config();
+        } catch (ConfigException invalid) {
+            return new AgentNotRunningException(
+                    "no agent runs, and none can start with these settings: " + invalid.getMessage(),
+                    invalid.remedy().and(start),
+                    e);
+        }
         return Files.exists(paths().stateFolder().resolve(ExitChoice.FILE))
-                ? ". This machine reaches the internet only through its exit; '" + command() + " exit off' ends that"
-                : "";
+                ? new AgentNotRunningException(
+                        e.getMessage() + ". This machine reaches the internet only through its exit",
+                        start.and(Code.EXIT_UNUSABLE.remedy()),
+                        e)
+                : new AgentNotRunningException(String.valueOf(e.getMessage()), start, e);
     }
 
     /** Fails with advice on what to do first if this machine is not in a network. */
     public final void requireMembership() {
         Path state = paths().stateFolder();
         if (!Files.notExists(state) && !Files.isReadable(state)) {
-            throw new CliException("no agent answers, and this user may not see whether this machine is in a network ("
-                    + state + "): run this as root");
+            throw new CliException(
+                    "no agent answers, and this user may not see whether this machine is in a network (" + state + ")",
+                    again());
         } else if (!Setup.exists(state)) {
-            throw new CliException("this machine is not in a network yet (nothing in " + state + "): '" + command()
-                    + " init' creates one, '" + command() + " join' joins one");
+            throw new CliException(
+                    "this machine is not in a network yet (nothing in " + state + ")", Code.NO_NETWORK.remedy());
         }
     }
 
@@ -122,6 +194,11 @@ public abstract class WeftCommand implements Callable<Integer> {
      * root, and exits when its socket changes owner, so the service has to recreate the interface.
      */
     public final void start(Service service, Consumer<String> progress) {
+        start(service, progress, Remedy.PERSON);
+    }
+
+    /** @param ifUnanswered what to do if this machine is joining, and no member answers */
+    public final void start(Service service, Consumer<String> progress, Remedy ifUnanswered) {
         AgentPaths paths = paths();
         Path socket = UserSpaceWireGuard.socket(config().interfaceName());
         if (!service.state().isReady()
@@ -130,7 +207,14 @@ public abstract class WeftCommand implements Callable<Integer> {
                         .isPresent()) {
             AgentLauncher.takeDown(paths, config());
         }
-        new Startup(service, paths.socket(), config().hostsFile(), Clock.system(), progress).run();
+        new Startup(
+                        service,
+                        paths.socket(),
+                        config().hostsFile(),
+                        Clock.system(),
+                        progress,
+                        weft().isWatched() ? err()::println : line -> {})
+                .run(ifUnanswered);
     }
 
     public final CommandLine commandLine() {

@@ -63,7 +63,7 @@ record BulkRevocation(WeftCommand command, Confirmation confirmation, boolean js
         if (Confirmation.fetch(command, preview) == null) {
             if (!others.isEmpty()) {
                 throw new CliException(
-                        "the running agent is of an earlier version, and takes only members here: restart it");
+                        "the running agent is of an earlier version, and takes only members here: run 'weft restart'");
             }
             revoke(named, lines(named));
             return;

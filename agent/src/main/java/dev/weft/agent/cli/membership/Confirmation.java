@@ -82,7 +82,7 @@ final class Confirmation {
         } else if (dryRun) {
             if (preview == null) {
                 throw new CliException(
-                        "the running agent is of an earlier version, and cannot show what would change: restart it");
+                        "the running agent is of an earlier version, and cannot show what would change: run 'weft restart'");
             } else if (json != null) {
                 command.printJson(json.apply(preview));
             } else {

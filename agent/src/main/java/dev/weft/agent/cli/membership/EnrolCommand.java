@@ -6,14 +6,17 @@ import dev.weft.agent.cli.command.FormerMembership;
 import dev.weft.agent.cli.command.FreeSettings;
 import dev.weft.agent.cli.command.NextStep;
 import dev.weft.agent.cli.command.OtherNetworks;
+import dev.weft.agent.cli.command.Restart;
 import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.config.ConfigException;
 import dev.weft.agent.config.ConfigKey;
 import dev.weft.agent.config.PublicEndpoint;
-import dev.weft.agent.config.SettingsWriter;
+import dev.weft.agent.config.SettingValues;
+import dev.weft.agent.config.SettingsFile;
 import dev.weft.agent.daemon.AgentPaths;
-import dev.weft.agent.instance.FolderOwner;
 import dev.weft.agent.instance.Service;
 import dev.weft.program.command.CliException;
+import dev.weft.program.command.Remedy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,8 +53,8 @@ abstract class EnrolCommand extends WeftCommand {
     /** A one-line summary of the result. */
     abstract String headline(Enrolled enrolled);
 
-    /** What to do once the agent runs; may be empty. */
-    abstract String afterwards();
+    /** What to do once the agent runs. */
+    abstract Remedy afterwards();
 
     /** Deals with a membership that this machine already has; returns its new location if it was put aside. */
     Optional<Path> makeRoom(AgentPaths paths, Optional<Service> service) {
@@ -73,15 +76,28 @@ abstract class EnrolCommand extends WeftCommand {
         return json;
     }
 
+    /** What to do if no member answers. */
+    Remedy ifUnanswered() {
+        return Remedy.PERSON;
+    }
+
+    /** Runs once the service has reached the other members. */
+    void arrived() {}
+
+    final boolean startsService() {
+        return !noStart && NextStep.ownService(paths()).isPresent();
+    }
+
+    /** Comes first, so that nobody pastes a token in vain. */
+    final void requireAccess() {
+        Path state = paths().stateFolder();
+        if (!Files.isWritable(Files.exists(state) ? state : state.resolveSibling(""))) {
+            requireRoot("write to " + state + "; a folder of your own can be named with --state");
+        }
+    }
+
     final void enrolAndStart() {
         AgentPaths paths = paths();
-        Path state = paths.stateFolder();
-        boolean mayWrite =
-                FolderOwner.isRoot() || Files.isWritable(Files.exists(state) ? state : state.resolveSibling(""));
-        if (paths.instance().isPresent() && !mayWrite) {
-            throw new CliException("this user may not write to " + state + ": use sudo, or name a folder of"
-                    + " your own with --state");
-        }
         Optional<Service> service = NextStep.ownService(paths);
         Optional<Path> aside = makeRoom(paths, service);
         FreeSettings.Choice free = avoid(OtherNetworks.beside(paths));
@@ -102,32 +118,37 @@ abstract class EnrolCommand extends WeftCommand {
         } else {
             free.reasons().forEach(reason -> out().println("  in use      " + reason));
             if (!settings.isEmpty()) {
-                out().println("  settings    " + paths.configFile() + ": " + lines(settings));
+                out().println("  settings    " + paths.configFile() + ": " + text(settings));
             }
             aside.ifPresent(
                     folder -> out().println("  put aside   " + folder + ": the network that this machine was in"));
         }
-        boolean starts = service.isPresent() && !noStart;
+        boolean starts = startsService();
         if (starts) {
-            start(service.get(), line -> {
-                if (!json) {
-                    out().println("  " + line);
-                }
-            });
+            start(
+                    service.get(),
+                    line -> {
+                        if (!json) {
+                            out().println("  " + line);
+                        }
+                    },
+                    ifUnanswered());
+        }
+        if (wasRunning && !settings.isEmpty()) {
+            Restart.ofCurrent(this).ifPresent(agent -> agent.applyFile(line -> {}));
+        }
+        if (starts) {
+            arrived();
         }
         if (!json) {
             String meeting = meeting();
             if (!meeting.isEmpty()) {
                 out().println(meeting);
             }
-            if (wasRunning && !settings.isEmpty()) {
-                out().println("Next: restart the agent, so that it uses these settings");
-            } else if (!starts && !wasRunning) {
-                out().println("Next: start the agent: " + NextStep.start(paths, command()));
+            if (!starts && !wasRunning) {
+                lines(NextStep.start(paths)).forEach(out()::println);
             }
-            if (!afterwards().isEmpty()) {
-                out().println((starts ? "Next: " : "Then ") + afterwards());
-            }
+            lines(afterwards()).forEach(out()::println);
         }
     }
 
@@ -136,18 +157,20 @@ abstract class EnrolCommand extends WeftCommand {
             return;
         }
         try {
-            SettingsWriter.set(file, settings);
-        } catch (IOException e) {
-            throw new CliException(
-                    "the keys are ready, but " + file + " cannot be changed (" + e + "). Add this to it, and then start"
-                            + " the agent: " + lines(settings),
-                    e);
+            SettingsFile edited = SettingsFile.read(file);
+            for (Map.Entry<ConfigKey, Object> setting : settings.entrySet()) {
+                edited = edited.with(setting.getKey().key(), setting.getValue());
+            }
+            edited.save();
+        } catch (IOException | ConfigException e) {
+            throw new CliException("the keys are ready, but " + file + " cannot be changed (" + e.getMessage()
+                    + "). Add this to it, and then start the agent: " + text(settings));
         }
     }
 
-    private static String lines(Map<ConfigKey, Object> settings) {
+    private static String text(Map<ConfigKey, Object> settings) {
         return settings.entrySet().stream()
-                .map(setting -> SettingsWriter.line(setting.getKey(), setting.getValue()))
+                .map(setting -> SettingValues.line(setting.getKey().key(), setting.getValue()))
                 .collect(Collectors.joining(", "));
     }
 }

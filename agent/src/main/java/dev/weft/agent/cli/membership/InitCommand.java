@@ -17,6 +17,7 @@ import dev.weft.controlplane.identity.NodeName;
 import dev.weft.controlplane.invite.BootstrapNode;
 import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.nodeplane.Enrolment;
+import dev.weft.program.command.Remedy;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -86,6 +87,7 @@ public final class InitCommand extends EnrolCommand {
         } catch (IllegalArgumentException e) {
             throw new ParameterException(commandLine(), String.valueOf(e.getMessage()));
         }
+        requireAccess();
         enrolAndStart();
     }
 
@@ -150,7 +152,7 @@ public final class InitCommand extends EnrolCommand {
     }
 
     @Override
-    String afterwards() {
-        return "let others in: " + command() + " invite";
+    Remedy afterwards() {
+        return Remedy.here("To let another machine in", "weft invite");
     }
 }

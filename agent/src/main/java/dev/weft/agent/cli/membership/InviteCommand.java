@@ -159,8 +159,8 @@ public final class InviteCommand extends WeftCommand {
         out().println(invite.token());
         out().flush();
         String machines = uses == 1 ? "one machine" : uses + " machines";
-        err().println("Invite " + invite.name() + ": valid " + valid.text() + ", for " + machines
-                + ". There, run 'weft join' and paste it.");
+        err().println("Invite " + invite.name() + ": valid " + valid.text() + ", for " + machines + ". There, run '"
+                + (needsSudo() ? "sudo " : "") + "weft join' and paste it.");
         if (replaced != null) {
             err().println(replaced + " is revoked, and the machine that joins takes its place. "
                     + EnforcementReport.await(this).text());

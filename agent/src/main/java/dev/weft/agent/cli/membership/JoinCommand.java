@@ -1,16 +1,26 @@
 package dev.weft.agent.cli.membership;
 
+import dev.weft.agent.cli.command.Consent;
 import dev.weft.agent.cli.command.Enrolled;
 import dev.weft.agent.cli.command.FormerMembership;
 import dev.weft.agent.cli.command.FreeSettings;
 import dev.weft.agent.cli.command.OtherNetworks;
+import dev.weft.agent.cli.command.SettingsChange;
 import dev.weft.agent.cli.command.Setup;
+import dev.weft.agent.cli.text.ConfirmationPrompt;
 import dev.weft.agent.cli.text.HiddenInput;
 import dev.weft.agent.daemon.AgentPaths;
+import dev.weft.agent.finding.Remedies;
+import dev.weft.agent.hosts.DomainConsent;
 import dev.weft.agent.instance.Service;
 import dev.weft.agent.os.ProcessRunner;
+import dev.weft.controlplane.invite.Contact;
+import dev.weft.controlplane.invite.InviteToken;
+import dev.weft.controlplane.naming.DomainName;
 import dev.weft.controlplane.nodeplane.Enrolment;
+import dev.weft.program.command.Remedy;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -54,6 +64,13 @@ public final class JoinCommand extends EnrolCommand {
                     "For a copy of a member's disk: stop using its keys, and join as a member of its own. The original stays a member.")
     private boolean newIdentity;
 
+    @Option(
+            names = "--accept-dns",
+            description =
+                    "Use the network's domain and DNS servers, without being asked. Its owners can then redirect those names.")
+    private boolean acceptsDns;
+
+    private Remedy consentLeft = Remedy.PERSON;
     private String found = "";
 
     /** Whether this machine keeps its identity, and takes only the members' addresses from the token. */
@@ -64,6 +81,12 @@ public final class JoinCommand extends EnrolCommand {
         boolean isAsked = tokenFile == null && (token == null || token.equals(STREAM)) && weft().isInteractive();
         if (!isAsked && (token == null) == (tokenFile == null)) {
             throw new ParameterException(commandLine(), "give a token: '-' for standard input, or --token-file FILE");
+        }
+        requireAccess();
+        if (acceptsDns && !startsService()) {
+            throw new ParameterException(
+                    commandLine(),
+                    "--accept-dns needs the service to start, to learn what the network offers; run 'weft dns accept' once the agent runs");
         }
         found = isAsked ? ask() : read();
         enrolAndStart();
@@ -122,8 +145,61 @@ public final class JoinCommand extends EnrolCommand {
                 : "This network uses the rendezvous: the agent also looks for members in BitTorrent's DHT.";
     }
 
+    /** The token is a secret, and is not repeated. */
     @Override
-    String afterwards() {
-        return "";
+    public Remedy again() {
+        List<String> words = commandLine().getParent().getParseResult().originalArgs().stream()
+                .filter(word -> !word.equals(token) || word.equals(STREAM))
+                .toList();
+        return Remedy.here("", "weft " + Remedy.quoted(words));
+    }
+
+    @Override
+    Remedy ifUnanswered() {
+        InviteToken invite = Enrolment.read(found);
+        boolean isBehindNat = invite.ticket() == null
+                && invite.contacts().stream()
+                        .allMatch(contact -> contact.name() == null
+                                && contact.url() == null
+                                && contact.endpoints().stream().allMatch(Contact::isPrivate));
+        return isBehindNat
+                ? Remedy.on(
+                                "an owner",
+                                "If that machine is in another network, and no port can be forwarded to it",
+                                "weft rendezvous on")
+                        .and(Remedies.JOIN_AGAIN)
+                : Remedy.PERSON;
+    }
+
+    @Override
+    void arrived() {
+        DomainConsent consent = new DomainConsent(config().acceptDomains(), config().declineDomains());
+        List<DomainName> open =
+                Consent.offered(this).stream().filter(consent::isUndecided).toList();
+        if (open.isEmpty()) {
+            return;
+        }
+        String names = DomainConsent.describe(open);
+        if (acceptsDns
+                || (weft().isInteractive()
+                        && !isJson()
+                        && ConfirmationPrompt.answersYes(
+                                weft().input(),
+                                err(),
+                                "The network answers for " + names
+                                        + ". Use its answers here? Its owners could then redirect those names."))) {
+            SettingsChange.Outcome outcome = Consent.record(this, open, true);
+            if (!isJson()) {
+                new SettingsChange(this).print(outcome, false);
+            }
+        } else {
+            consentLeft =
+                    Remedy.here("To use the network's answers for " + names, DomainConsent.command("accept", open));
+        }
+    }
+
+    @Override
+    Remedy afterwards() {
+        return consentLeft;
     }
 }

@@ -125,7 +125,7 @@ public final class RevokeCommand extends WeftCommand {
             return;
         } else if (confirmation.preview() == null && cut.isGiven()) {
             throw new CliException("the running agent is of an earlier version, and would reopen what " + member.name()
-                    + " closed after the cut: restart it first, or revoke without a cut");
+                    + " closed after the cut: run 'weft restart' first, or revoke without a cut");
         }
         boolean isOwner = member.role().equals(Role.OWNER.word());
         RevocationJson done = ask(agent -> agent.post("/v1/revocations", request, RevocationJson.class));

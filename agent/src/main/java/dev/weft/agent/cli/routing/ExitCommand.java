@@ -88,7 +88,8 @@ public final class ExitCommand extends RoutesCommand {
                 choice.set(null);
                 AgentLauncher.takeDown(paths(), config());
                 out().println("No exit is in use any more. The agent is not running, so " + config().interfaceName()
-                        + " is gone too. This brings it back: " + NextStep.start(paths(), command()));
+                        + " is gone too.");
+                lines(NextStep.start(paths())).forEach(out()::println);
             }
         }
     }

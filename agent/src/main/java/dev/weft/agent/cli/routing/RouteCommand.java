@@ -1,5 +1,6 @@
 package dev.weft.agent.cli.routing;
 
+import dev.weft.agent.cli.command.Slip;
 import dev.weft.agent.http.json.RoutesJson;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +68,11 @@ public final class RouteCommand extends RoutesCommand {
 
         @Override
         protected void run() {
+            // A host's address seldom ends like that of a network.
+            if (range.matches("([0-9]+\\.){3}0|.*::")) {
+                range = Slip.settle(
+                        this, range, "is one host, and not its network", range + (range.contains(":") ? "/64" : "/24"));
+            }
             offer(new RoutesJson.Request(range, null, as, !siteToSite));
         }
     }

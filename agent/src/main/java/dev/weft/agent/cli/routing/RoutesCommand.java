@@ -7,6 +7,7 @@ import dev.weft.agent.cli.text.Table;
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.RoutesJson;
 import dev.weft.controlplane.routing.Offer;
+import dev.weft.program.command.Remedy;
 import java.util.List;
 import picocli.CommandLine.Mixin;
 
@@ -49,10 +50,13 @@ abstract class RoutesCommand extends WeftCommand {
         }
         routes.stream()
                 .filter(route -> route.approvedBy() == null)
-                .forEach(route -> out().println("An owner approves it with: " + command()
-                        + (route.range().equals(Offer.EXIT_KEY)
-                                ? " exit approve " + route.router().name()
-                                : " route approve " + route.router().name() + " " + route.range())));
+                .map(route -> Remedy.on(
+                        "an owner",
+                        "To approve it",
+                        route.range().equals(Offer.EXIT_KEY)
+                                ? "weft exit approve " + route.router().name()
+                                : "weft route approve " + route.router().name() + " " + route.range()))
+                .forEach(remedy -> lines(remedy).forEach(out()::println));
         if (!onlyExits && !answer.declined().isEmpty()) {
             out().println("This machine declines: " + String.join(", ", answer.declined()));
         }

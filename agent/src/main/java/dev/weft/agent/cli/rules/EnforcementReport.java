@@ -52,6 +52,10 @@ public final class EnforcementReport {
     }
 
     private static EnforcementReport await(WeftCommand command, String path) {
+        return command.waiting("for the other members to confirm", () -> poll(command, path));
+    }
+
+    private static EnforcementReport poll(WeftCommand command, String path) {
         Clock clock = Clock.system();
         long end = clock.monotonicMillis() + WAIT_MILLIS;
         EnforcementReport report = now(command, path);
@@ -80,7 +84,7 @@ public final class EnforcementReport {
     /** One sentence, such as "In force on 7 of 9 machines; waiting for: …". */
     public String text() {
         if (state == null) {
-            return "This machine's agent is too old to know where that is in force: restart it.";
+            return "This machine's agent is too old to know where that is in force: run 'weft restart'.";
         }
         return text("In force on", state);
     }

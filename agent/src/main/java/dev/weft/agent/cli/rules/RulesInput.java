@@ -31,6 +31,9 @@ final class RulesInput {
     }
 
     static String read(WeftCommand command, String file) {
+        if (file.equals(STANDARD_INPUT) && command.weft().isInteractive()) {
+            command.err().println("Type or paste the rules, and end with Ctrl-D.");
+        }
         try (InputStream input =
                 file.equals(STANDARD_INPUT) ? command.weft().input() : Files.newInputStream(Path.of(file))) {
             byte[] bytes = input.readNBytes(MAX_BYTES + 1);

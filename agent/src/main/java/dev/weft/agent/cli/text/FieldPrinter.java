@@ -31,6 +31,11 @@ public final class FieldPrinter {
         print(name, cells, " ");
     }
 
+    /** Continues the last field with lines that are neither wrapped nor cut, because they are there to be pasted. */
+    public void printWhole(List<String> lines) {
+        lines.forEach(line -> screen.out().println(" ".repeat(INDENT) + line));
+    }
+
     /** Prints a comma-separated list. */
     public void print(String name, List<Table.Cell> pieces) {
         print(name, pieces, ", ");

@@ -1,6 +1,7 @@
 package dev.weft.agent.http.client;
 
 import dev.weft.agent.http.connection.SocketException;
+import dev.weft.program.client.SocketFailure;
 import java.nio.file.Path;
 
 /** This user may not use the socket. */
@@ -9,7 +10,8 @@ public final class NoPermissionException extends SocketException {
 
     NoPermissionException(Path socket, Throwable cause) {
         super(
-                "no permission to use " + socket + ": run this as root, or as a user of the group that owns its folder",
+                "no permission to use " + socket + ": only root and the group '" + SocketFailure.group(socket)
+                        + "' have it",
                 cause);
     }
 }

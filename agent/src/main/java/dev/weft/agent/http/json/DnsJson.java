@@ -9,8 +9,17 @@ import org.jspecify.annotations.Nullable;
  * @param notes sentences about what keeps them from working, and the remedy
  */
 public record DnsJson(List<ZoneJson> domains, List<String> notes) {
-    /** @param accepted whether this machine's settings let it use these servers */
-    public record ZoneJson(String domain, List<ServerJson> servers, boolean accepted) {}
+    /**
+     * @param accepted whether this machine's settings let it use these servers
+     * @param obstacle why its programs do not use them even so; null if nothing is known to be in the way
+     * @param acceptedBy the members that say they have accepted the domain; null if it needs no consent
+     */
+    public record ZoneJson(
+            String domain,
+            List<ServerJson> servers,
+            boolean accepted,
+            @Nullable String obstacle,
+            @Nullable List<NamedNodeJson> acceptedBy) {}
 
     /**
      * @param member null for a server that is known by its address

@@ -8,9 +8,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param domain null if it has none
  * @param accepted whether this machine's settings let it use the domain
+ * @param acceptedBy the members that say they have accepted the domain; null if it needs no consent
  * @param notes sentences about what keeps it from working, and the remedy
  */
-public record DomainJson(@Nullable String domain, boolean accepted, List<String> notes) {
+public record DomainJson(
+        @Nullable String domain, boolean accepted, @Nullable List<NamedNodeJson> acceptedBy, List<String> notes) {
     /** The body of {@code POST /v1/domain}. */
     public record Request(@Nullable String domain) {}
 }

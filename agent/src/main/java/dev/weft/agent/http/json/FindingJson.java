@@ -3,6 +3,9 @@ package dev.weft.agent.http.json;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.finding.Severity;
+import dev.weft.program.command.Remedy;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param evidence what was observed, and what follows from it in this case
  * @param cause what lies behind findings of this kind
  * @param remedy what to do about them
+ * @param commands what ends this one; without any, a person must act or nothing is needed
  */
 public record FindingJson(
         String code,
@@ -23,7 +27,13 @@ public record FindingJson(
         @Nullable String name,
         String evidence,
         String cause,
-        String remedy) {
+        String remedy,
+        List<Remedy.Step> commands) {
+    /** An older agent names no commands. */
+    public FindingJson {
+        commands = Objects.requireNonNullElse(commands, List.of());
+    }
+
     public static FindingJson of(Finding finding) {
         Code code = finding.code();
         return new FindingJson(
@@ -33,7 +43,8 @@ public record FindingJson(
                 finding.name(),
                 finding.evidence(),
                 code.cause(),
-                code.remedy());
+                code.advice(),
+                finding.remedy().steps());
     }
 
     public boolean has(Code kind) {

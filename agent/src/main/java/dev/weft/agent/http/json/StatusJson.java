@@ -3,6 +3,7 @@ package dev.weft.agent.http.json;
 import dev.weft.agent.diagnosis.ForkText;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Severity;
+import dev.weft.program.command.Remedy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,15 @@ public record StatusJson(
                 findings, () -> findingsOf(interfaceProblem, controlPlane, warnings, forks));
     }
 
+    /** That of the first finding of this kind. */
+    public Remedy remedy(Code kind) {
+        return findings.stream()
+                .filter(finding -> finding.has(kind))
+                .findFirst()
+                .map(finding -> new Remedy(finding.commands()))
+                .orElse(Remedy.PERSON);
+    }
+
     private static List<FindingJson> findingsOf(
             String interfaceProblem, ControlPlaneJson controlPlane, List<WarningJson> warnings, List<ForkJson> forks) {
         List<FindingJson> findings = new ArrayList<>();
@@ -62,7 +72,8 @@ public record StatusJson(
                 warning.name(),
                 warning.text(),
                 uncoded.cause(),
-                uncoded.remedy())));
+                uncoded.advice(),
+                uncoded.remedy().steps())));
         Stream.concat(
                         Stream.of(
                                 Code.INTERFACE_BROKEN.found(interfaceProblem),

@@ -43,6 +43,8 @@ public interface AgentNode {
 
     PlaneControl planes();
 
+    SettingsControl settings();
+
     RulesControl rules();
 
     /** Empty for an agent that cannot take part in the rendezvous. */
@@ -53,6 +55,11 @@ public interface AgentNode {
     /** The domains that this machine's settings let the network answer for. */
     default DomainConsent consent() {
         return DomainConsent.NONE;
+    }
+
+    /** Why this machine's programs cannot be sent to the network's DNS servers; empty if they can. */
+    default String dnsObstacle() {
+        return "";
     }
 
     /** What guests and exits mean for the names on this machine. */

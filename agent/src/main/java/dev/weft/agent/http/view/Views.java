@@ -127,6 +127,8 @@ public final class Views {
     /** The one diagnosis that status, doctor, the page and the metrics show. */
     public static List<FindingJson> findings(AgentNode agent, Snapshot snapshot, ControlPlaneStatus status) {
         return agent.health().report(snapshot, status).stream()
+                .map(finding -> finding.mendedBy(
+                        finding.remedy().selecting(agent.settings().selection())))
                 .map(FindingJson::of)
                 .toList();
     }

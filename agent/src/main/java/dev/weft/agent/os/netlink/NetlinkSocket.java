@@ -4,6 +4,7 @@ import com.sun.jna.Memory;
 import com.sun.jna.NativeLong;
 import dev.weft.agent.os.LibC;
 import dev.weft.agent.os.MachineException;
+import java.lang.ref.Cleaner;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
@@ -27,15 +28,20 @@ final class NetlinkSocket implements AutoCloseable {
     /** The kernel puts at most 32 KiB into one datagram. */
     private static final int MAX_DATAGRAM_BYTES = 1 << 16;
 
+    /** Those who ask the kernel keep their socket for as long as they exist, which ends when the agent starts again. */
+    private static final Cleaner ABANDONED = Cleaner.create();
+
     private final int descriptor;
     /** Off-heap, because JNA would copy a whole array in and out for every datagram. */
     private final Memory datagram = new Memory(MAX_DATAGRAM_BYTES);
 
     private final byte[] kernel = address(0);
+    private final Cleaner.Cleanable closing;
     private boolean closed;
 
     private NetlinkSocket(int descriptor) {
         this.descriptor = descriptor;
+        closing = ABANDONED.register(this, () -> LibC.close(descriptor));
     }
 
     /** The socket buffer overflowed and messages were lost. */
@@ -107,7 +113,7 @@ final class NetlinkSocket implements AutoCloseable {
         if (!closed) {
             closed = true;
             datagram.close();
-            LibC.close(descriptor);
+            closing.clean();
         }
     }
 

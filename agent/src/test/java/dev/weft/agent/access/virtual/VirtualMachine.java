@@ -2,6 +2,8 @@ package dev.weft.agent.access.virtual;
 
 import dev.weft.agent.access.Machines;
 import dev.weft.agent.config.AgentConfigReader;
+import dev.weft.agent.daemon.AgentPaths;
+import dev.weft.agent.daemon.RunningSettings;
 import dev.weft.agent.daemon.SteppedAgent;
 import dev.weft.agent.http.AgentServer;
 import dev.weft.agent.os.machine.Machine;
@@ -43,6 +45,7 @@ final class VirtualMachine {
     final FakeKernel kernel = new FakeKernel();
     private @Nullable SteppedAgent agent;
     private @Nullable AgentServer server;
+    private SteppedPlane.@Nullable Wires wires;
 
     VirtualMachine(String label, int number, Path folder) {
         this.label = label;
@@ -62,12 +65,22 @@ final class VirtualMachine {
     }
 
     void start(String name, SteppedPlane.Wires wires) {
-        Path state = folder.resolve("state");
+        AgentPaths paths = new AgentPaths(folder.resolve("state"), socket(), folder.resolve("weft.toml"));
+        this.wires = wires;
+        start(new RunningSettings(paths, AgentConfigReader.read(paths.configFile(), name), () -> name));
+    }
+
+    /** Does what the launcher does when a command has asked for it. */
+    void restartIfAsked() {
+        if (agent().isRestarting()) {
+            stop();
+            start(agent().settings());
+        }
+    }
+
+    private void start(RunningSettings settings) {
         agent = new SteppedAgent(
-                new SteppedPlane(state, wires),
-                withRouteLookups(),
-                AgentConfigReader.read(folder.resolve("weft.toml"), name),
-                state);
+                new SteppedPlane(folder.resolve("state"), Objects.requireNonNull(wires)), withRouteLookups(), settings);
         agent.start();
         server = AgentServer.start(agent, socket());
     }

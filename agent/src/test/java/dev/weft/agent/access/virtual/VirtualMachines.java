@@ -55,7 +55,10 @@ public final class VirtualMachines implements Machines {
         this.folder = folder;
         SeededEntropy.source = new SplittableRandom(seed);
         VirtualTime.millis = 0;
-        VirtualTime.passing = this::run;
+        VirtualTime.passing = millis -> {
+            running().forEach(VirtualMachine::restartIfAsked);
+            run(millis);
+        };
     }
 
     private VirtualMachine machine(String label) {

@@ -3,6 +3,7 @@ package dev.weft.agent.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weft.agent.finding.Remedies;
 import dev.weft.agent.hosts.HostsKeeper;
 import dev.weft.agent.http.AgentServer;
 import dev.weft.agent.instance.Service;
@@ -10,7 +11,9 @@ import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.FakeClock;
 import dev.weft.agent.testing.Samples;
+import dev.weft.controlplane.Snapshot;
 import dev.weft.program.command.CliException;
+import dev.weft.program.command.Remedy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,14 +57,14 @@ class StartupTest {
                 return true;
             }
         });
-        return new Startup(service, socket, hosts, clock, this::onProgress);
+        return new Startup(service, socket, hosts, clock, this::onProgress, line -> {});
     }
 
     @Test
     void progressIsReportedStepByStep() {
         try (AgentServer server = AgentServer.start(new FakeAgentNode(), socket)) {
             assertThat(server).isNotNull();
-            startup("ActiveState=active\nSubState=running\n", "").run();
+            startup("ActiveState=active\nSubState=running\n", "").run(Remedy.PERSON);
         }
 
         assertThat(progress).hasSize(3);
@@ -75,7 +78,7 @@ class StartupTest {
         namesCome = false;
         try (AgentServer server = AgentServer.start(new FakeAgentNode(), socket)) {
             assertThat(server).isNotNull();
-            startup("ActiveState=active\nSubState=running\n", "").run();
+            startup("ActiveState=active\nSubState=running\n", "").run(Remedy.PERSON);
         }
 
         assertThat(progress).hasSize(4);
@@ -88,7 +91,7 @@ class StartupTest {
         Files.createDirectory(hosts);
         try (AgentServer server = AgentServer.start(new FakeAgentNode(), socket)) {
             assertThat(server).isNotNull();
-            startup("ActiveState=active\nSubState=running\n", "").run();
+            startup("ActiveState=active\nSubState=running\n", "").run(Remedy.PERSON);
         }
 
         assertThat(progress).hasSize(4);
@@ -96,9 +99,26 @@ class StartupTest {
     }
 
     @Test
+    void aMachineThatWasRefusedHasNotArrived() {
+        FakeAgentNode agent = new FakeAgentNode();
+        Snapshot member = agent.controlPlane.snapshot;
+        agent.controlPlane.snapshot =
+                new Snapshot(member.version(), member.self(), Snapshot.Standing.REVOKED, member.view(), member.reach());
+        try (AgentServer server = AgentServer.start(agent, socket)) {
+            assertThat(server).isNotNull();
+            assertThatThrownBy(() -> startup("ActiveState=active\nSubState=running\n", "")
+                            .run(Remedy.PERSON))
+                    .isInstanceOfSatisfying(
+                            CliException.class, e -> assertThat(e.remedy()).isEqualTo(Remedies.JOIN_AGAIN));
+        }
+        assertThat(progress).noneMatch(line -> line.startsWith("members"));
+    }
+
+    @Test
     void aServiceThatDoesNotStartGivesItsReason() {
         assertThatThrownBy(
-                        startup("ActiveState=activating\nSubState=auto-restart\n", "weft: port 51820 is taken\n")::run)
+                        () -> startup("ActiveState=activating\nSubState=auto-restart\n", "weft: port 51820 is taken\n")
+                                .run(Remedy.PERSON))
                 .isInstanceOf(CliException.class)
                 .hasMessage("the service weft@office does not start: port 51820 is taken");
         assertThat(progress).isEmpty();

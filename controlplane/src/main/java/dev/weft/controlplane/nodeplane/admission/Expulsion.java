@@ -73,23 +73,22 @@ public final class Expulsion {
                     + ", whose feed has forked too often. If that is an owner, 'weft recover' with a --cut before its"
                     + " first fork brings the members back; otherwise join again with a new invite";
         }
-        return cause().map(entry -> (entry.kind() == EventCodec.FORGOTTEN
-                                ? "this node was absent for too long, or its invite was used up, and was removed by "
-                                : ledger.inviteesUpTo(entry).isEmpty()
-                                        ? "this node was revoked by "
-                                        : "this node is no longer a member: its invite, or that of whoever invited it, was used up by others"
-                                                + " who joined earlier, the last being ")
-                        + ledger.record(entry.author())
-                                .map(record ->
-                                        record.name() + " (" + entry.ref().shortText() + ")")
-                                .orElse(
-                                        entry.author()
-                                                        .equals(ledger.recoveryKeys()
-                                                                .signer())
-                                                ? "the recovery key"
-                                                : entry.ref().shortText())
-                        + ". To come back: 'weft down', move its state folder away, and join with a new invite: weft"
-                        + " join" + (ledger.recoveryKeys().exists() ? ". If a thief has done this: weft recover" : ""))
-                .orElse("");
+        return cause().map(this::describe).orElse("");
+    }
+
+    private String describe(Entry cause) {
+        String author = ledger.record(cause.author())
+                .map(record -> record.name())
+                .orElse(cause.author().equals(ledger.recoveryKeys().signer()) ? "the recovery key" : "another member");
+        if (cause.kind() == EventCodec.FORGOTTEN) {
+            return "this machine was absent for too long, or its invite was used up, and was removed by " + author
+                    + ". It can join again with a new token";
+        } else if (!ledger.inviteesUpTo(cause).isEmpty()) {
+            return "this machine is not a member: its token, or that of whoever invited it, was used up by machines that joined earlier. It needs a new token";
+        }
+        return "this machine was revoked by " + author + ". It can join again with a new token"
+                + (ledger.recoveryKeys().exists()
+                        ? ". If no owner meant to do that, 'weft recover' takes the network back"
+                        : "");
     }
 }

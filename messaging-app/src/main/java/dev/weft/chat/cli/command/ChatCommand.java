@@ -6,9 +6,13 @@ import dev.weft.chat.terminal.DaemonException;
 import dev.weft.program.command.CliException;
 import dev.weft.program.command.ExitCode;
 import dev.weft.program.command.HelpOption;
+import dev.weft.program.command.Remedy;
 import dev.weft.program.json.Json;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -43,8 +47,41 @@ public abstract class ChatCommand implements Callable<Integer> {
             throw new CliException(
                     "the weft-chat daemon of " + stateFolder() + " does not answer (" + e.getMessage()
                             + "): start it again with 'weft-chat run'",
-                    e);
+                    setup(stateFolder()));
         }
+    }
+
+    protected final Remedy setup(Path folder) {
+        return setup(parent(), folder, instance());
+    }
+
+    /** Names the folder unless the set-up would find it, since sudo drops the user's environment. */
+    public static Remedy setup(Invocation invocation, Path folder, String instance) {
+        List<String> words = new ArrayList<>(List.of("weft-chat", "setup"));
+        if (!instance.equals(ChatFolders.DEFAULT_INSTANCE)) {
+            words.addAll(List.of("--instance", instance));
+        }
+        Path home = Path.of(invocation.environment().getOrDefault("HOME", "/"));
+        if (!folder.equals(ChatFolders.find(ChatFolders.statesIn(home), instance))) {
+            words.addAll(List.of("--state", folder.toAbsolutePath().toString()));
+        }
+        return Remedy.here("To have it run now and at every boot", Remedy.quoted(words));
+    }
+
+    /** Tells a user who has two chats of the one that is not in use. */
+    protected final void mentionOther(Path folder) {
+        ChatFolders.other(folder).ifPresent(other -> {
+            err().println("Another chat of yours, with a history of its own, is in " + other + ".");
+            Remedy.here("To change to it", Remedy.quoted(List.of("weft-chat", "setup", "--state", other.toString())))
+                    .lines(Remedy.needsSudo(parent().environment()))
+                    .forEach(err()::println);
+        });
+    }
+
+    /** The folder that an option names. */
+    protected final Optional<Path> namedFolder() {
+        return Optional.ofNullable(place().state)
+                .or(() -> Optional.ofNullable(spec.root().findOption("--state").getValue()));
     }
 
     /** Checks {@code --limit} against the number of items that one response may have. */
@@ -78,7 +115,7 @@ public abstract class ChatCommand implements Callable<Integer> {
     }
 
     protected final DaemonClient daemon() {
-        return new DaemonClient(new DaemonFile(stateFolder()).read());
+        return new DaemonClient(new DaemonFile(stateFolder()).read(setup(stateFolder())));
     }
 
     protected final PrintWriter out() {

@@ -6,6 +6,7 @@ import dev.weft.controlplane.identity.Entropy;
 import dev.weft.controlplane.identity.KeyFileException;
 import dev.weft.controlplane.identity.SecretFiles;
 import dev.weft.program.command.CliException;
+import dev.weft.program.command.Remedy;
 import dev.weft.program.json.Json;
 import java.io.IOException;
 import java.net.URI;
@@ -13,10 +14,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.Optional;
 
 /** Stores the daemon's address and access token in its state folder, readable only by the owner. */
 public final class DaemonFile {
-    private static final String FILE = "daemon.json";
+    static final String FILE = "daemon.json";
     private static final String TOKEN_FILE = "token";
     private static final int MAX_BYTES = 4_096;
     private static final int TOKEN_BYTES = 24;
@@ -73,14 +75,32 @@ public final class DaemonFile {
         }
     }
 
+    /** The daemon's process, if it has left this file. */
+    public Optional<ProcessHandle> process() {
+        try {
+            return ProcessHandle.of(Json.tree(SecretFiles.read(folder.resolve(FILE), MAX_BYTES))
+                    .path("pid")
+                    .asLong());
+        } catch (IOException | KeyFileException e) {
+            return Optional.empty();
+        }
+    }
+
     public DaemonAddress read() {
+        return read(Remedy.PERSON);
+    }
+
+    /** @param start what starts a daemon on this folder */
+    public DaemonAddress read(Remedy start) {
         Path file = folder.resolve(FILE);
-        if (!Files.exists(file)) {
+        if (Files.exists(folder) && !Files.isReadable(folder)) {
             throw new CliException(
-                    Files.exists(folder) && !Files.isReadable(folder)
-                            ? "no permission to read " + folder + ": it is another user's chat; run this as that user"
-                            : "no weft-chat daemon runs on " + folder + ": start it with 'weft-chat run', or name its"
-                                    + " folder with --state");
+                    "no permission to read " + folder + ": it is another user's chat; run this as that user");
+        } else if (!Files.exists(file)) {
+            throw new CliException(
+                    "no weft-chat daemon runs on " + folder
+                            + ": start it with 'weft-chat run', or name its folder with --state",
+                    start);
         }
         try {
             JsonNode json = Json.tree(SecretFiles.read(file, MAX_BYTES));

@@ -22,7 +22,7 @@ async function read(path, parameters = {}) {
   return (await request('GET', text ? `${path}?${text}` : path)).json();
 }
 
-export const status = () => read('/v1/status');
+export const status = () => read('/v1/status?rules=true');
 export const members = () => read('/v1/members');
 export const conversation = (place) => read('/v1/conversation', place);
 export const search = (q, limit) => read('/v1/search', { q, limit });

@@ -11,14 +11,14 @@ const MAX_SHOWN = 3;
 /** The verdict above names these members, each with a button. */
 const IN_VERDICT = ['members-dead'];
 /** The clause at the end of a finding that names a command. */
-const COMMAND = /(;|:|\.) (an owner approves it with: |')(sudo )?weft .*$/;
+const COMMAND = /(;|:|\.) '(sudo )?weft .*$/;
 
 /** By code: the view on which it is mended, the link's label, and the remedy. */
 const ON_PAGE = {
   'route-unapproved': ['routes', 'Review the offer', 'An owner approves it under Routes.'],
   'rules-ineffective': ['rules', 'Open the rules', 'Correct and sign the rules under Rules, or upgrade the members that are named.'],
   'expectation-broken': ['rules', 'Open the rules', 'Under Rules, undo the change that broke it, or edit the rules or the expectation.'],
-  'name-reserved': ['routes', 'Open the names', "Change the setting 'name' on that member, or remove the name under Routes or the guest under Phones. If the member took the name on purpose, revoke it."],
+  'name-reserved': ['routes', 'Open the names', "Run 'weft config set name NAME' on that member, or remove the name under Routes or the guest under Phones. If the member took the name on purpose, revoke it."],
 };
 
 export const needsAction = ({ severity }) => severity === 'error' || severity === 'warning';
@@ -32,12 +32,16 @@ function entryOf({ code }) {
   return link;
 }
 
+const stepOf = ({ purpose, machine, command }) =>
+  el('p', '', `${purpose ? `${purpose}, run` : 'Run'} on ${machine || 'this machine'}: `, el('code', '', `sudo ${command}`));
+
 function notice(finding, open) {
   const [view, label, remedy = finding.remedy] = ON_PAGE[finding.code] ?? [];
   return el('li', `notice ${kindOf(finding)}`,
     el('details', '',
       el('summary', '', ...withCommands(view ? finding.evidence.replace(COMMAND, '') : finding.evidence), ' ', el('span', 'soft', `[${finding.code}]`)),
-      el('p', '', ...withCommands(`${finding.cause} ${remedy}`), ' ', entryOf(finding))),
+      el('p', '', ...withCommands(`${finding.cause} ${remedy}`), ' ', entryOf(finding)),
+      ...(view ? [] : (finding.commands ?? []).map(stepOf))),
     view && linkTo(view, label),
     finding.id && button('plain', () => open(finding.id), `Show ${finding.name}`));
 }

@@ -1,4 +1,4 @@
-package dev.weft.agent.cli;
+package dev.weft.agent.cli.machine;
 
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.config.AgentConfig;
@@ -52,7 +52,7 @@ final class ConfigCheckCommand extends WeftCommand {
                     : AgentConfigReader.check(checked, HostName.read());
         } catch (ConfigException e) {
             if (!json) {
-                throw e;
+                throw file == null ? e : e.ofOtherFile();
             }
             printJson(new Page(checked.toString(), Files.exists(checked), false, e.faults()));
             endWith(ExitCode.WRONG_USAGE);

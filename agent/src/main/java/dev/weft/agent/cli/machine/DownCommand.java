@@ -1,4 +1,4 @@
-package dev.weft.agent.cli;
+package dev.weft.agent.cli.machine;
 
 import dev.weft.agent.cli.command.NextStep;
 import dev.weft.agent.cli.command.WeftCommand;
@@ -22,7 +22,7 @@ import picocli.CommandLine.Command;
             "Example:",
             "  weft down",
         })
-final class DownCommand extends WeftCommand {
+public final class DownCommand extends WeftCommand {
     @Override
     protected void run() {
         String name;
@@ -38,9 +38,11 @@ final class DownCommand extends WeftCommand {
             name = config.interfaceName();
             wasThere = AgentLauncher.takeDown(paths(), config);
         }
-        out().println(
-                        wasThere
-                                ? "Took " + name + " away. This brings it back: " + NextStep.start(paths(), command())
-                                : "There is no " + name + ": nothing is left to take away.");
+        if (wasThere) {
+            out().println("Took " + name + " away.");
+            lines(NextStep.start(paths())).forEach(out()::println);
+        } else {
+            out().println("There is no " + name + ": nothing is left to take away.");
+        }
     }
 }

@@ -1,0 +1,162 @@
+package dev.weft.agent.cli.command;
+
+import dev.weft.agent.cli.text.ErrorText;
+import dev.weft.agent.config.AgentConfigReader;
+import dev.weft.agent.config.ConfigException;
+import dev.weft.agent.config.ConfigKey;
+import dev.weft.agent.config.SettingValues;
+import dev.weft.agent.config.SettingsFault;
+import dev.weft.agent.config.SettingsFile;
+import dev.weft.agent.finding.Code;
+import dev.weft.agent.http.json.FindingJson;
+import dev.weft.agent.os.HostName;
+import dev.weft.program.command.CliException;
+import dev.weft.program.command.Remedy;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import picocli.CommandLine.ParameterException;
+
+/** Changes the settings file, and lets the agent take it. A change with which the agent cannot run is taken back. */
+public final class SettingsChange {
+    /** What a setting can bring about, while the agent runs all the same. */
+    private static final Set<Code> CONSEQUENCES = Set.of(
+            Code.TCP_NOT_ACCEPTING,
+            Code.RELAY_FAILED,
+            Code.ROUTING_FAILED,
+            Code.SSH_KEY_UNUSABLE,
+            Code.HOSTS_FILE_FAILED,
+            Code.DNS_SERVERS_UNUSED,
+            Code.NAME_SHARED,
+            Code.NAME_RESERVED);
+
+    private final WeftCommand command;
+    private final Path path;
+
+    public SettingsChange(WeftCommand command) {
+        this.command = command;
+        this.path = command.paths().configFile();
+    }
+
+    /**
+     * What was read back, and the output of {@code --json}.
+     *
+     * @param settings the values of the keys that the change was about
+     * @param running whether an agent runs with them
+     * @param findings what does not work with them
+     */
+    public record Outcome(String file, Map<String, Object> settings, boolean running, List<FindingJson> findings) {}
+
+    /**
+     * @param keys those that the edit is about
+     * @throws CliException if nothing was changed
+     */
+    public Outcome make(List<String> keys, UnaryOperator<SettingsFile> edit) {
+        command.requireRoot("change the settings");
+        try (FileChannel lock = SettingsFile.openLock(path)) {
+            command.waiting("for another command to finish with the settings", () -> acquire(lock));
+            SettingsFile before = SettingsFile.read(path);
+            if (before.belongsToAnsible()) {
+                throw new CliException(path + " is written by Ansible, whose next run would undo this. Put "
+                        + String.join(" and ", keys)
+                        + " into weft_settings or weft_host_settings, and run the playbook");
+            }
+            SettingsFile after = edit.apply(before);
+            requireNoWorse(before, after, keys);
+            return apply(before, after, keys);
+        } catch (IOException | UncheckedIOException e) {
+            throw new CliException(
+                    "cannot change " + path + " (" + e.getMessage()
+                            + "), so it is as it was. Is the disk full or read-only?",
+                    e);
+        }
+    }
+
+    private static Object acquire(FileChannel lock) {
+        try {
+            return lock.lock();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** A file with several faults is mended one at a time. */
+    private void requireNoWorse(SettingsFile before, SettingsFile after, List<String> keys) {
+        List<SettingsFault> former = before.faults();
+        List<SettingsFault> faults = after.faults();
+        Optional<SettingsFault> caused = faults.stream()
+                .filter(fault -> fault.key() != null && keys.contains(fault.key())
+                        || former.stream().noneMatch(old -> old.cause().equals(fault.cause()))
+                                && former.size() <= faults.size())
+                .findFirst();
+        if (caused.isPresent()) {
+            throw new ParameterException(command.commandLine(), caused.get().withoutPlace());
+        } else if (!faults.isEmpty() && faults.size() >= former.size()) {
+            throw new ConfigException(path, former);
+        } else if (faults.isEmpty() && keys.contains(ConfigKey.ON_EVENT.key())) {
+            AgentConfigReader.hookFault(after.config(HostName.read())).ifPresent(fault -> {
+                throw new ParameterException(command.commandLine(), "onEvent: " + fault);
+            });
+        }
+    }
+
+    private Outcome apply(SettingsFile before, SettingsFile after, List<String> keys) throws IOException {
+        Optional<Restart> agent = Restart.of(command);
+        after.save();
+        if (!after.faults().isEmpty()) {
+            command.err()
+                    .println("Changed " + String.join(" and ", keys) + " in " + path + ", but more is wrong there.");
+            throw new ConfigException(path, after.faults());
+        }
+        List<FindingJson> findings = List.of();
+        if (agent.isPresent() && !agent.get().pending().isEmpty()) {
+            restart(agent.get(), before);
+            findings = agent.get().status().findings().stream()
+                    .filter(finding -> CONSEQUENCES.stream().anyMatch(finding::has))
+                    .toList();
+        }
+        Map<String, Object> values = new LinkedHashMap<>(SettingsFile.read(path).values(HostName.read()));
+        values.keySet().retainAll(keys);
+        return new Outcome(path.toString(), values, agent.isPresent(), findings);
+    }
+
+    private void restart(Restart agent, SettingsFile before) throws IOException {
+        try {
+            agent.run();
+        } catch (RuntimeException e) {
+            before.save();
+            if (before.faults().isEmpty()
+                    && Restart.of(command)
+                            .filter(now -> !now.pending().isEmpty())
+                            .isPresent()) {
+                agent.run();
+            }
+            throw new CliException(ErrorText.of(e) + ". The change was taken back", e);
+        }
+    }
+
+    public void print(Outcome outcome, boolean isJson) {
+        if (isJson) {
+            command.printJson(outcome);
+            return;
+        }
+        outcome.settings().forEach((key, value) -> command.out().println(SettingValues.line(key, value)));
+        command.out()
+                .println("Saved in " + outcome.file() + ". "
+                        + (outcome.running() ? "The agent runs with it." : "No agent runs."));
+        if (!outcome.running() && Setup.exists(command.paths().stateFolder())) {
+            command.lines(NextStep.start(command.paths())).forEach(command.out()::println);
+        }
+        for (FindingJson finding : outcome.findings()) {
+            command.out().println("But " + finding.evidence() + " [" + finding.code() + "]");
+            command.lines(new Remedy(finding.commands())).forEach(command.out()::println);
+        }
+    }
+}

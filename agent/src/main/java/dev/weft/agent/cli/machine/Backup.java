@@ -1,0 +1,165 @@
+package dev.weft.agent.cli.machine;
+
+import dev.weft.agent.cli.command.Setup;
+import dev.weft.agent.daemon.AgentPaths;
+import dev.weft.agent.os.CommandException;
+import dev.weft.agent.os.ProcessRunner;
+import dev.weft.controlplane.feed.SqliteFeedStore;
+import dev.weft.controlplane.feed.SqliteLibrary;
+import dev.weft.controlplane.feed.StoreFile;
+import dev.weft.program.command.CliException;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A machine's identity and settings, laid out in a private folder for tar. The archive has the state in the folder
+ * {@code weft}, and the settings beside it in {@code weft.toml}.
+ */
+final class Backup implements AutoCloseable {
+    private static final String STATE = "weft";
+    private static final String SETTINGS = "weft.toml";
+    private static final String LEDGER = "ledger.db";
+
+    /** What belongs to a running agent. A session of the console that was ended since must not come back. */
+    private static final List<String> LEFT_OUT = List.of("lock", "console-sessions");
+
+    private static final long TAR_WITHIN_MILLIS = 300_000;
+
+    private final Path folder;
+    private Path state;
+
+    /** The folder lies beside the state folder, so that a restore is one rename. */
+    Backup(AgentPaths paths) throws IOException {
+        Path base = Files.createDirectories(
+                paths.stateFolder().toAbsolutePath().normalize().resolveSibling(""));
+        folder = Files.createTempDirectory(base, ".backup");
+        state = folder.resolve(STATE);
+    }
+
+    /** Where its files are now. */
+    AgentPaths paths() {
+        return new AgentPaths(state, folder.resolve("socket"), folder.resolve(SETTINGS));
+    }
+
+    /** Copies a machine's files; its agent may run meanwhile. */
+    void take(AgentPaths from) throws IOException {
+        Path source = from.stateFolder().toRealPath();
+        try (Stream<Path> files = Files.walk(source)) {
+            for (Path file :
+                    files.filter(each -> isKept(source.relativize(each))).toList()) {
+                Path copy = state.resolve(source.relativize(file));
+                if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
+                    Files.createDirectory(copy);
+                } else if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+                    Files.copy(file, copy, LinkOption.NOFOLLOW_LINKS);
+                }
+            }
+        }
+        SqliteLibrary.unpackBelow(folder);
+        StoreFile.copy(source.resolve(LEDGER), state.resolve(LEDGER), SqliteFeedStore.MEMBERS_REMEDY);
+        if (Files.exists(from.configFile())) {
+            Files.copy(from.configFile(), paths().configFile());
+        }
+        makePrivate();
+    }
+
+    private static boolean isKept(Path relative) {
+        String first = relative.getName(0).toString();
+        return !LEFT_OUT.contains(first) && !first.startsWith(LEDGER) && !first.startsWith(".");
+    }
+
+    /** The file appears whole or not at all, and is at no time readable by others. */
+    void write(Path archive) throws IOException {
+        Path temporary = Files.createTempFile(archive.resolveSibling(""), ".weft", ".new");
+        try {
+            if (!PosixFilePermissions.toString(Files.getPosixFilePermissions(temporary))
+                    .endsWith("------")) {
+                throw new CliException(
+                        "the file system of " + archive
+                                + " lets everybody read its files, and the backup holds private keys: write it elsewhere, and encrypt it");
+            }
+            Stream<String> settings = Files.exists(paths().configFile()) ? Stream.of(SETTINGS) : Stream.empty();
+            tar(
+                    temporary,
+                    Stream.concat(
+                            Stream.of(
+                                    "--create",
+                                    "--gzip",
+                                    "--exclude=" + STATE + "/lock",
+                                    "--exclude=" + LEDGER + ".reserve",
+                                    STATE),
+                            settings));
+            try (FileChannel written = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
+                written.force(true);
+            }
+            Files.move(temporary, archive, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(temporary);
+        }
+    }
+
+    /** Also takes an archive of the state folder alone, under any name. */
+    void read(Path archive) throws IOException {
+        try {
+            tar(archive, Stream.of("--extract", "--no-same-owner"));
+        } catch (CommandException e) {
+            throw new CliException(
+                    archive + " is not a backup, or is damaged, so nothing was changed: " + e.getMessage());
+        }
+        makePrivate();
+        try (Stream<Path> files = Files.walk(folder)) {
+            List<Path> states = files.filter(each -> !each.equals(folder) && Setup.exists(each))
+                    .toList();
+            if (states.size() != 1) {
+                throw new CliException(archive + " holds the state of " + states.size()
+                        + " networks, and a backup has one, so nothing was changed");
+            }
+            state = states.get(0);
+        }
+        for (String name : LEFT_OUT) {
+            Files.deleteIfExists(state.resolve(name));
+        }
+    }
+
+    private void makePrivate() throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.toList()) {
+                boolean isFolder = Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS);
+                if (!isFolder && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+                    throw new CliException(
+                            "the archive holds a link or a device, which no backup does: " + folder.relativize(file));
+                }
+                Files.setPosixFilePermissions(
+                        file, PosixFilePermissions.fromString(isFolder ? "rwx------" : "rw-------"));
+            }
+        }
+    }
+
+    /** @param archive an absolute path, since tar takes "host:file" for another machine's */
+    private void tar(Path archive, Stream<String> arguments) {
+        ProcessRunner.local()
+                .withTimeLimit(TAR_WITHIN_MILLIS)
+                .run(Stream.concat(
+                                Stream.of("tar", "--file", archive.toString(), "--directory", folder.toString()),
+                                arguments)
+                        .toList());
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+}

@@ -1,0 +1,162 @@
+package dev.weft.agent.config;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** One version of a settings file, from which others are made. They keep its comments, line ends and permissions. */
+public final class SettingsFile {
+    /** The role's template has this line. */
+    private static final String ANSIBLE = "# Written by Ansible";
+
+    private static final String BYTE_ORDER_MARK = "\ufeff";
+
+    private final Path path;
+
+    /** Null for a file that does not exist. */
+    private final byte @Nullable [] bytes;
+
+    private final String text;
+
+    private SettingsFile(Path path, byte @Nullable [] bytes) {
+        this.path = path;
+        this.bytes = bytes;
+        this.text = bytes == null ? "" : AgentConfigReader.text(path, bytes);
+    }
+
+    /** @throws ConfigException if it cannot be read as text; what the text says may be wrong */
+    public static SettingsFile read(Path path) {
+        if (Files.exists(path) && !Files.isRegularFile(path)) {
+            throw new ConfigException(path, List.of(SettingsFault.ofFile("it is not a regular file")));
+        }
+        return new SettingsFile(path, Files.notExists(path) ? null : AgentConfigReader.bytes(path));
+    }
+
+    public boolean belongsToAnsible() {
+        return text.lines().anyMatch(line -> line.startsWith(ANSIBLE));
+    }
+
+    /** The keys that it sets, as they are written. */
+    public Set<String> keys() {
+        return Statement.all(text).stream().map(Statement::key).collect(Collectors.toSet());
+    }
+
+    /** In file order; none if the agent would take it. */
+    public List<SettingsFault> faults() {
+        TomlTable toml = toml();
+        AgentConfigReader.map(toml, "");
+        return toml.faults();
+    }
+
+    /** @throws ConfigException if the agent would not take it */
+    public AgentConfig config(String hostName) {
+        TomlTable toml = toml();
+        return AgentConfigReader.valid(path, toml, AgentConfigReader.map(toml, hostName));
+    }
+
+    /** Like {@link SettingValues#of}, with half of a coordinator's address too, which the agent ignores. */
+    public Map<String, Object> values(String hostName) {
+        Map<String, Object> values = SettingValues.of(config(hostName));
+        for (ConfigKey half : List.of(ConfigKey.COORDINATOR, ConfigKey.COORDINATOR_KEY)) {
+            values.replace(half.key(), "", toml().text(half, ""));
+        }
+        return values;
+    }
+
+    private TomlTable toml() {
+        return new TomlTable(TomlText.parse(text, true), true);
+    }
+
+    /**
+     * The version in which the key has this value. Whether it is valid is for the caller to ask.
+     *
+     * @param value null for the default
+     * @throws ConfigException if another setting would change too, or the file would be too large
+     */
+    public SettingsFile with(String key, @Nullable Object value) {
+        String edited = SettingsEdit.with(text, key, value);
+        if (edited.equals(text)) {
+            return this;
+        }
+        TomlText before = TomlText.parse(text, false);
+        if (faults().isEmpty() && !without(key, before).equals(without(key, TomlText.parse(edited, false)))) {
+            throw new ConfigException(
+                    path, List.of(SettingsFault.ofFile("it is laid out so that only an editor can change " + key)));
+        }
+        String saved = bytes == null ? "" : new String(bytes, StandardCharsets.UTF_8);
+        String whole = (saved.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK : "")
+                + (saved.contains("\r\n") ? edited.replace("\n", "\r\n") : edited);
+        return new SettingsFile(path, whole.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static JsonNode without(String key, TomlText toml) {
+        return toml.root().<ObjectNode>deepCopy().without(key);
+    }
+
+    /** The same content for another place. */
+    public SettingsFile at(Path other) {
+        return new SettingsFile(other, bytes);
+    }
+
+    /** Makes this the file's content, at once or not at all. A new file is readable by the service's user. */
+    public void save() throws IOException {
+        boolean exists = Files.exists(path);
+        Path target = exists ? path.toRealPath() : path.toAbsolutePath();
+        if (bytes == null) {
+            Files.deleteIfExists(target);
+            return;
+        }
+        Path temporary = beside(target, "new");
+        try {
+            if (exists) {
+                Files.copy(target, temporary, StandardCopyOption.COPY_ATTRIBUTES, StandardCopyOption.REPLACE_EXISTING);
+            }
+            try (FileChannel channel = FileChannel.open(
+                    temporary,
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.WRITE,
+                    StandardOpenOption.TRUNCATE_EXISTING)) {
+                for (ByteBuffer rest = ByteBuffer.wrap(bytes); rest.hasRemaining(); ) {
+                    channel.write(rest);
+                }
+                channel.force(true);
+            }
+            if (!exists) {
+                Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rw-r--r--"));
+            }
+            Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(temporary);
+        }
+    }
+
+    /** Whoever reads a file to change it locks this one first. Only they can open it, so nobody else can hold it. */
+    public static FileChannel openLock(Path file) throws IOException {
+        return FileChannel.open(
+                beside(file.toAbsolutePath(), "lock"),
+                Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+    }
+
+    private static Path beside(Path file, String ending) throws IOException {
+        Path folder = file.resolveSibling("");
+        if (Files.notExists(folder)) {
+            Files.setPosixFilePermissions(
+                    Files.createDirectories(folder), PosixFilePermissions.fromString("rwxr-xr-x"));
+        }
+        return file.resolveSibling("." + file.getFileName() + "." + ending);
+    }
+}

@@ -1,0 +1,271 @@
+package dev.weft.agent.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.agent.access.Machines.Printed;
+import dev.weft.agent.finding.Code;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Provokes findings and errors, runs their remedies as they are printed, and sees them gone. The commands and the cores
+ * are real, and the kernel is a fake. {@code packaging/test/evening} does the same where it takes a real machine.
+ */
+@Tag("slow")
+class RemediesTest {
+    private static final Pattern STEP = Pattern.compile("(?m)(?:^ *Run|, run) (here|on [^:]+): (?:sudo )?(.*)$");
+
+    private static final Set<Code> HERE = EnumSet.of(
+            Code.SETTINGS_INVALID,
+            Code.SETTINGS_CHANGED,
+            Code.NOT_A_MEMBER,
+            Code.NAME_SHARED,
+            Code.NAME_RESERVED,
+            Code.ROUTE_UNAPPROVED,
+            Code.EXIT_IN_USE,
+            Code.EXIT_UNUSABLE,
+            Code.DOMAIN_NOT_ACCEPTED,
+            Code.PHRASE_ON_DISK,
+            Code.NO_OWNER);
+
+    private final Path folder;
+
+    @AutoClose
+    private final Network network;
+
+    RemediesTest(@TempDir Path folder) {
+        this.folder = folder;
+        network = new Network(OneProcess.machines(folder, 1));
+    }
+
+    private void begin(String... members) throws IOException {
+        name("anna");
+        network.found("anna");
+        for (String member : members) {
+            name(member);
+            network.add(member, "anna", "");
+        }
+    }
+
+    /** All machines have this one's host name. */
+    private void name(String machine) throws IOException {
+        Files.createDirectories(folder.resolve(machine));
+        append(machine, "name = \"" + machine + "\"");
+    }
+
+    private void append(String machine, String line) throws IOException {
+        Files.writeString(
+                folder.resolve(machine).resolve("weft.toml"),
+                line + "\n",
+                StandardOpenOption.CREATE,
+                StandardOpenOption.APPEND);
+    }
+
+    /** The steps that {@code weft status} prints below the finding. */
+    private List<MatchResult> steps(String machine, Code code) {
+        assertThat(HERE).contains(code);
+        String status = network.run(machine, "status").out();
+        assertThat(status).as(network::transcript).contains("[" + code.word() + "]\n");
+        String below = status.substring(status.indexOf("[" + code.word() + "]\n"));
+        return steps(
+                below.lines().skip(1).takeWhile(line -> line.startsWith(" ")).collect(Collectors.joining("\n")));
+    }
+
+    private List<MatchResult> steps(String printed) {
+        List<MatchResult> steps = STEP.matcher(printed).results().toList();
+        assertThat(steps).as(network::transcript).isNotEmpty();
+        return steps;
+    }
+
+    /** The labels of the machines that a step may name are in their settings' first lines. */
+    private Printed paste(String here, MatchResult step, String... others) {
+        String where = step.group(1);
+        String machine = where.equals("here")
+                ? here
+                : where.matches("on an (owner|admin)")
+                        ? "anna"
+                        : List.of(others).stream()
+                                .filter(other ->
+                                        where.contains(network.id(other).substring(0, 8)))
+                                .findFirst()
+                                .orElseThrow();
+        assertThat(step.group(2)).startsWith("weft ");
+        return network.run(machine, step.group(2).substring("weft ".length()));
+    }
+
+    private void mend(String machine, Code code, int step, String... others) {
+        paste(machine, steps(machine, code).get(step), others);
+        assertThat(network.findings(machine)).as(network::transcript).doesNotContain(code.word());
+    }
+
+    private String setting(String machine, String key) {
+        return network.get(machine, "/v1/settings").at("/values/" + key).toString();
+    }
+
+    @Test
+    void settings() throws IOException {
+        begin();
+        append("anna", "metered = true");
+        mend("anna", Code.SETTINGS_CHANGED, 0);
+        assertThat(setting("anna", "metered")).isEqualTo("true");
+
+        append("anna", "acceptDomains = [\".\"]\nacceptDomains = [\"home.example.org\"]");
+        assertThat(network.attempt("anna", "up").succeeded()).isFalse();
+        assertThat(network.attempt("anna", "restart").succeeded()).isFalse();
+        mend("anna", Code.SETTINGS_INVALID, 0);
+        assertThat(setting("anna", "acceptDomains")).isEqualTo("[\".\",\"home.example.org\"]");
+
+        for (String line : List.of(
+                "shortNames = true",
+                "shortNames = home, nas",
+                "log_level = debug",
+                "colour = \"red\"",
+                "mtu: 1300",
+                "listenPort = 0")) {
+            append("anna", line);
+            mend("anna", Code.SETTINGS_INVALID, 0);
+        }
+        assertThat(List.of(setting("anna", "shortNames"), setting("anna", "logLevel"), setting("anna", "mtu")))
+                .containsExactly("[\"home\",\"nas\"]", "\"debug\"", "1300");
+
+        append("anna", "strictDns = maybe\nrelay = perhaps");
+        network.machines().stop("anna");
+        Printed stopped = network.attempt("anna", "status");
+        assertThat(stopped.err()).contains("none can start with these settings", "strictDns");
+        List<MatchResult> steps = steps(stopped.err());
+        assertThat(steps).hasSize(3).last().extracting(step -> step.group(2)).isEqualTo("weft agent");
+        assertThat(network.attempt("anna", steps.get(0).group(2).substring("weft ".length()))
+                        .err())
+                .contains("more is wrong");
+        paste("anna", steps.get(1));
+        network.start("anna", "anna");
+        assertThat(network.findings("anna")).isEmpty();
+    }
+
+    @Test
+    void names() throws IOException {
+        begin("bob", "router");
+        assertThat(network.run("router", "config set name bob").out())
+                .contains("name = \"bob\"", "The agent runs with it", "[name-shared]");
+        mend("anna", Code.NAME_SHARED, 0, "bob", "router");
+
+        network.run("anna", "name add photos --to anna");
+        network.run("router", "config set name photos");
+        mend("anna", Code.NAME_RESERVED, 0, "router");
+
+        List<MatchResult> own = steps(network.run("anna", "dns add . bob").out());
+        network.run("anna", "domain set home.example.org");
+        assertThat(network.run("anna", "domain").out()).contains("Accepted by nobody.");
+        paste("anna", own.get(0));
+        mend("bob", Code.DOMAIN_NOT_ACCEPTED, 1);
+        mend("router", Code.DOMAIN_NOT_ACCEPTED, 0);
+        network.pass(Duration.ofSeconds(5));
+        assertThat(network.run("anna", "domain").out()).contains("photos-2.");
+        assertThat(network.run("bob", "dns").out()).contains("not accepted");
+        network.run("bob", "dns accept");
+        assertThat(setting("bob", "declineDomains")).isEqualTo("[]");
+        assertThat(network.get("bob", "/v1/dns").at("/domains/0/accepted").asBoolean())
+                .isTrue();
+    }
+
+    @Test
+    void routesAndExits() throws IOException {
+        begin(Machines.ROUTER);
+        assertThat(network.run(Machines.ROUTER, "route add 192.168.1.0 --dry-run")
+                        .err())
+                .contains("is one host", "192.168.1.0/24");
+        assertThat(network.run("anna", "dns add all router --dry-run").err()).contains("did you mean '.'");
+        network.run(Machines.ROUTER, "route add " + Machines.LAN);
+        mend(Machines.ROUTER, Code.ROUTE_UNAPPROVED, 0);
+        network.run(Machines.ROUTER, "exit offer");
+        mend("anna", Code.ROUTE_UNAPPROVED, 0);
+        network.run("anna", "exit use router");
+        mend("anna", Code.EXIT_IN_USE, 0);
+        network.run("anna", "exit use router");
+        network.run(Machines.ROUTER, "exit remove");
+        mend("anna", Code.EXIT_UNUSABLE, 0);
+    }
+
+    @Test
+    void aTokenThatAnotherMachineHasUsed() throws IOException {
+        begin();
+        String token = network.run("anna", "invite").out();
+        assertThat(network.join("bob", "bob", token)).isTrue();
+        assertThat(network.join("eve", "eve", token)).isTrue();
+        assertThat(network.run("eve", "status").out())
+                .contains("needs a new token")
+                .doesNotContain("thief", "state folder");
+
+        List<MatchResult> steps = steps("eve", Code.NOT_A_MEMBER);
+        network.machines().stop("eve");
+        assertThat(steps.get(1).group(2)).isEqualTo("weft join");
+        assertThat(network.join("eve", "eve", paste("eve", steps.get(0)).out()))
+                .as(network::transcript)
+                .isTrue();
+        assertThat(network.isAdmitted("eve", "anna")).isTrue();
+        assertThat(network.findings("eve")).doesNotContain(Code.NOT_A_MEMBER.word());
+    }
+
+    @Test
+    void ownersAndTheirPhrase() throws IOException, InterruptedException {
+        begin("bob");
+        Files.writeString(folder.resolve("anna/state/recovery-phrase"), "nine words");
+        for (MatchResult step : steps("anna", Code.PHRASE_ON_DISK)) {
+            assertThat(new ProcessBuilder("sh", "-c", step.group(2)).start().waitFor())
+                    .isZero();
+        }
+        assertThat(network.findings("anna")).isEmpty();
+
+        network.run("anna", "leave --yes");
+        List<String> words = new ArrayList<>(
+                List.of(steps("bob", Code.NO_OWNER).get(0).group(2).split(" ", -1)));
+        // At a terminal, a question takes the place of this option.
+        words.add("--yes");
+        network.run("bob", String.join(" ", words.subList(1, words.size())));
+        assertThat(network.findings("bob")).doesNotContain(Code.NO_OWNER.word());
+    }
+
+    /** A finding that gets a command has to be tried here or on real machines, or be named as untried. */
+    @Test
+    void everyCommandIsTriedSomewhere() throws IOException {
+        Set<Code> untried = EnumSet.of(
+                // They need another program to fail, another version, or the machine's clock.
+                Code.AGENT_OUTDATED,
+                Code.PLANE_STALE,
+                Code.RESOLVER_UNREGISTERED,
+                Code.KNOWN_HOSTS_FAILED,
+                Code.CLOCK_WRONG,
+                Code.CLOCK_UNSYNCHRONISED,
+                // The host matrix runs their command, but does not take it from the output.
+                Code.FORWARDING_BLOCKED,
+                Code.IPV6_NOT_FORWARDED,
+                Code.IPV4_ONLY,
+                Code.ADVERTISEMENTS_IGNORED,
+                // Their command sends to the DHT.
+                Code.NO_PUBLIC_MEMBER,
+                Code.ANCHORS_GONE);
+        String evening = Files.readString(Path.of("../packaging/test/evening"));
+
+        assertThat(Code.values())
+                .filteredOn(code -> !code.remedy().steps().isEmpty()
+                        && !HERE.contains(code)
+                        && !evening.matches("(?s).*\n *mend \\w+ " + code.word() + "\\s.*"))
+                .containsExactlyInAnyOrderElementsOf(untried);
+        assertThat(Code.values())
+                .allSatisfy(code -> assertThat(code.advice()).doesNotContain("@NAME", "systemctl restart"));
+    }
+}

@@ -1,0 +1,106 @@
+package dev.weft.agent.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.agent.os.ProcessRunner;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code weft backup} and {@code weft restore}. */
+class BackupCommandsTest {
+    private final Path original;
+    private final Path successor;
+    private final Path archive;
+
+    BackupCommandsTest(@TempDir Path folder) throws IOException {
+        original = Files.createDirectory(folder.resolve("original"));
+        successor = Files.createDirectory(folder.resolve("successor"));
+        archive = folder.resolve("a:b c.tar.gz");
+        CommandRun.print(original, "init", "--network", "home", "--no-start");
+    }
+
+    private static String identity(Path machine) throws IOException {
+        return Files.readString(machine.resolve("state/keys/identity.key"));
+    }
+
+    @Test
+    void theSuccessorHasTheIdentityAndTheSettingsButNoSession() throws IOException {
+        Files.writeString(original.resolve("weft.toml"), "# mine\nname = \"attic\"\n");
+        Files.writeString(original.resolve("state/console-sessions"), "ended since");
+
+        assertThat(CommandRun.print(original, "backup", archive.toString())).contains("attic", "recovery phrase");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(archive)))
+                .isEqualTo("rw-------");
+        assertThat(CommandRun.print(successor, "restore", archive.toString())).contains("attic of the network home");
+        assertThat(identity(successor)).isEqualTo(identity(original));
+        assertThat(successor.resolve("weft.toml")).hasSameBinaryContentAs(original.resolve("weft.toml"));
+        assertThat(successor.resolve("state/console-sessions")).doesNotExist();
+        assertThat(successor).isDirectoryNotContaining("glob:**/.backup*");
+    }
+
+    @Test
+    void nothingIsReplacedUnasked() throws IOException {
+        CommandRun.print(original, "backup", archive.toString());
+        assertThat(CommandRun.in(original, "backup", archive.toString()).err())
+                .contains("weft backup --force '" + archive + "'");
+        CommandRun.print(successor, "init", "--no-start");
+        String own = identity(successor);
+
+        assertThat(CommandRun.in(successor, "restore", archive.toString()).err())
+                .endsWith("' --yes\n");
+        assertThat(identity(successor)).isEqualTo(own);
+        CommandRun.print(successor, "restore", archive.toString(), "--yes");
+        assertThat(identity(successor)).isEqualTo(identity(original));
+        assertThat(successor.resolve(".state.old/keys/identity.key")).hasContent(own);
+    }
+
+    @Test
+    void anArchiveThatWasMadeWithTarIsRestoredToo() throws IOException {
+        tar();
+        CommandRun.print(successor, "restore", archive.toString());
+
+        assertThat(identity(successor)).isEqualTo(identity(original));
+    }
+
+    @Test
+    void aDamagedBackupChangesNothing() throws IOException {
+        CommandRun.print(successor, "init", "--no-start");
+        String own = identity(successor);
+        Files.writeString(original.resolve("state/ledger.db"), "x".repeat(8_192));
+        assertThat(CommandRun.in(original, "backup", archive.toString()).err()).contains("ledger.db");
+        assertThat(archive).doesNotExist();
+
+        tar();
+        assertRefused("damaged");
+        Files.createSymbolicLink(original.resolve("state/link"), Path.of("elsewhere"));
+        tar();
+        assertRefused("a link");
+        Files.writeString(archive, "a letter");
+        assertRefused("is not a backup");
+        assertThat(identity(successor)).isEqualTo(own);
+    }
+
+    private void assertRefused(String reason) {
+        CommandRun run = CommandRun.in(successor, "restore", archive.toString(), "--yes");
+        assertThat(run.exitCode()).isEqualTo(1);
+        assertThat(run.err()).contains(reason);
+    }
+
+    private void tar() {
+        ProcessRunner.local()
+                .run(List.of(
+                        "tar",
+                        "--create",
+                        "--gzip",
+                        "--file",
+                        archive.toString(),
+                        "--directory",
+                        original.toString(),
+                        "state"));
+    }
+}

@@ -1,0 +1,75 @@
+package dev.weft.agent.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.agent.finding.Code;
+import dev.weft.agent.http.AgentServer;
+import dev.weft.agent.http.client.AgentClient;
+import dev.weft.agent.http.json.MemberJson;
+import dev.weft.agent.http.json.NamedNodeJson;
+import dev.weft.agent.http.json.TunnelJson;
+import dev.weft.agent.testing.FakeAgentNode;
+import dev.weft.agent.testing.Samples;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What people type first: the status at a terminal, {@code weft ip} and {@code weft version}. */
+class FirstCommandsTest {
+    private final FakeAgentNode agent = new FakeAgentNode();
+    private final Path folder;
+    private final AgentClient client;
+
+    @AutoClose
+    private final AgentServer server;
+
+    FirstCommandsTest(@TempDir Path folder) {
+        this.folder = folder;
+        server = AgentServer.start(agent, folder.resolve("run/weft.sock"));
+        client = new AgentClient(folder.resolve("run/weft.sock"));
+    }
+
+    @Test
+    void aHealthyMachineSaysToWhomItIsConnectedAndNoMore() {
+        NamedNodeJson relay = new NamedNodeJson(Samples.node(3).toString(), "node3");
+        agent.tunnels = Map.of(Samples.key(2), new TunnelJson("relayed", relay, "2026-01-02T03:04:06Z", 3L, 10, 20));
+        agent.findings = List.of(Code.BEHIND_NAT.found("this machine is behind an easy NAT"));
+
+        assertThat(client.text("/v1/text/status?summary=true"))
+                .contains("machine    node1, ", "connected  node2 (through node3)\n", "to do      nothing\n")
+                .doesNotContain("standing", "digest", "gossip", "NAT");
+        assertThat(CommandRun.print(folder, "status"))
+                .contains("standing   member\n", "digest", "easy NAT [behind-nat]");
+    }
+
+    @Test
+    void aRemedyIsNeverWrappedAndAPersonIsToldWhatToDo() {
+        agent.findings = List.of(
+                Code.EXIT_UNUSABLE.found("nothing reaches the internet"), Code.DISK_FULL.found("5 KiB are left"));
+
+        assertThat(client.text("/v1/text/status?summary=true&sudo=true&width=50"))
+                .contains("run here: sudo weft exit off\n", "to do      Free some space")
+                .doesNotContain("to do      nothing");
+    }
+
+    @Test
+    void anAddressStandsAloneOnItsLine() {
+        MemberJson second = client.get("/v1/members/node2", MemberJson.class);
+
+        assertThat(CommandRun.print(folder, "ip"))
+                .isEqualTo(client.get("/v1/members/node1", MemberJson.class).meshIp4() + "\n");
+        assertThat(CommandRun.print(folder, "ip", "node2.weft")).isEqualTo(second.meshIp4() + "\n");
+        assertThat(CommandRun.print(folder, "ip", "-6", "node2")).isEqualTo(second.meshIp6() + "\n");
+        assertThat(CommandRun.in(folder, "ip", "nobody").exitCode()).isEqualTo(1);
+    }
+
+    @Test
+    void anAgentOfAnotherVersionIsMentioned() {
+        assertThat(CommandRun.print(folder, "version"))
+                .contains("still runs version " + agent.version())
+                .endsWith("weft restart\n");
+    }
+}
