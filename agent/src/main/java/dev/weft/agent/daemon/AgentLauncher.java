@@ -166,7 +166,8 @@ public final class AgentLauncher {
             if (running.isRestarting()) {
                 Runtime.getRuntime().removeShutdownHook(onSignal);
                 manager.alive();
-            } else {
+ if (running.givesUpPorts()) { daemon.releasePorts(); }
+ } else {
                 manager.stopping();
             }
             if (plane.snapshot().standing() == Snapshot.Standing.LEFT) {

@@ -83,7 +83,12 @@ public final class RunningSettings implements SettingsControl {
         return wanted != null;
     }
 
-    /** Moves on to the settings that {@link #prepareRestart} has read. */
+    /** Whether the next start no longer wants what the router has mapped for this one. */
+synchronized boolean givesUpPorts() {
+ return wanted != null && (!wanted.mapsPorts() || wanted.listenPort() != config.listenPort() || wanted.controlPort() != config.controlPort());
+}
+
+/** Moves on to the settings that {@link #prepareRestart} has read. */
     synchronized void beginAgain() {
         former = config;
         begin(Objects.requireNonNull(wanted), "");

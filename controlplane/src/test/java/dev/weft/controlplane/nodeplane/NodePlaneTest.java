@@ -135,12 +135,12 @@ class NodePlaneTest {
         }
         get(founder.revoke(second.snapshot().self(), OptionalLong.of(cut)));
         await(third, snapshot -> snapshot.standing() == Snapshot.Standing.REVOKED);
-        assertThat(third.status().note()).contains("this node was revoked by founder");
+        assertThat(third.status().note()).contains("this machine was revoked by founder");
 
         third.close();
         NodePlane again = start("third", freePort());
         assertThat(again.snapshot().standing()).isEqualTo(Snapshot.Standing.REVOKED);
-        assertThat(again.status().note()).contains("this node was revoked by founder");
+        assertThat(again.status().note()).contains("this machine was revoked by founder");
     }
 
     @Test
