@@ -5,6 +5,7 @@ import dev.weft.agent.config.AgentConfigReader;
 import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.os.HostName;
 import dev.weft.program.command.ExitCode;
+import dev.weft.program.command.Remedy;
 import java.io.PrintWriter;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +40,7 @@ final class PlainAgent {
             return ExitCode.DONE;
         } catch (RuntimeException e) {
             return Failure.report(
-                    e, Failure.remedyOf(e).selecting(locations.words()).lines(true), err);
+                    e, Failure.remedyOf(e).selecting(locations.words()).lines(Remedy.needsSudo(environment)), err);
         }
     }
 }

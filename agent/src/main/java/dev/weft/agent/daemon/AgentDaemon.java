@@ -469,13 +469,13 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     public void down() {
         parts.names().remove(controlPlane().snapshot());
         parts.reconciler().tearDown();
-releasePorts();
-}
+        releasePorts();
+    }
 
-/** Asks the router to close what it has mapped. */
-void releasePorts() {
-Optional.ofNullable(portMaps).ifPresent(PortMapKeeper::release);
-}
+    /** Asks the router to close what it has mapped. */
+    void releasePorts() {
+        Optional.ofNullable(portMaps).ifPresent(PortMapKeeper::release);
+    }
 
     @Override
     public void stop() {

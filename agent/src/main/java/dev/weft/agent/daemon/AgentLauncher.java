@@ -166,8 +166,10 @@ public final class AgentLauncher {
             if (running.isRestarting()) {
                 Runtime.getRuntime().removeShutdownHook(onSignal);
                 manager.alive();
- if (running.givesUpPorts()) { daemon.releasePorts(); }
- } else {
+                if (running.givesUpPorts()) {
+                    daemon.releasePorts();
+                }
+            } else {
                 manager.stopping();
             }
             if (plane.snapshot().standing() == Snapshot.Standing.LEFT) {

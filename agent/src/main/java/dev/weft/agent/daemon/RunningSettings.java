@@ -84,11 +84,14 @@ public final class RunningSettings implements SettingsControl {
     }
 
     /** Whether the next start no longer wants what the router has mapped for this one. */
-synchronized boolean givesUpPorts() {
- return wanted != null && (!wanted.mapsPorts() || wanted.listenPort() != config.listenPort() || wanted.controlPort() != config.controlPort());
-}
+    synchronized boolean givesUpPorts() {
+        return wanted != null
+                && (!wanted.mapsPorts()
+                        || wanted.listenPort() != config.listenPort()
+                        || wanted.controlPort() != config.controlPort());
+    }
 
-/** Moves on to the settings that {@link #prepareRestart} has read. */
+    /** Moves on to the settings that {@link #prepareRestart} has read. */
     synchronized void beginAgain() {
         former = config;
         begin(Objects.requireNonNull(wanted), "");

@@ -53,7 +53,7 @@ class DoctorCommandTest {
     void aNewMachineIsToldHowToBegin() throws IOException {
         JsonNode page = page();
 
-        assertThat(finding(page, "network").get("text").textValue()).contains("weft init", "weft join");
+        assertThat(finding(page, "network").findValuesAsText("command")).containsExactly("weft init", "weft join");
         assertThat(finding(page, "java").get("state").textValue()).isEqualTo("fine");
     }
 
@@ -76,8 +76,11 @@ class DoctorCommandTest {
             JsonNode ports = finding(page(), "ports");
 
             assertThat(ports.get("state").textValue()).isEqualTo("trouble");
-            assertThat(ports.get("text").textValue())
-                    .contains("UDP port " + other.getLocalPort(), "listenPort", "java (process ");
+            assertThat(ports.get("text").textValue()).contains("UDP port " + other.getLocalPort(), "java (process ");
+            assertThat(ports.findValuesAsText("command"))
+                    .singleElement()
+                    .asString()
+                    .startsWith("weft config set listenPort ");
         }
     }
 
@@ -89,7 +92,7 @@ class DoctorCommandTest {
         CommandRun run = CommandRun.in(folder, "doctor");
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(run.out()).contains("keys and ledger of office are intact", "trouble: not running; start it");
+        assertThat(run.out()).contains("keys and ledger of office are intact", "trouble: not running", "weft agent\n");
     }
 
     @Test

@@ -108,6 +108,6 @@ class JoinByTokenTest {
             assertThat(server).isNotNull();
             assertThat(CommandRun.in(founder, "status").exitCode()).isZero();
         }
-        assertThat(CommandRun.in(founder, "status").err()).contains("start it: ", "weft agent");
+        assertThat(CommandRun.in(founder, "status").err()).contains("To start the agent, run here: ", "weft agent");
     }
 }

@@ -114,7 +114,7 @@ class NamingCommandsTest {
     void whatAMembersOwnSurroundingsMayUseNeedsConsent() {
         assertThat(print("domain set home.internal")).contains("accepts it").doesNotContain("acceptDomains");
         assertThat(print("domain set home.example.org"))
-                .contains("does not accept it", "acceptDomains = [\"home.example.org\"]");
+                .contains("does not accept it", "weft dns accept home.example.org");
         for (String domain : List.of(
                 ".",
                 "org",
@@ -127,7 +127,7 @@ class NamingCommandsTest {
                 "home.arpa",
                 "corp.local",
                 "1.168.192.in-addr.arpa")) {
-            assertThat(print("dns add " + domain + " nas --dry-run")).contains("acceptDomains = [\"" + domain + "\"]");
+            assertThat(print("dns add " + domain + " nas --dry-run")).contains("'weft dns accept " + domain + "'");
         }
     }
 

@@ -61,7 +61,8 @@ class TunnelFindingsTest {
     void unresponsivePeerIsReportedWithEndpointsAndLikelyCauses() {
         assertThat(warnings(DOWN, Set.of(TWO))).singleElement().satisfies(warning -> {
             assertThat(warning.member()).isEqualTo(TWO);
-            assertThat(warning.evidence()).contains("node2", "198.18.0.2:51820", "firewall", "NAT", "relay = true");
+            assertThat(warning.evidence())
+                    .contains("node2", "198.18.0.2:51820", "firewall", "NAT", "weft config set relay true");
         });
     }
 

@@ -52,7 +52,7 @@ class MemberFindingsTest {
                 .startsWith("2 members are called 'web'")
                 .contains("web-" + Samples.node(2).shortText() + ".weft")
                 .contains("web-" + Samples.node(3).shortText() + ".weft")
-                .contains("setting 'name'");
+                .contains("rename all but one");
     }
 
     @Test

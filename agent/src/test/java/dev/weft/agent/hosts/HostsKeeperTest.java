@@ -196,7 +196,7 @@ class HostsKeeperTest {
         clock.nowMillis += HostsKeeper.HAND_OVER_TIMEOUT_MILLIS;
         keeper.update(snapshot);
         keeper.update(snapshot);
-        assertThat(logged()).containsOnlyOnce("names.missing").contains("weft-hosts@NAME.path");
+        assertThat(logged()).containsOnlyOnce("names.missing").contains("'weft restart'");
         assertThat(keeper.problem()).contains(forbidden.toString(), "nobody took the names", "weft hosts --apply");
 
         keeper.remove(snapshot);

@@ -12,6 +12,7 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.naming.Alias;
 import dev.weft.controlplane.naming.DnsServers;
 import dev.weft.controlplane.naming.OwnDomain;
+import dev.weft.program.command.Remedy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,13 +58,15 @@ class OwnDomainNamesTest {
     }
 
     @Test
-    void eitherLineOfTheNoteEndsIt() throws IOException {
+    void eitherAnswerEndsTheNote() throws IOException {
         Snapshot snapshot =
                 SampleFacts.with(WITH_DOMAIN, DnsServers.TOPIC, Samples.node(1), ".", Map.of("servers", "192.0.2.1"));
         String accept = "acceptDomains = [\".\", \"home.example.org\"]";
         String decline = "declineDomains = [\".\"]";
 
-        assertThat(start(ACCEPTED, snapshot).unaccepted().evidence()).contains(accept, decline);
+        assertThat(start(ACCEPTED, snapshot).unaccepted().remedy().steps())
+                .extracting(Remedy.Step::command)
+                .containsExactly("weft dns accept .", "weft dns decline .");
         assertThat(start(accept, snapshot).unaccepted().evidence()).isEmpty();
         assertThat(start(ACCEPTED + decline, snapshot).unaccepted().evidence()).isEmpty();
         assertThat(hosts).content().contains("node2.home.example.org");

@@ -108,7 +108,7 @@ class OfflineCommandsTest {
         assertThat(run.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(run.out()).isEmpty();
         assertThat(run.err())
-                .contains("not in a network yet", " init' creates one", " join' joins one")
+                .contains("not in a network yet", " init\n", " join\n")
                 .hasLineCount(1);
     }
 
@@ -120,7 +120,7 @@ class OfflineCommandsTest {
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(run.err())
-                .contains("no agent listens on", "start it: ", "weft agent")
+                .contains("no agent listens on", "To start the agent, run here: ", "weft agent")
                 .hasLineCount(1);
     }
 
@@ -166,7 +166,8 @@ class OfflineCommandsTest {
         assertThat(run.exitCode()).isEqualTo(ExitCode.WRONG_USAGE);
         assertThat(run.err())
                 .contains("weft.toml line 1: unknown key 'nmae'", "known keys are name")
-                .hasLineCount(1);
+                .endsWith("weft config unset nmae\n")
+                .hasLineCount(2);
     }
 
     @Test
