@@ -1,11 +1,13 @@
 package dev.weft.controlplane;
 
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.PublicKey32;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * The agent's source of membership information. The agent depends on no other part of a control plane.
@@ -50,6 +52,23 @@ public interface ControlPlane extends AutoCloseable {
      * @return empty if this control plane does not survey tunnels
      */
     default CompletableFuture<Map<NodeId, TunnelReport>> surveyTunnels() {
+        return CompletableFuture.completedFuture(Map.of());
+    }
+
+    /**
+     * Names the source from which this node answers the owners' questions about its guests. It has no effect before the
+     * start.
+     *
+     * @param contacts by the guest's key; it must not block
+     */
+    default void reportGuests(Supplier<Map<PublicKey32, GuestContact>> contacts) {}
+
+    /**
+     * Asks the other gateways about their guests, and waits up to a second for those that have not answered lately.
+     *
+     * @return by the guest's key; empty unless this node is an owner
+     */
+    default CompletableFuture<Map<PublicKey32, GuestContact>> surveyGuests() {
         return CompletableFuture.completedFuture(Map.of());
     }
 

@@ -38,6 +38,9 @@ public final class FeatureLevel {
     /** From this level on, an owner says so when it knowingly gives a removed person's tag or place again. */
     public static final int BANS = 9;
 
+    /** From this level on, a gateway tells an owner who asks which of its guests are connected. */
+    public static final int GUEST_CONTACTS = 9;
+
     /** The level of this version. */
     public static final int CURRENT = 9;
 

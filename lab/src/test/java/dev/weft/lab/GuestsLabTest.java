@@ -97,7 +97,7 @@ class GuestsLabTest {
             sites.awaitPage(1, "phone.weft", "node4 sees");
             sites.awaitPage(2, "phone.weft", "node4 sees");
             assertThat(page.run(2, "weft guest")).containsPattern("phone +valid +" + phone + " +node2 +20");
-            assertThat(network.weft(1, "members")).contains("phone", "ask the gateway");
+            assertThat(network.weft(1, "members")).containsPattern("phone .* yes\n");
             assertThat(sites.fetch(PHONE, "192.168.1.20"))
                     .as("the gateway's own network")
                     .isEmpty();

@@ -70,7 +70,7 @@ record DefaultRelay(AgentConfig config, BooleanSupplier forwards) {
     }
 
     /** A public IPv6 address does not count: most laptops have one, behind their router's firewall. */
-    private static boolean isPublic(List<InetAddress> addresses, Reach reach) {
+    static boolean isPublic(List<InetAddress> addresses, Reach reach) {
         return addresses.stream()
                         .anyMatch(address -> address instanceof Inet4Address
                                 && !Contact.isPrivate(new Endpoint(address, AgentConfig.DEFAULT_LISTEN_PORT)))

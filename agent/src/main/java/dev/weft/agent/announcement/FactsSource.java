@@ -4,6 +4,7 @@ import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.PublicEndpoint;
 import dev.weft.agent.diagnosis.CloneWatch;
 import dev.weft.agent.portmap.PortMapping;
+import dev.weft.agent.routing.Inbound;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.LocalFacts;
@@ -14,6 +15,7 @@ import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.invite.NamedEndpoint;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.routing.LostAddresses;
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,7 +39,8 @@ public final class FactsSource {
             CloneWatch.ATTRIBUTE,
             Service.MESH_APPLIED,
             LostAddresses.ATTRIBUTE,
-            Service.MESH_VERSION);
+            Service.MESH_VERSION,
+            Inbound.ATTRIBUTE);
 
     private final AgentConfig config;
     private volatile PublicKey32 wireguardKey;
@@ -134,7 +137,7 @@ public final class FactsSource {
 
     /** The maximum number of services besides those derived from the settings. */
     public int maxServices() {
-        return LocalFacts.MAX_SERVICES - ofSettings(0).size();
+        return LocalFacts.MAX_SERVICES - ofSettings(0, Inbound.UNKNOWN).size();
     }
 
     public int listenPort() {
@@ -142,7 +145,7 @@ public final class FactsSource {
     }
 
     /** @param optional how many of the {@link #OPTIONAL} attributes to announce */
-    private List<Service> ofSettings(int optional) {
+    private List<Service> ofSettings(int optional, Inbound inbound) {
         List<Service> services = new ArrayList<>();
         if (config.metricsPort() != 0) {
             services.add(new Service(OwnServices.METRICS, config.metricsPort(), Map.of()));
@@ -163,6 +166,10 @@ public final class FactsSource {
                     outer.host(), outer.wireguardPort(config.listenPort()), outer.controlPort(config.controlPort())));
         }
         Map<String, String> mesh = ofMesh();
+        // Without any other attribute, it would cost a service of its own.
+        if (!mesh.isEmpty() && inbound != Inbound.UNKNOWN) {
+            mesh.put(Inbound.ATTRIBUTE, inbound.word());
+        }
         OPTIONAL.subList(optional, OPTIONAL.size()).forEach(mesh::remove);
         for (int last = optional - 1; last >= 0 && mesh.size() > Service.MAX_ATTRIBUTES; last--) {
             mesh.remove(OPTIONAL.get(last));
@@ -198,9 +205,10 @@ public final class FactsSource {
      * @param reach where others see this machine; announced unless it is one of the machine's own addresses
      */
     LocalFacts facts(List<InetAddress> localAddresses, Reach reach, List<Service> services) {
+        Inbound inbound = inbound(localAddresses, reach);
         for (int optional = OPTIONAL.size(); ; optional--) {
             // A relay that nobody asked for takes no room from the user's services.
-            List<Service> all = Stream.concat(services.stream(), ofSettings(optional).stream())
+            List<Service> all = Stream.concat(services.stream(), ofSettings(optional, inbound).stream())
                     .filter(service -> services.size() <= maxServices()
                             || config.relay()
                             || !service.name().equals(Service.RELAY))
@@ -210,6 +218,18 @@ public final class FactsSource {
                 return facts;
             }
         }
+    }
+
+    private Inbound inbound(List<InetAddress> localAddresses, Reach reach) {
+        if (config.publicEndpoint() != null || !config.endpoints().isEmpty()) {
+            return Inbound.CONFIGURED;
+        } else if (DefaultRelay.isPublic(localAddresses, reach)) {
+            return Inbound.PUBLIC;
+        } else if (mapping.wireguard().isPresent()) {
+            return Inbound.MAPPED;
+        }
+        // Whether a router admits IPv6 is not known.
+        return localAddresses.stream().anyMatch(Inet4Address.class::isInstance) ? Inbound.CLOSED : Inbound.UNKNOWN;
     }
 
     private LocalFacts factsWith(List<InetAddress> localAddresses, Reach reach, List<Service> services) {

@@ -58,7 +58,7 @@ final class NamedThing {
             fields.print(
                     "handshake",
                     Style.PLAIN,
-                    TimeText.local(Objects.requireNonNullElse(guest.latestHandshake(), "only its gateway knows")));
+                    TimeText.local(Objects.requireNonNullElse(guest.latestHandshake(), "its gateway has not said")));
         }
         // Addresses that are reached in the same way share their lines.
         found.paths().stream()

@@ -178,6 +178,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         parts.reconciler().start();
         parts.planes().onChange(announcement::announcePlane);
         parts.starter().accept(announcement.currentFacts());
+        controlPlane().reportGuests(routing()::guestContacts);
         parts.reconciler().onUnderlayChange(() -> {
             checkAddressesSoon();
             parts.hints().networkChanged();

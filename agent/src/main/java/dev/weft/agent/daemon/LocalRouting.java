@@ -13,6 +13,7 @@ import dev.weft.agent.routing.RouteChoices;
 import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.ControlPlane;
+import dev.weft.controlplane.GuestContact;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.net.InetAddress;
@@ -46,9 +47,14 @@ record LocalRouting(
     }
 
     @Override
-    public Map<PublicKey32, Long> guestHandshakes() {
+    public Map<PublicKey32, GuestContact> guestContacts() {
+        long now = epochSeconds();
         return reconciler.guestPeers().values().stream()
-                .collect(Collectors.toMap(PeerState::key, PeerState::latestHandshakeSeconds));
+                .collect(Collectors.toMap(
+                        PeerState::key,
+                        peer -> new GuestContact(
+                                peer.latestHandshakeSeconds(),
+                                now - peer.latestHandshakeSeconds() < PeerState.SESSION_SECONDS)));
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.weft.agent.hosts.NameDuties;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.routing.Ranges;
 import java.net.Inet4Address;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -18,6 +19,7 @@ final class Directory {
     private final List<IpPrefix> containers;
     private final OtherDomains others;
     private @Nullable Zone zone;
+    private @Nullable Zone guestsZone;
 
     /** Deals with the names outside {@code .weft}. */
     interface OtherDomains {
@@ -66,11 +68,26 @@ final class Directory {
         return others;
     }
 
-    synchronized Zone zone() {
+    synchronized Zone zoneFor(InetAddress source) {
+        if (!duties.closedToGuests().isEmpty()
+                && Ranges.guests(snapshot.view()).stream().anyMatch(range -> range.contains(source))) {
+            if (guestsZone == null) {
+                guestsZone = new Zone(snapshot, duties, this::isOpenToGuests);
+            }
+            return guestsZone;
+        }
         if (zone == null) {
             zone = new Zone(snapshot, duties);
         }
         return zone;
+    }
+
+    private boolean isOpenToGuests(InetAddress address) {
+        return duties.closedToGuests().stream().noneMatch(range -> range.contains(address))
+                || snapshot.view()
+                        .member(snapshot.self())
+                        .filter(self -> self.meshIp6().equals(address))
+                        .isPresent();
     }
 
     static boolean isInMesh(View view, InetAddress address) {

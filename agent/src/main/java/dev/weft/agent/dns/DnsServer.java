@@ -219,7 +219,8 @@ final class DnsServer implements AutoCloseable {
         Directory now = directory;
         return now == null || !now.answers(client)
                 ? Optional.empty()
-                : Responder.reply(query, now.zone(), name -> now.others().handling(client, name), isTcp);
+                : Responder.reply(
+                        query, now.zoneFor(client), name -> now.others().handling(client, name), isTcp);
     }
 
     private byte[] forward(byte[] query, Responder.Reply failure, boolean isTcp) {

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** What the names in {@code .weft} stand for at one moment. */
 final class Zone {
@@ -35,9 +36,14 @@ final class Zone {
     private final Map<String, List<Target>> byService = new HashMap<>();
 
     Zone(Snapshot snapshot, NameDuties duties) {
+        this(snapshot, duties, address -> true);
+    }
+
+    /** @param works whether an address is of use to those who get their answers from this zone */
+    Zone(Snapshot snapshot, NameDuties duties, Predicate<InetAddress> works) {
         view = snapshot.view();
         domain = OwnDomain.in(view);
-        HostNames names = HostNames.of(snapshot, duties);
+        HostNames names = HostNames.of(snapshot, duties).keeping(works);
         for (Member member : view.members()) {
             NamedHost host = names.members().get(member.id());
             if (host == null) {

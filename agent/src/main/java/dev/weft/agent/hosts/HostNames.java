@@ -26,6 +26,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -62,6 +63,15 @@ public record HostNames(
             }
         }
         return new HostNames(network, members, added, ambiguous);
+    }
+
+    /** The same names, each with only those of its addresses that pass the test. */
+    public HostNames keeping(Predicate<InetAddress> test) {
+        UnaryOperator<NamedHost> narrow = host -> new NamedHost(
+                host.name(), host.addresses().stream().filter(test).toList());
+        Map<NodeId, NamedHost> narrowed = new LinkedHashMap<>(members);
+        narrowed.replaceAll((id, host) -> narrow.apply(host));
+        return new HostNames(network, narrowed, others.stream().map(narrow).toList(), ambiguous);
     }
 
     /** The labels that are not free. */
@@ -116,17 +126,22 @@ public record HostNames(
      */
     public static HostNames of(Snapshot snapshot) {
         View view = snapshot.view();
-        boolean hasIpv6 = view.member(snapshot.self())
-                .map(self -> Service.carriesIpv6(self.services()))
-                .orElse(true);
+
         return of(
                 view,
                 member -> LostAddresses.reaching(member, snapshot.self(), view) instanceof Inet4Address,
-                member -> member.meshIp4() == null
-                        || (hasIpv6
-                                && Service.carriesIpv6(member.services())
-                                && !snapshot.reach().ipv4Only().contains(member.id())
-                                && !isRelayedForIpv4Only(member.id(), snapshot)));
+                member -> member.meshIp4() == null || reachesByIpv6(member, snapshot));
+    }
+
+    /** Whether IPv6 gets from this node's machine to the member. */
+    public static boolean reachesByIpv6(Member member, Snapshot snapshot) {
+        return snapshot.view()
+                        .member(snapshot.self())
+                        .map(self -> Service.carriesIpv6(self.services()))
+                        .orElse(true)
+                && Service.carriesIpv6(member.services())
+                && !snapshot.reach().ipv4Only().contains(member.id())
+                && !isRelayedForIpv4Only(member.id(), snapshot);
     }
 
     /** Whether the member's relay drops IPv6. A nested tunnel carries both families through any relay. */

@@ -12,11 +12,13 @@ import org.jspecify.annotations.Nullable;
  * @param guests all guests of the network
  * @param forwardsFor the sources whose questions about other domains are passed on to this machine's own resolvers
  * @param exit the mesh address of the exit that this machine uses, which then answers all of its questions
+ * @param closedToGuests the ranges to which this machine forwards nothing from its guests
  */
 public record NameDuties(
         List<NamedHost> guests,
         List<IpPrefix> forwardsFor,
-        @Nullable InetAddress exit) {
+        @Nullable InetAddress exit,
+        List<IpPrefix> closedToGuests) {
     /**
      * The resolver's port on every member's mesh addresses. It needs no privilege, and lies above the range from which
      * Linux picks ports for clients.
@@ -31,5 +33,11 @@ public record NameDuties(
     public NameDuties {
         guests = List.copyOf(guests);
         forwardsFor = List.copyOf(forwardsFor);
+        closedToGuests = List.copyOf(closedToGuests);
+    }
+
+    /** For a machine that forwards whatever its guests send. */
+    public NameDuties(List<NamedHost> guests, List<IpPrefix> forwardsFor, @Nullable InetAddress exit) {
+        this(guests, forwardsFor, exit, List.of());
     }
 }

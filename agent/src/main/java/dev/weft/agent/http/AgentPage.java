@@ -17,6 +17,7 @@ public final class AgentPage {
             "fields.js",
             "findings.js",
             "guest-configuration.js",
+            "guest-connection.js",
             "guests.js",
             "icon.svg",
             "invites.js",

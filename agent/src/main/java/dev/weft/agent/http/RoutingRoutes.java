@@ -49,6 +49,7 @@ final class RoutingRoutes {
                 RoutesJson.Choice.class,
                 (context, request) -> routes().reset(request.range()));
         post(routes, "/v1/exit", RoutesJson.Request.class, (context, request) -> routes().useExit(request.node()));
+        Answers.read(routes, "/v1/gateways", context -> Answers.json(context, guests().gateways()));
         Answers.read(routes, "/v1/guests", context -> Answers.json(context, guests().list()));
         post(
                 routes,

@@ -97,6 +97,11 @@ public record ForwardingFaults(Map<String, String> causes) {
         return duty.name().toLowerCase(Locale.ROOT) + (ipv4 ? "4" : "6");
     }
 
+    /** Whether a gateway passes no IPv6 between its guests and other hosts. */
+    public boolean dropsIpv6OfGuests() {
+        return causes.containsKey(field(Flow.Duty.GUESTS, false));
+    }
+
     /** Why an offer is not carried. An exit that lacks only IPv6 still carries. */
     public Optional<String> reason(Offer offer) {
         return reason(offer.key())

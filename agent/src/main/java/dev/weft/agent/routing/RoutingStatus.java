@@ -1,10 +1,16 @@
 package dev.weft.agent.routing;
 
+import dev.weft.agent.hosts.HostNames;
 import dev.weft.agent.hosts.NameDuties;
 import dev.weft.agent.hosts.NamedHost;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.routing.Gateway;
+import dev.weft.controlplane.routing.Guest;
+import dev.weft.controlplane.routing.Offer;
+import dev.weft.controlplane.routing.OfferedRoute;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
@@ -40,13 +46,14 @@ public record RoutingStatus(
     }
 
     /** What this means for the machine's resolver. */
-    public NameDuties nameDuties() {
+    public NameDuties nameDuties(Snapshot snapshot) {
         return new NameDuties(
                 topology.guests().entrySet().stream()
                         .map(guest -> new NamedHost(
                                 guest.getKey().name(),
                                 guest.getValue().stream()
                                         .filter(address -> !essentials.contains(address))
+                                        .filter(address -> address.isIpv4() || reachesByIpv6(guest.getKey(), snapshot))
                                         .map(IpPrefix::address)
                                         .toList()))
                         .toList(),
@@ -54,6 +61,30 @@ public record RoutingStatus(
                                 topology.addresses(topology.ownGuests()).stream(),
                                 topology.isExit() ? topology.mesh().stream() : Stream.empty())
                         .toList(),
-                exit);
+                exit,
+                faults.dropsIpv6OfGuests() ? routedIpv6() : List.of());
+    }
+
+    /** Programs try IPv6 first, and many never fall back. A gateway reaches its own guests without forwarding. */
+    private static boolean reachesByIpv6(Guest guest, Snapshot snapshot) {
+        View view = snapshot.view();
+        return view.member(guest.gateway())
+                        .filter(gateway -> HostNames.reachesByIpv6(gateway, snapshot))
+                        .isPresent()
+                && (guest.gateway().equals(snapshot.self())
+                        || !ForwardingFaults.statedBy(guest.gateway(), view).dropsIpv6OfGuests());
+    }
+
+    private List<IpPrefix> routedIpv6() {
+        return Stream.of(
+                        topology.mesh().stream(),
+                        topology.guestRanges().stream(),
+                        topology.routes().stream()
+                                .map(OfferedRoute::offer)
+                                .filter(offer -> !offer.isExit())
+                                .map(Offer::range))
+                .flatMap(ranges -> ranges)
+                .filter(range -> !range.isIpv4())
+                .toList();
     }
 }

@@ -1,8 +1,10 @@
 package dev.weft.agent.rules;
 
+import dev.weft.agent.routing.GatewayChoice;
 import dev.weft.agent.routing.GuestConfiguration;
 import dev.weft.agent.routing.GuestEndpoint;
 import dev.weft.agent.routing.GuestMapping;
+import dev.weft.agent.routing.Inbound;
 import dev.weft.agent.routing.Statements;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;
@@ -37,7 +39,7 @@ public record GuestSetup(
     private static final long GATEWAY_WITHIN_SECONDS = 20;
 
     /** The configuration for the guest's device, and what its user should know. */
-    public record Result(String configuration, List<String> notes) {}
+    public record Result(String configuration, List<String> notes, List<String> warnings) {}
 
     /** What {@link #carryOut} signs. */
     public List<TrustChange> changes() {
@@ -73,7 +75,13 @@ public record GuestSetup(
         if (givenEndpoint == null) {
             endpoint = GuestMapping.of(gateway.id(), view).map(endpoint::behind).orElse(endpoint);
         }
-        List<String> notes = new ArrayList<>(endpoint.notes(gateway.name(), receiving.port()));
+        List<String> notes = new ArrayList<>();
+        Member announced = view.member(gateway.id()).orElse(gateway);
+        Inbound inbound = Inbound.of(announced, view);
+        if (givenEndpoint == null && inbound.isOpen()) {
+            notes.add("its gateway is " + gateway.name() + ", which " + inbound.evidence());
+        }
+        notes.addAll(endpoint.notes(gateway.name(), receiving.port()));
         GuestConfiguration configuration = new GuestConfiguration(guest, gateway, endpoint.host(), dns, view);
         notes.addAll(configuration.notes());
         if (!receiving.receives(guest)) {
@@ -83,7 +91,12 @@ public record GuestSetup(
         GuestPlan.idleTags(guest, view).ifPresent(notes::add);
         OldMembers.routingNote(view).ifPresent(notes::add);
         Disagreements.note(view, member -> true).ifPresent(notes::add);
-        return new Result(configuration.text(receiving, endpoint.text(receiving.port())), notes);
+        return new Result(
+                configuration.text(receiving, endpoint.text(receiving.port())),
+                notes,
+                new GatewayChoice(view, plan.self())
+                        .warning(guest, announced, receiving.port()).filter(warning -> givenEndpoint == null).stream()
+                                .toList());
     }
 
     /** A renewed guest keeps its number, so the gateway must also have confirmed the decision itself. */

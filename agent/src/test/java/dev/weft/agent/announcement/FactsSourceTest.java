@@ -3,6 +3,8 @@ package dev.weft.agent.announcement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.config.AgentConfigReader;
+import dev.weft.agent.portmap.PortMapping;
+import dev.weft.agent.routing.Inbound;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.FeatureLevel;
@@ -15,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
@@ -47,6 +50,34 @@ class FactsSourceTest {
                 .containsExactly(Endpoint.parse("198.18.0.1:7"), Endpoint.parse("[2001:db8::1]:7"));
         assertThat(facts.controlEndpoints())
                 .containsExactly(Endpoint.parse("198.18.0.1:8"), Endpoint.parse("[2001:db8::1]:8"));
+    }
+
+    @Test
+    void machineSaysWhetherAPhoneCanReachIt() throws IOException {
+        List<InetAddress> home = List.of(Endpoint.parseAddress("192.168.1.2"));
+        Endpoint outer = Endpoint.parse("203.0.113.7:51820");
+        Reach translated = new Reach(List.of(outer), List.of(), new TreeMap<>(), new TreeSet<>());
+        PortMapping mapped = new PortMapping(
+                PortMapping.State.MAPPED, Optional.of(outer), Optional.empty(), PortMapping.Guests.NOT_ASKED, "");
+
+        assertThat(inbound("", List.of(LOCAL.get(0), home.get(0)), Reach.NONE, PortMapping.NONE))
+                .contains("public");
+        assertThat(inbound("", home, translated, PortMapping.NONE)).contains("closed");
+        assertThat(inbound("", LOCAL, translated, PortMapping.NONE)).contains("closed");
+        assertThat(inbound("", home, translated, mapped)).contains("mapped");
+        assertThat(inbound("publicEndpoint = \"home.example.org\"", home, translated, PortMapping.NONE))
+                .contains("configured");
+        assertThat(inbound("", List.of(LOCAL.get(1)), Reach.NONE, PortMapping.NONE))
+                .isEmpty();
+    }
+
+    private Optional<String> inbound(String toml, List<InetAddress> local, Reach reach, PortMapping mapping)
+            throws IOException {
+        Files.writeString(file, toml);
+        FactsSource source = new FactsSource(AgentConfigReader.read(file, "node1"), Samples.key(1))
+                .with(() -> Map.of(FeatureLevel.ATTRIBUTE, "9"));
+        source.mapping(mapping);
+        return Service.meshAttribute(source.facts(local, reach, List.of()).services(), Inbound.ATTRIBUTE);
     }
 
     @Test

@@ -3,12 +3,18 @@ package dev.weft.agent.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.http.AgentServer;
+import dev.weft.agent.http.client.AgentClient;
+import dev.weft.agent.http.json.GatewaysJson;
+import dev.weft.agent.routing.Inbound;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.MadeUpMesh;
 import dev.weft.agent.testing.SampleLedger;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.FeatureLevel;
+import dev.weft.controlplane.GuestContact;
+import dev.weft.controlplane.Role;
+import dev.weft.controlplane.Service;
 import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.routing.Gateway;
@@ -20,6 +26,7 @@ import dev.weft.program.command.ExitCode;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -130,6 +137,73 @@ class GuestCommandsTest {
         assertThat(run("guest add nas").err()).contains("an owner has given the name 'nas' to a host");
         assertThat(run("name add phone 192.168.1.21").err()).contains("keeps that name");
         assertThat(guests()).containsExactly(phone);
+    }
+
+    private void announces(int node, Inbound inbound) {
+        Map<String, String> attributes =
+                Map.of(FeatureLevel.ATTRIBUTE, String.valueOf(FeatureLevel.CURRENT), Inbound.ATTRIBUTE, inbound.word());
+        mesh.announce(node, "node" + node, List.of(new Service(Service.MESH, 51820, attributes)));
+    }
+
+    private String bestGateway() {
+        agent.controlPlane.follow(mesh);
+        return new AgentClient(folder.resolve("run/weft.sock"))
+                .get("/v1/gateways", GatewaysJson.class)
+                .gateways()
+                .get(0)
+                .name();
+    }
+
+    @Test
+    void anotherGatewayIsOfferedOnlyOnEvidence() {
+        announces(second, Inbound.PUBLIC);
+        assertThat(bestGateway()).as("nothing is known against this machine").isEqualTo("node1");
+        announces(1, Inbound.CLOSED);
+        assertThat(bestGateway()).isEqualTo("node2");
+        announces(third, Inbound.MAPPED);
+        mesh.setRole(mesh.id(third), Role.OWNER);
+        assertThat(bestGateway()).as("an owner goes first").isEqualTo("node3");
+        mesh.kill(1, third);
+        mesh.kill(1, second);
+        assertThat(bestGateway()).isEqualTo("node1");
+    }
+
+    @Test
+    void scriptKeepsItsGatewayAndIsWarned() {
+        announces(1, Inbound.CLOSED);
+        assertThat(run("guest add one --output -").err())
+                .contains("Warning: node1 is behind a router", "no member is known to be reachable from outside");
+
+        announces(second, Inbound.PUBLIC);
+        CommandRun added = run("guest add two --output -");
+        assertThat(added.out()).contains("Endpoint = 198.18.0.2:");
+        assertThat(added.err()).contains("node2 has a public address", "'sudo weft guest move two --via node2'");
+
+        assertThat(run("guest move two --via node2 --output -").err())
+                .contains("its gateway is node2, which has a public address")
+                .doesNotContain("Warning");
+        assertThat(run("guest add three --endpoint home.example.org --output -").err())
+                .doesNotContain("Warning");
+    }
+
+    @Test
+    void guestThatMayReachNothingComesWithTheLineThatLetsItIn() {
+        mesh.applyRules("allow node1 to all");
+        assertThat(run("guest add tablet --output -").err())
+                .contains("Warning: the rules let tablet reach nothing", "allow tablet to node1");
+
+        mesh.applyRules("allow node1 to all\nallow tablet to node1");
+        assertThat(run("guest renew tablet --output -").err()).doesNotContain("reach nothing");
+    }
+
+    @Test
+    void scriptCanWaitUntilTheDeviceIsConnected() {
+        agent.routing.guestContacts = Map.of(Samples.key(30), new GuestContact(1_800_000_000, true));
+
+        CommandRun added = run("guest add tablet --wait --public-key " + Samples.key(30));
+
+        assertThat(added.err()).contains("tablet is connected.");
+        assertThat(print("guest")).containsPattern("phone .* unknown\n").containsPattern("tablet .* yes\n");
     }
 
     @Test

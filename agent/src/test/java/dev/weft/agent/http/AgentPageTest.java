@@ -8,6 +8,7 @@ import dev.weft.agent.testing.MadeUpMesh;
 import dev.weft.agent.testing.SampleFacts;
 import dev.weft.agent.testing.Samples;
 import dev.weft.chat.browser.Browser;
+import dev.weft.controlplane.GuestContact;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
@@ -69,7 +70,8 @@ class AgentPageTest extends PageInBrowser {
         browser.awaitText("#guests", "There are no guests");
 
         agent.controlPlane.snapshot = SampleFacts.withExitAndGuest(agent.controlPlane.snapshot, "wiki");
-        agent.routing.guestHandshakes = Map.of(Samples.key(9), Instant.now().getEpochSecond());
+        agent.routing.guestContacts =
+                Map.of(Samples.key(9), new GuestContact(Instant.now().getEpochSecond(), true));
         open("?view=phones");
         browser.awaitText("#guests", "phone");
         assertThat(browser.text("#guests tbody")).contains("Valid", "10.254.").containsPattern("\\d:\\d\\d");

@@ -299,6 +299,7 @@ class OpenApiTest {
                         "POST|/v1/routes/decline|/v1/routes/decline|{\"range\":\"10.86.0.53\"}",
                         "POST|/v1/routes/prefer|/v1/routes/prefer|{\"range\":\"192.168.1.20\"}",
                         "POST|/v1/routes/reset|/v1/routes/reset|{}",
+                        "GET|/v1/gateways|/v1/gateways|",
                         "GET|/v1/guests|/v1/guests|",
                         "POST|/v1/guests|/v1/guests|{}",
                         "DELETE|/v1/guests/{name}|/v1/guests/phone|",

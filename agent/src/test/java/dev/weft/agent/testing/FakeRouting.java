@@ -4,6 +4,7 @@ import dev.weft.agent.finding.Finding;
 import dev.weft.agent.http.routing.RoutingMachine;
 import dev.weft.agent.routing.RouteChoices;
 import dev.weft.agent.routing.RoutingStatus;
+import dev.weft.controlplane.GuestContact;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.net.InetAddress;
@@ -18,7 +19,7 @@ public final class FakeRouting implements RoutingMachine {
     /** The peer for every address. */
     public volatile @Nullable PublicKey32 peer;
 
-    public volatile Map<PublicKey32, Long> guestHandshakes = Map.of();
+    public volatile Map<PublicKey32, GuestContact> guestContacts = Map.of();
     private volatile @Nullable NodeId exit;
     private RouteChoices choices = RouteChoices.NONE;
 
@@ -33,8 +34,8 @@ public final class FakeRouting implements RoutingMachine {
     }
 
     @Override
-    public Map<PublicKey32, Long> guestHandshakes() {
-        return guestHandshakes;
+    public Map<PublicKey32, GuestContact> guestContacts() {
+        return guestContacts;
     }
 
     @Override

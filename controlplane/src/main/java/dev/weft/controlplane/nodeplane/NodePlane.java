@@ -6,6 +6,7 @@ import dev.weft.controlplane.ControlPlaneStatus;
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Governance;
+import dev.weft.controlplane.GuestContact;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.LocalFacts;
@@ -43,8 +44,10 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +56,8 @@ import org.jspecify.annotations.Nullable;
 public final class NodePlane implements ControlPlane {
     /** Maximum number of external entries checked in one batch. */
     private static final int MAX_TAKEN_AT_ONCE = 64;
+
+    private static final int GUESTS_POLL_MILLIS = 25;
 
     private final StateFolder folder;
     private final FeedStore store;
@@ -381,6 +386,28 @@ public final class NodePlane implements ControlPlane {
     @Override
     public CompletableFuture<Map<NodeId, TunnelReport>> surveyTunnels() {
         return submit(now -> core.reachability().survey(core.self(), now));
+    }
+
+    @Override
+    public void reportGuests(Supplier<Map<PublicKey32, GuestContact>> contacts) {
+        submit(now -> {
+            core.reachability().guests().answerFrom(contacts);
+            return contacts;
+        });
+    }
+
+    @Override
+    public CompletableFuture<Map<PublicKey32, GuestContact>> surveyGuests() {
+        return surveyGuests(true);
+    }
+
+    private CompletableFuture<Map<PublicKey32, GuestContact>> surveyGuests(boolean mayAsk) {
+        return submit(now -> core.reachability().surveyGuests(mayAsk, now))
+                .thenCompose(known -> known.isAwaited()
+                        ? new CompletableFuture<Boolean>()
+                                .completeOnTimeout(false, GUESTS_POLL_MILLIS, TimeUnit.MILLISECONDS)
+                                .thenCompose(this::surveyGuests)
+                        : CompletableFuture.completedFuture(known.contacts()));
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneStatus;
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Governance;
+import dev.weft.controlplane.GuestContact;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.LocalFacts;
@@ -16,6 +17,7 @@ import dev.weft.controlplane.TunnelProbe;
 import dev.weft.controlplane.TunnelReport;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.ViewDiff;
 import java.util.ArrayList;
@@ -24,6 +26,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -170,6 +173,16 @@ abstract class LedPlane implements ControlPlane {
     @Override
     public final CompletableFuture<Map<NodeId, TunnelReport>> surveyTunnels() {
         return node.surveyTunnels();
+    }
+
+    @Override
+    public final void reportGuests(Supplier<Map<PublicKey32, GuestContact>> contacts) {
+        node.reportGuests(contacts);
+    }
+
+    @Override
+    public final CompletableFuture<Map<PublicKey32, GuestContact>> surveyGuests() {
+        return node.surveyGuests();
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.ControlPlaneStatus;
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Governance;
+import dev.weft.controlplane.GuestContact;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.LocalFacts;
@@ -14,6 +15,7 @@ import dev.weft.controlplane.TunnelProbe;
 import dev.weft.controlplane.TunnelReport;
 import dev.weft.controlplane.coordinator.CoordinatorAddress;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.underlay.Underlay;
 import java.nio.file.Path;
@@ -31,6 +33,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -276,6 +279,16 @@ public final class PlaneSwitch implements ControlPlane {
     @Override
     public CompletableFuture<Map<NodeId, TunnelReport>> surveyTunnels() {
         return node.surveyTunnels();
+    }
+
+    @Override
+    public void reportGuests(Supplier<Map<PublicKey32, GuestContact>> contacts) {
+        node.reportGuests(contacts);
+    }
+
+    @Override
+    public CompletableFuture<Map<PublicKey32, GuestContact>> surveyGuests() {
+        return node.surveyGuests();
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.weft.controlplane.nodeplane;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.GuestContact;
 import dev.weft.controlplane.TunnelReport;
 import dev.weft.controlplane.VectorFile;
 import dev.weft.controlplane.feed.Bucket;
@@ -12,6 +13,8 @@ import dev.weft.controlplane.nodeplane.wire.Message;
 import dev.weft.controlplane.nodeplane.wire.Message.Ack;
 import dev.weft.controlplane.nodeplane.wire.Message.Buckets;
 import dev.weft.controlplane.nodeplane.wire.Message.Gossip;
+import dev.weft.controlplane.nodeplane.wire.Message.Guests;
+import dev.weft.controlplane.nodeplane.wire.Message.GuestsRequest;
 import dev.weft.controlplane.nodeplane.wire.Message.Have;
 import dev.weft.controlplane.nodeplane.wire.Message.Head;
 import dev.weft.controlplane.nodeplane.wire.Message.Heads;
@@ -97,7 +100,11 @@ class PacketVectorsTest {
                     TunnelReport.State.UP,
                     List.of(
                             new Others(TunnelReport.State.DOWN, 0, List.of(Tunnels.prefix(ANNA), 7)),
-                            new Others(TunnelReport.State.RELAYED, Tunnels.prefix(BERT), List.of(-1)))));
+                            new Others(TunnelReport.State.RELAYED, Tunnels.prefix(BERT), List.of(-1)))),
+            new GuestsRequest(),
+            new Guests(List.of(
+                    new Guests.Seen(0xfedcba98L, new GuestContact(1_800_000_000, true)),
+                    new Guests.Seen(7, new GuestContact(0, false)))));
 
     private static final List<Introduction> INTRODUCTIONS =
             List.of(new Introduction(ENTRY, 1), new Introduction(ENTRY, 300, new byte[] {5, 6, 7}));

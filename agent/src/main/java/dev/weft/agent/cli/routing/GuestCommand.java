@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
         },
         footer = {
             "",
-            "Only a guest's gateway knows its last handshake.",
+            "A guest counts as connected for three minutes after a handshake. Its gateway tells only the owners.",
             "",
             "Examples:",
             "  weft guest",
@@ -75,8 +75,9 @@ public final class GuestCommand extends WeftCommand {
 
     /** Prints one line for each guest. */
     public static void print(List<GuestJson> guests, Screen screen) {
-        Table table = new Table("GUEST", "STATE", "ADDRESS", "GATEWAY", "LAST HANDSHAKE", "EXPIRES", "TAGS")
-                .leavingOut("TAGS", "EXPIRES");
+        Table table = new Table(
+                        "GUEST", "STATE", "ADDRESS", "GATEWAY", "LAST HANDSHAKE", "EXPIRES", "TAGS", "CONNECTED")
+                .leavingOut("TAGS", "EXPIRES", "ADDRESS");
         for (GuestJson guest : guests) {
             String handshake = guest.latestHandshake();
             String expires = guest.expires();
@@ -88,12 +89,21 @@ public final class GuestCommand extends WeftCommand {
                     Table.Cell.of(guest.gateway().name() + (guest.exit() ? " (exit)" : "")),
                     Table.Cell.of(
                             handshake == null
-                                    ? (isValid ? "ask the gateway" : "-")
+                                    ? (isValid ? "unknown" : "-")
                                     : handshake.equals("never") ? handshake : TimeText.local(handshake)),
                     Table.Cell.of(expires == null ? "never" : TimeText.local(expires)),
-                    Table.Cell.of(guest.tags().isEmpty() ? "-" : String.join(",", guest.tags())));
+                    Table.Cell.of(guest.tags().isEmpty() ? "-" : String.join(",", guest.tags())),
+                    connection(guest));
         }
         table.print(screen);
+    }
+
+    private static Table.Cell connection(GuestJson guest) {
+        Boolean isConnected = guest.connected();
+        if (isConnected == null) {
+            return Table.Cell.of(guest.state().equals("valid") ? "unknown" : "-");
+        }
+        return isConnected ? new Table.Cell("yes", Style.GREEN) : Table.Cell.of("no");
     }
 
     /** Makes a change, and says where it is in force. A gateway that has not confirmed treats its guest as before. */

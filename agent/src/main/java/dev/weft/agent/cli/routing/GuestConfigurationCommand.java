@@ -14,6 +14,7 @@ import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.Entropy;
 import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.program.command.CliException;
+import dev.weft.program.command.ExitCode;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -21,6 +22,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -83,6 +85,12 @@ abstract class GuestConfigurationCommand extends WeftCommand {
             description = "Let the device keep its own DNS, which needs no agent but knows no names in .weft.")
     private boolean noDns;
 
+    @Option(
+            names = "--wait",
+            negatable = true,
+            description = "Wait until the device has connected (default: only at a terminal).")
+    private @Nullable Boolean waits;
+
     @Option(names = "--json", description = "Print JSON, with the configuration in it.")
     private boolean json;
 
@@ -101,6 +109,12 @@ abstract class GuestConfigurationCommand extends WeftCommand {
     /** Such as "Added". */
     abstract String verb();
 
+    /** The gateway if the options do not decide it; null leaves it to the agent. */
+    @Nullable
+    String chooseGateway(String name) {
+        return null;
+    }
+
     /** What else to say at the end. */
     void conclude() {}
 
@@ -114,7 +128,7 @@ abstract class GuestConfigurationCommand extends WeftCommand {
                 publicKey != null
                         ? publicKey
                         : new BouncyCastleCrypto().agreementPublicKey(key).toString(),
-                gateway,
+                gateway == null && endpoint == null && !Boolean.TRUE.equals(exit) ? chooseGateway(name) : gateway,
                 expires == null ? null : expires.left().toSeconds(),
                 tags,
                 exit,
@@ -148,20 +162,32 @@ abstract class GuestConfigurationCommand extends WeftCommand {
         }
         if (json) {
             printJson(new GuestsJson.Added(
-                    added.guest(), target == null ? configuration : added.configuration(), added.notes()));
-            return;
+                    added.guest(),
+                    target == null ? configuration : added.configuration(),
+                    added.notes(),
+                    added.warnings()));
+        } else {
+            show(added, target == null ? configuration : "");
         }
+        if (Objects.requireNonNullElse(waits, !json && weft().isInteractive())
+                && !new FirstHandshake(this, added).await()
+                && waits != null) {
+            endWith(ExitCode.FAILED);
+        }
+    }
+
+    /** @param configuration empty if it went into a file */
+    private void show(GuestsJson.Added added, String configuration) {
         boolean isCode = file == null && publicKey == null;
-        if (target == null) {
-            out().print(isCode ? QrCode.forTerminal(configuration) : configuration);
-            out().flush();
-        }
+        out().print(isCode ? QrCode.forTerminal(configuration) : configuration);
+        out().flush();
         err().println(verb() + " " + added.guest().name() + ".weft ("
                 + added.guest().addresses().get(0) + "). "
                 + (isCode
                         ? "Scan the code with the WireGuard app."
                         : "Import the configuration into the WireGuard app."));
         added.notes().forEach(note -> err().println("Note: " + note));
+        added.warnings().forEach(warning -> err().println("Warning: " + warning));
         conclude();
     }
 
@@ -207,6 +233,7 @@ abstract class GuestConfigurationCommand extends WeftCommand {
             footer = {
                 "",
                 "Only an owner can do that. The guest must be able to reach its gateway, which can read all of its traffic.",
+                "At a terminal, the command offers another gateway if this machine cannot be reached from outside.",
                 "The configuration holds the guest's private key and is shown only this once.",
                 "",
                 "Examples:",
@@ -227,6 +254,12 @@ abstract class GuestConfigurationCommand extends WeftCommand {
         @Override
         String verb() {
             return "Added";
+        }
+
+        @Override
+        @Nullable
+        String chooseGateway(String name) {
+            return weft().isInteractive() ? GatewayQuestion.ask(this, name) : null;
         }
     }
 

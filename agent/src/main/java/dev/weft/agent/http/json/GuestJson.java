@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * @param expires RFC 3339; null if it never does
  * @param state "valid", "expired", "orphaned" if its gateway is no longer a member, or "stranded" if that has lost its
  *     key
- * @param latestHandshake RFC 3339, or {@code never}; null unless this machine is the gateway, which alone knows it
+ * @param latestHandshake RFC 3339, or {@code never}; null if the gateway has not said, which it does only to owners
+ * @param connected null in the same case
  */
 public record GuestJson(
         String name,
@@ -20,4 +21,5 @@ public record GuestJson(
         boolean exit,
         @Nullable String expires,
         String state,
-        @Nullable String latestHandshake) {}
+        @Nullable String latestHandshake,
+        @Nullable Boolean connected) {}

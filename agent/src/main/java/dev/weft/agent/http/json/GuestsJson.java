@@ -2,6 +2,7 @@ package dev.weft.agent.http.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,16 @@ public record GuestsJson(List<GuestJson> guests, @Nullable List<String> ranges, 
     public record Change(
             @Nullable Long expiresSeconds, @Nullable List<String> tags) {}
 
-    /** @param configuration for WireGuard's apps, complete but for the private key, which the agent never sees */
-    public record Added(GuestJson guest, String configuration, List<String> notes) {}
+    /**
+     * A guest that was added or renewed.
+     *
+     * @param configuration for WireGuard's apps, complete but for the private key
+     * @param warnings why the guest will probably not work
+     */
+    public record Added(GuestJson guest, String configuration, List<String> notes, List<String> warnings) {
+        /** An older agent omits the warnings. */
+        public Added {
+            warnings = Objects.requireNonNullElse(warnings, List.of());
+        }
+    }
 }

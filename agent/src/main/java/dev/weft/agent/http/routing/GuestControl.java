@@ -1,15 +1,19 @@
 package dev.weft.agent.http.routing;
 
+import dev.weft.agent.http.json.GatewaysJson;
 import dev.weft.agent.http.json.GuestJson;
 import dev.weft.agent.http.json.GuestsJson;
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.routing.Flow;
 import dev.weft.agent.routing.ForwardingFaults;
+import dev.weft.agent.routing.GatewayChoice;
+import dev.weft.agent.routing.Inbound;
 import dev.weft.agent.routing.Statements;
 import dev.weft.agent.rules.GuestSetup;
 import dev.weft.agent.rules.RulesControl;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.Fact;
+import dev.weft.controlplane.GuestContact;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
@@ -20,15 +24,24 @@ import dev.weft.controlplane.ledger.plan.OldMembers;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.GuestState;
 import dev.weft.controlplane.routing.Ranges;
+import dev.weft.controlplane.rules.Access;
+import dev.weft.controlplane.rules.MemberNames;
+import dev.weft.controlplane.rules.Party;
+import dev.weft.controlplane.rules.Rulebook;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists guests, and hands the requests about them to {@link GuestPlan} and {@link GuestSetup}. */
 public record GuestControl(ControlPlane controlPlane, RoutingMachine machine, RulesControl rules) {
+    /** The list of guests must not depend on a control plane that is stuck. */
+    private static final long SURVEY_WITHIN_SECONDS = 2;
+
     public GuestsJson list() {
         List<GuestJson> guests = guests();
         View view = view();
@@ -59,16 +72,40 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine, Ru
     public List<GuestJson> guests() {
         Snapshot snapshot = controlPlane.snapshot();
         List<Fact<Guest>> guests = Guest.in(snapshot.view());
-        Map<PublicKey32, Long> handshakes = machine.guestHandshakes();
+        Map<PublicKey32, GuestContact> contacts = guests.isEmpty() ? Map.of() : contacts();
         Map<NodeId, List<String>> tags =
                 guests.isEmpty() ? Map.of() : rules.rulebook(snapshot).tags();
         return guests.stream()
                 .map(guest -> json(
-                        guest,
-                        snapshot.view(),
-                        tags,
-                        handshakes.get(guest.value().key())))
+                        guest, snapshot.view(), tags, contacts.get(guest.value().key())))
                 .toList();
+    }
+
+    private Map<PublicKey32, GuestContact> contacts() {
+        Map<PublicKey32, GuestContact> contacts = new HashMap<>(controlPlane
+                .surveyGuests()
+                .orTimeout(SURVEY_WITHIN_SECONDS, TimeUnit.SECONDS)
+                .exceptionally(failure -> Map.of())
+                .join());
+        contacts.putAll(machine.guestContacts());
+        return contacts;
+    }
+
+    /** The members that can be gateways, the most suitable first. */
+    public GatewaysJson gateways() {
+        Snapshot snapshot = controlPlane.snapshot();
+        GatewayChoice choice = new GatewayChoice(snapshot.view(), snapshot.self());
+        return new GatewaysJson(choice.ranked().stream()
+                .map(member -> {
+                    Inbound inbound = Inbound.of(member, snapshot.view());
+                    return new GatewaysJson.Candidate(
+                            member.id().toString(),
+                            choice.nameOf(member),
+                            member.id().equals(snapshot.self()),
+                            inbound == Inbound.UNKNOWN ? null : inbound.isOpen(),
+                            inbound.evidence());
+                })
+                .toList());
     }
 
     private View view() {
@@ -76,7 +113,7 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine, Ru
     }
 
     private GuestJson json(
-            Fact<Guest> fact, View view, Map<NodeId, List<String>> tags, @Nullable Long handshakeSeconds) {
+            Fact<Guest> fact, View view, Map<NodeId, List<String>> tags, @Nullable GuestContact contact) {
         Guest guest = fact.value();
         Instant expires = guest.expires();
         return new GuestJson(
@@ -88,11 +125,13 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine, Ru
                 guest.exit(),
                 expires == null ? null : expires.toString(),
                 GuestState.of(fact, view, machine.epochSeconds()).word(),
-                handshakeSeconds == null
+                contact == null
                         ? null
-                        : handshakeSeconds > 0
-                                ? Instant.ofEpochSecond(handshakeSeconds).toString()
-                                : "never");
+                        : contact.latestHandshakeSeconds() > 0
+                                ? Instant.ofEpochSecond(contact.latestHandshakeSeconds())
+                                        .toString()
+                                : "never",
+                contact == null ? null : contact.isConnected());
     }
 
     public GuestSetup adding(GuestsJson.Request request) {
@@ -116,14 +155,27 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine, Ru
     /** Carries out what {@link #adding} or {@link #renewing} has returned. */
     public GuestsJson.Added configure(GuestSetup setup, GuestsJson.Request request) {
         GuestSetup.Result result = setup.carryOut(controlPlane, !Boolean.FALSE.equals(request.dns()));
+        Snapshot snapshot = controlPlane.snapshot();
+        Rulebook rulebook = rules.rulebook(snapshot);
         return new GuestsJson.Added(
-                json(
-                        plan().find(setup.guest().name()),
-                        view(),
-                        rules.rulebook(controlPlane.snapshot()).tags(),
-                        null),
+                json(plan().find(setup.guest().name()), snapshot.view(), rulebook.tags(), null),
                 result.configuration(),
-                result.notes());
+                result.notes(),
+                Stream.concat(result.warnings().stream(), isolation(setup.guest(), snapshot.view(), rulebook).stream())
+                        .toList());
+    }
+
+    /** Warns if the guest would connect and still reach nothing. */
+    private static Optional<String> isolation(Guest guest, View view, Rulebook rulebook) {
+        Access access = new Access(view, rulebook);
+        if (access.receivers()
+                .filter(receiver -> !receiver.equals(new Party.One(guest.id())))
+                .anyMatch(receiver -> !access.ports(guest.id(), receiver).isEmpty())) {
+            return Optional.empty();
+        }
+        return Optional.of("the rules let " + guest.name() + " reach nothing; on an owner, run 'sudo weft rules edit'"
+                + " and add a line such as: allow " + guest.name() + " to "
+                + new MemberNames(view).of(guest.gateway()));
     }
 
     /** What {@link #set} would sign. */

@@ -3,6 +3,7 @@ package dev.weft.agent.http.routing;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.routing.RouteChoices;
 import dev.weft.agent.routing.RoutingStatus;
+import dev.weft.controlplane.GuestContact;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.net.InetAddress;
@@ -21,8 +22,8 @@ public interface RoutingMachine {
     /** What keeps routes, exits and guests from working here, and whether an exit is in use. */
     List<Finding> findings();
 
-    /** When each guest of this machine last had a handshake, by key, in seconds since 1970; 0 for never. */
-    Map<PublicKey32, Long> guestHandshakes();
+    /** What this machine knows of its own guests, by key. Never blocks. */
+    Map<PublicKey32, GuestContact> guestContacts();
 
     /** The WireGuard peer that gets this machine's packets for a member's or a guest's address, if any does. */
     Optional<PublicKey32> peerFor(InetAddress address);

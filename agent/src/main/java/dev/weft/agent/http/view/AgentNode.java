@@ -58,7 +58,9 @@ public interface AgentNode {
     /** What guests and exits mean for the names on this machine. */
     default NameDuties nameDuties() {
         RoutingStatus status = routing().status();
-        return status == null ? NameDuties.NONE : status.nameDuties();
+        return status == null
+                ? NameDuties.NONE
+                : status.nameDuties(controlPlane().snapshot());
     }
 
     /** This machine's part in routes, exits and guests. */

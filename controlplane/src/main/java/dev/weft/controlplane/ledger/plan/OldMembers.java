@@ -39,7 +39,8 @@ public final class OldMembers {
         }
     }
 
-    static boolean isTooOld(Member member) {
+    /** Whether the member knows nothing of routes and guests. */
+    public static boolean isTooOld(Member member) {
         return FeatureLevel.of(member) < FeatureLevel.OWNERS;
     }
 

@@ -19,6 +19,7 @@ import dev.weft.controlplane.nodeplane.wire.Message;
 import dev.weft.controlplane.nodeplane.wire.Message.Ack;
 import dev.weft.controlplane.nodeplane.wire.Message.Buckets;
 import dev.weft.controlplane.nodeplane.wire.Message.Gossip;
+import dev.weft.controlplane.nodeplane.wire.Message.Guests;
 import dev.weft.controlplane.nodeplane.wire.Message.Have;
 import dev.weft.controlplane.nodeplane.wire.Message.Heads;
 import dev.weft.controlplane.nodeplane.wire.Message.Introduced;
@@ -410,6 +411,8 @@ final class Inbox {
             case RELAY_ANSWER -> reachability.answered(sender, (RelayAnswer) message);
             case TUNNELS_REQUEST -> reachability.surveyed(sender);
             case TUNNELS -> reachability.answered(sender, (Tunnels) message);
+            case GUESTS_REQUEST -> reachability.askedAboutGuests(sender);
+            case GUESTS -> reachability.answered(sender, (Guests) message);
             case STALE -> supersedeSession((Stale) message);
         }
     }

@@ -43,6 +43,7 @@ import dev.weft.controlplane.nodeplane.delivery.SourceWatch;
 import dev.weft.controlplane.nodeplane.delivery.Transmitter;
 import dev.weft.controlplane.nodeplane.delivery.TunnelPaths;
 import dev.weft.controlplane.nodeplane.reach.Firewalls;
+import dev.weft.controlplane.nodeplane.reach.GuestSurvey;
 import dev.weft.controlplane.nodeplane.reach.ObservedEndpoints;
 import dev.weft.controlplane.nodeplane.reach.Reachability;
 import dev.weft.controlplane.nodeplane.reach.RelayChoice;
@@ -216,6 +217,7 @@ public final class NodeCore {
                 probes,
                 new Firewalls(self, activeRole, ledger, tunnels, probes, transmitter),
                 new TunnelSurvey(members, tunnels, relays, probes, transmitter),
+                new GuestSurvey(self, ledger, transmitter),
                 outbox);
         this.inbox = new Inbox(
                 clock,

@@ -11,6 +11,7 @@ import dev.weft.controlplane.nodeplane.delivery.AddressBook;
 import dev.weft.controlplane.nodeplane.delivery.TunnelPaths;
 import dev.weft.controlplane.nodeplane.step.CoreClock;
 import dev.weft.controlplane.nodeplane.step.Outbox;
+import dev.weft.controlplane.nodeplane.wire.Message.Guests;
 import dev.weft.controlplane.nodeplane.wire.Message.RelayAnswer;
 import dev.weft.controlplane.nodeplane.wire.Message.RelayRequest;
 import dev.weft.controlplane.nodeplane.wire.Message.Sighted;
@@ -40,6 +41,7 @@ public final class Reachability {
     private final TunnelProbes probes;
     private final Firewalls firewalls;
     private final TunnelSurvey survey;
+    private final GuestSurvey guests;
     private final Outbox outbox;
     /** The endpoints that this node announced. */
     private Set<Endpoint> announced = Set.of();
@@ -71,6 +73,7 @@ public final class Reachability {
             TunnelProbes probes,
             Firewalls firewalls,
             TunnelSurvey survey,
+            GuestSurvey guests,
             Outbox outbox) {
         this.clock = clock;
         this.addresses = addresses;
@@ -81,6 +84,7 @@ public final class Reachability {
         this.probes = probes;
         this.firewalls = firewalls;
         this.survey = survey;
+        this.guests = guests;
         this.outbox = outbox;
     }
 
@@ -119,6 +123,27 @@ public final class Reachability {
 
     public void answered(NodeId sender, Tunnels tunnels) {
         survey.answered(sender, tunnels, clock.millis());
+    }
+
+    public GuestSurvey guests() {
+        return guests;
+    }
+
+    /** See {@link GuestSurvey#poll}. */
+    public GuestSurvey.Known surveyGuests(boolean mayAsk, Moment at) {
+        clock.set(at);
+        return running ? guests.poll(mayAsk, clock.millis()) : GuestSurvey.Known.NOTHING;
+    }
+
+    /** A member wants to know which of this node's guests are connected. */
+    public void askedAboutGuests(NodeId sender) {
+        if (running) {
+            guests.requested(sender, clock.millis());
+        }
+    }
+
+    public void answered(NodeId sender, Guests answer) {
+        guests.answered(sender, answer, clock.millis());
     }
 
     public void start() {

@@ -1,9 +1,12 @@
 package dev.weft.controlplane.nodeplane.wire;
 
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.GuestContact;
 import dev.weft.controlplane.TunnelReport;
 import dev.weft.controlplane.feed.Bucket;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.PublicKey32;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -30,7 +33,9 @@ public sealed interface Message {
         RELAY_REQUEST(15, "relay-request"),
         RELAY_ANSWER(16, "relay-answer"),
         TUNNELS_REQUEST(17, "tunnels-request"),
-        TUNNELS(18, "tunnels");
+        TUNNELS(18, "tunnels"),
+        GUESTS_REQUEST(19, "guests-request"),
+        GUESTS(20, "guests");
 
         final int number;
         private final String word;
@@ -292,6 +297,36 @@ public sealed interface Message {
         @Override
         public Kind kind() {
             return Kind.TUNNELS;
+        }
+    }
+
+    /** Asks a gateway which of its guests are connected. */
+    record GuestsRequest() implements Message {
+        @Override
+        public Kind kind() {
+            return Kind.GUESTS_REQUEST;
+        }
+    }
+
+    /** What a gateway knows of its guests, or of some of them if they do not fit into one datagram. */
+    record Guests(List<Seen> guests) implements Message {
+        public static final int MAX_GUESTS = 85;
+
+        public Guests {
+            guests = List.copyOf(guests);
+        }
+
+        /** @param key the {@link #prefix} of the guest's key */
+        public record Seen(long key, GuestContact contact) {}
+
+        /** The first four bytes, as an unsigned number. */
+        public static long prefix(PublicKey32 key) {
+            return Integer.toUnsignedLong(ByteBuffer.wrap(key.toBytes()).getInt());
+        }
+
+        @Override
+        public Kind kind() {
+            return Kind.GUESTS;
         }
     }
 

@@ -10,6 +10,8 @@ import dev.weft.controlplane.ledger.event.LedgerLimits;
 import dev.weft.controlplane.nodeplane.wire.Message.Ack;
 import dev.weft.controlplane.nodeplane.wire.Message.Buckets;
 import dev.weft.controlplane.nodeplane.wire.Message.Gossip;
+import dev.weft.controlplane.nodeplane.wire.Message.Guests;
+import dev.weft.controlplane.nodeplane.wire.Message.GuestsRequest;
 import dev.weft.controlplane.nodeplane.wire.Message.Have;
 import dev.weft.controlplane.nodeplane.wire.Message.Head;
 import dev.weft.controlplane.nodeplane.wire.Message.Heads;
@@ -139,7 +141,8 @@ public final class PacketCodec {
                 RelayAnswer answer = (RelayAnswer) message;
                 start(writer, answer, 2).bytes(answer.other().toBytes()).number(answer.granted() ? 1 : 0);
             }
-            case TUNNELS_REQUEST -> start(writer, message, 0);
+            case TUNNELS_REQUEST, GUESTS_REQUEST -> start(writer, message, 0);
+            case GUESTS -> GuestsCodec.encode(start(writer, message, 1), (Guests) message);
             case TUNNELS -> TunnelsCodec.encode(start(writer, message, 2), (Tunnels) message);
             case REFUSED -> start(writer, message, 1).text(((Refused) message).reason());
         }
@@ -170,6 +173,8 @@ public final class PacketCodec {
             case RELAY_ANSWER -> new RelayAnswer(node(reader), reader.number(0, 1) == 1);
             case TUNNELS_REQUEST -> new TunnelsRequest();
             case TUNNELS -> TunnelsCodec.decode(reader);
+            case GUESTS_REQUEST -> new GuestsRequest();
+            case GUESTS -> GuestsCodec.decode(reader);
             case REFUSED -> new Refused(reader.text(Refused.MAX_REASON_LENGTH));
         };
         reader.end();

@@ -2,6 +2,7 @@
 
 import { send } from './admin.js';
 import { button, el } from './dom.js';
+import { awaitConnection } from './guest-connection.js';
 import { notes } from './parts.js';
 import { paragraph } from './sheet.js';
 import { mirrored, report, review } from './signing.js';
@@ -29,17 +30,19 @@ export async function configure(title, label, path, request) {
   const { privateKey, publicKey } = await newKeys();
   await review(title, label, {
     ...mirrored('POST', path, { ...request, publicKey }),
-    async done({ guest, configuration, notes: remarks }) {
+    async done({ guest, configuration, notes: remarks, warnings }) {
       const text = configuration.replace(INTERFACE, `${INTERFACE}PrivateKey = ${privateKey}\n`);
       const code = await send('POST', '/v1/console/qr', { text })
         .then(({ rows }) => picture(rows), (error) => paragraph(`${words.sentence(error.message)} Use the file.`, 'problem'));
-      report(`Scan this on ${guest.name}`, [
+      awaitConnection({ guest, configuration }, (status) => report(`Scan this on ${guest.name}`, [
+        ...warnings.map((warning) => paragraph(words.sentence(warning), 'problem')),
         el('div', 'scan', code, el('div', '',
           paragraph('In the WireGuard app, add a tunnel, and choose to scan a QR code. On a computer, import the file instead.'),
           paragraph('Both hold the private key, and are shown only this once.', 'soft'),
           button('quiet', () => download(`${guest.name.slice(0, MAX_TUNNEL_NAME)}.conf`, text), 'Download the file'))),
+        status,
         ...notes(remarks),
-      ]);
+      ]));
     },
   });
 }

@@ -281,8 +281,8 @@ function routeLeaf({ range, lan, state }, routes) {
     : { kind: 'lan', name: range, level, note: word, remark: lan ? `${word}, really ${lan}` : word };
 }
 
-function guestLeaf({ name, state, latestHandshake }) {
-  const remark = state !== 'valid' ? GUESTS[state] ?? state : latestHandshake === 'never' ? 'no handshake' : '';
+function guestLeaf({ name, state, latestHandshake, connected }) {
+  const remark = state !== 'valid' ? GUESTS[state] ?? state : latestHandshake === 'never' ? 'no handshake' : connected === false ? 'not connected' : '';
   return { kind: 'guest', name, level: state === 'valid' ? 'neutral' : 'bad', note: remark ? `guest, ${remark}` : 'guest', remark };
 }
 

@@ -1,0 +1,106 @@
+package dev.weft.lab;
+
+import static dev.weft.lab.Family.CLOUD;
+import static dev.weft.lab.Family.HOME;
+import static dev.weft.lab.Family.PHONE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The first phone of a {@link Family}, with nothing but the defaults. */
+@Tag("lab")
+@Timeout(300)
+class FirstPhoneLabTest {
+    @AutoClose
+    private static Family family;
+
+    @BeforeAll
+    static void build(@TempDir Path scratch) throws IOException {
+        family = new Family("phone", scratch);
+    }
+
+    private static String awaitSaid(String text) {
+        List<String> read = List.of("cat", "/run/said");
+        family.network.await(
+                HOME,
+                "the command says '" + text + "'",
+                () -> family.network.lab.attempt(HOME, read).output().contains(text));
+        return family.sites.sh(HOME, "cat /run/said");
+    }
+
+    @Test
+    void personIsOfferedTheGatewayThatWorksAndSeesThePhoneConnect() throws IOException {
+        Lab lab = family.network.lab;
+        ProcessBuilder terminal = new ProcessBuilder(lab.inNode(
+                        HOME, List.of("script", "-qfec", "weft guest add first --output /run/first.conf", "/run/said")))
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        terminal.environment().putAll(lab.environment());
+        OutputStream keys = terminal.start().getOutputStream();
+        keys.write("y\n".getBytes(StandardCharsets.UTF_8));
+        keys.flush();
+
+        String said = awaitSaid("Added first.weft");
+        String configuration = family.sites.sh(HOME, "cat /run/first.conf");
+        assertThat(configuration.lines().filter(line -> line.startsWith("Endpoint")))
+                .containsExactly("Endpoint = 198.18.0.2:51826");
+        assertThat(said).contains("home, is behind a router", "cloud has a public address", "through cloud? [y/N]");
+        assertThat(awaitSaid("Enter skips")).doesNotContain("is connected");
+
+        family.connect(PHONE, configuration);
+
+        Figures.report(awaitSaid("first is connected."));
+    }
+
+    @Test
+    void namesGiveOnlyAddressesThatTheGatewayForwards() {
+        family.connect(PHONE, family.addGuest("phone"));
+
+        family.awaitPing(PHONE, "home.weft");
+        family.awaitPing(HOME, "phone.weft");
+        assertThat(family.sites.sh(PHONE, "ping -6 -c1 cloud.weft")).contains(" 0% packet loss");
+
+        family.sites.sh(CLOUD, "echo 1 >/proc/sys/net/ipv6/conf/all/forwarding");
+        family.network.await(
+                HOME,
+                "both names have IPv6 again",
+                () -> family.network
+                                        .lab
+                                        .attempt(HOME, List.of("ping", "-6", "-c1", "-W1", "phone.weft"))
+                                        .exitCode()
+                                == 0
+                        && family.network
+                                        .lab
+                                        .attempt(PHONE, List.of("ping", "-6", "-c1", "-W1", "home.weft"))
+                                        .exitCode()
+                                == 0);
+    }
+
+    @Test
+    void ownerSeesWhichPhoneIsConnected() {
+        String configuration = family.addGuest("used");
+        String unused = family.addGuest("unused");
+        family.network.settle(List.of(HOME, CLOUD));
+        String statements = family.network.agent(HOME).text("/v1/ledger?kind=stated&topic=phones");
+
+        family.connect(PHONE, configuration);
+
+        family.network.await(
+                HOME,
+                "home shows the phone as connected",
+                () -> family.network.weft(HOME, "members").matches("(?s).*\nused [^\n]* 20\\d\\d-[^\n]* yes\n.*"));
+        assertThat(family.network.weft(HOME, "guest")).containsPattern("\nunused .* never .* no\n");
+        assertThat(family.network.agent(HOME).text("/v1/ledger?kind=stated&topic=phones"))
+                .isEqualTo(statements);
+    }
+}
