@@ -193,6 +193,7 @@ class ConsoleLabTest {
     private void addAPhone() throws IOException, ReaderException {
         browser.click("#tabs [data-view=phones]");
         console.press("Add a phone");
+        browser.awaitText("#gateway-hint", "node1 has a public address");
         browser.type("phone");
         browser.picture("console-add-phone");
         console.submit("Preview");

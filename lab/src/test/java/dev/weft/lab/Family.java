@@ -61,7 +61,7 @@ final class Family implements AutoCloseable {
     /** Switches a device's tunnel on, with the DNS server of its configuration. */
     void connect(int device, String configuration) {
         sites.connectGuest(device, configuration);
-        sites.sh(device, "echo 'hosts: dns' >/etc/nsswitch.conf; ln -sf wireguard/resolv.conf /etc/resolv.conf");
+        sites.sh(device, "echo 'hosts: files dns' >/etc/nsswitch.conf; ln -sf wireguard/resolv.conf /etc/resolv.conf");
     }
 
     /** Adds a guest of cloud, and returns its configuration. */

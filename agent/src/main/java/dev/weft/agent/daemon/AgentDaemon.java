@@ -317,6 +317,11 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     }
 
     @Override
+    public Optional<Path> stateFile(String name) {
+        return Optional.of(parts.recoveryPhraseFile().resolveSibling(name));
+    }
+
+    @Override
     public DomainConsent consent() {
         return parts.names().consent();
     }

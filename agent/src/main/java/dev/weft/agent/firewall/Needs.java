@@ -168,6 +168,14 @@ public record Needs(AgentConfig config, List<IpPrefix> mesh, List<Route> routes,
                 .toList();
     }
 
+    /** What one device needs to reach the console at this machine's address in the first of the ranges. */
+    public List<Need> page(IpPrefix device, boolean isOwnGuest, int port) {
+        String name = isOwnGuest ? guests() : members();
+        return List.of(new Need(
+                new Opening.Input(name),
+                new Packet(device.isIpv4(), name, "", device, mesh.get(0), "tcp", port, Packet.NEW)));
+    }
+
     private String members() {
         return config.interfaceName();
     }

@@ -6,6 +6,7 @@ import java.util.List;
 /** The files of the agent's page. The lab's page shares its style and wording. */
 public final class AgentPage {
     static final List<String> ASSETS = List.of(
+            "access.js",
             "activity.css",
             "activity.js",
             "admin.js",
@@ -23,6 +24,7 @@ public final class AgentPage {
             "invites.js",
             "laggards.js",
             "live.js",
+            "lockout.js",
             "map-layout.js",
             "map.css",
             "map.js",
@@ -35,8 +37,10 @@ public final class AgentPage {
             "place.js",
             "question.js",
             "reach.js",
+            "rendezvous.js",
             "routes.js",
             "rules.js",
+            "sessions.js",
             "sheet.js",
             "signing.js",
             "style.css",

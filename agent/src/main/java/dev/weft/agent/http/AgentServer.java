@@ -6,6 +6,7 @@ import dev.weft.agent.http.connection.SocketActivation;
 import dev.weft.agent.http.connection.SocketException;
 import dev.weft.agent.http.connection.SocketFile;
 import dev.weft.agent.http.connection.TcpListeners;
+import dev.weft.agent.http.console.Doorkeeper;
 import dev.weft.agent.http.event.EventHub;
 import dev.weft.agent.http.monitoring.MembershipTimes;
 import dev.weft.agent.http.view.AgentNode;
@@ -54,6 +55,7 @@ public final class AgentServer implements AutoCloseable {
     private final EventHub hub;
     private final SocketActivation activation = new SocketActivation(this::serve);
     private final TcpListeners ports;
+    private final Doorkeeper keeper;
     private final ControlPlane.Subscription timesSubscription;
     /** Null until the first connection. */
     private volatile @Nullable HttpServer server;
@@ -64,6 +66,8 @@ public final class AgentServer implements AutoCloseable {
         this.socket = socket;
         this.requestWithinMillis = requestWithinMillis;
         this.ports = new TcpListeners(listen, activation);
+        this.keeper =
+                new Doorkeeper(agent.controlPlane()::snapshot, agent.routing()::epochSeconds, ports, agent::stateFile);
         this.hub = new EventHub(
                 Long.toString(CLOCK.epochSeconds(), Character.MAX_RADIX),
                 agent.controlPlane().snapshot(),
@@ -107,10 +111,13 @@ public final class AgentServer implements AutoCloseable {
     }
 
     private HttpServer httpServer() {
-        return new HttpServer(agent, socket, listen.socket(), ports, hub, times, requestWithinMillis);
+        return new HttpServer(agent, socket, listen.socket(), ports, keeper, hub, times, requestWithinMillis);
     }
 
-    /** Scheduled on demand, so that nothing wakes the agent while all ports are open and no client is connected. */
+    /**
+     * Scheduled on demand, so that nothing wakes the agent while all ports are open, no client is connected and no
+     * device has a session.
+     */
     private void scheduleMaintenance() {
         if (maintenanceDue.compareAndSet(false, true)) {
             try {
@@ -141,7 +148,7 @@ public final class AgentServer implements AutoCloseable {
         boolean isWhole = false;
         HttpServer serving = server;
         try {
-            isWhole = ports.openMissing(agent.controlPlane().snapshot());
+            isWhole = keeper.maintain();
             if (serving != null) {
                 serving.closeSlow();
             }

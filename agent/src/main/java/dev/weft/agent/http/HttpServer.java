@@ -1,13 +1,12 @@
 package dev.weft.agent.http;
 
-import dev.weft.agent.http.connection.AccessCheck;
 import dev.weft.agent.http.connection.Connectors;
 import dev.weft.agent.http.connection.SlowClients;
 import dev.weft.agent.http.connection.TcpListeners;
 import dev.weft.agent.http.console.Console;
+import dev.weft.agent.http.console.Doorkeeper;
 import dev.weft.agent.http.event.EventHub;
 import dev.weft.agent.http.event.EventRoutes;
-import dev.weft.agent.http.json.PageJson;
 import dev.weft.agent.http.monitoring.MembershipTimes;
 import dev.weft.agent.http.monitoring.Metrics;
 import dev.weft.agent.http.monitoring.OperationsRoutes;
@@ -42,7 +41,7 @@ final class HttpServer {
     private static final int LOW_RESOURCES_MILLIS = 10_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpServer.class);
-    private static final Set<String> NO_ROUTES = Set.of("BEFORE", "HEAD");
+    private static final Set<String> NO_ROUTES = Set.of("BEFORE", "AFTER", "HEAD");
 
     private final SlowClients slowClients;
     private final TcpListeners ports;
@@ -61,6 +60,7 @@ final class HttpServer {
             ServerSocketChannel listening,
             Path socket,
             TcpListeners ports,
+            Doorkeeper keeper,
             EventHub hub,
             MembershipTimes times,
             long requestWithinMillis) {
@@ -75,15 +75,14 @@ final class HttpServer {
                 connector.addEventListener(slowClients.connections());
                 return connector;
             });
-            Console console = new Console(
-                    agent.controlPlane()::snapshot,
-                    () -> PageJson.at(ports.local()).url());
+            Console console =
+                    new Console(keeper, agent.controlPlane(), agent.routing(), agent::rules, agent::stateFile);
             // Longer responses are compressed for clients that support it.
             config.routes.before(context -> context.header("Vary", "Accept-Encoding"));
-            config.routes.before(context -> AccessCheck.check(context, console::admits));
+
             console.register(config.routes);
             Metrics metrics = new Metrics(agent, hub, slowClients, times, clock);
-            new Routes(agent, new EventRoutes(hub, slowClients), new OperationsRoutes(agent, metrics))
+            new Routes(agent, new EventRoutes(hub, slowClients), new OperationsRoutes(agent, metrics), console)
                     .register(config.routes);
             new PageRoutes(ports::local).register(config.routes);
         });

@@ -2,6 +2,7 @@ package dev.weft.agent.http;
 
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.connection.Times;
+import dev.weft.agent.http.console.Console;
 import dev.weft.agent.http.json.ExplanationJson;
 import dev.weft.agent.http.json.LedgerJson;
 import dev.weft.agent.http.json.MemberJson;
@@ -45,8 +46,10 @@ final class LedgerRoutes {
             "cutOff");
 
     private final AgentNode agent;
+    private final Console console;
 
-    LedgerRoutes(AgentNode agent) {
+    LedgerRoutes(AgentNode agent, Console console) {
+        this.console = console;
         this.agent = agent;
     }
 
@@ -132,13 +135,14 @@ final class LedgerRoutes {
         return text == null ? null : Times.parse(name, text);
     }
 
-    private static LedgerJson page(LedgerCopy copy, LedgerPage page, @Nullable Instant at) {
+    private LedgerJson page(LedgerCopy copy, LedgerPage page, @Nullable Instant at) {
         EntryRef last = page.next();
         String next = last == null ? null : last.toString();
         EntryRef first = page.earlier();
         String earlier = first == null ? null : first.toString();
-        List<LedgerJson.EntryJson> entries =
-                page.items().stream().map(LedgerJson.EntryJson::of).toList();
+        List<LedgerJson.EntryJson> entries = page.items().stream()
+                .map(item -> LedgerJson.EntryJson.of(item, console.originOf(item.entry())))
+                .toList();
         if (at == null) {
             return new LedgerJson(page.total(), entries, next, earlier, null, null, null, null, null);
         }

@@ -1,6 +1,7 @@
 package dev.weft.agent.http;
 
 import dev.weft.agent.http.connection.Answers;
+import dev.weft.agent.http.console.Console;
 import dev.weft.agent.http.event.EventRoutes;
 import dev.weft.agent.http.json.EmptyBodyJson;
 import dev.weft.agent.http.json.LeaveJson;
@@ -41,8 +42,10 @@ final class Routes {
     private final AgentNode agent;
     private final EventRoutes events;
     private final OperationsRoutes operations;
+    private final Console console;
 
-    Routes(AgentNode agent, EventRoutes events, OperationsRoutes operations) {
+    Routes(AgentNode agent, EventRoutes events, OperationsRoutes operations, Console console) {
+        this.console = console;
         this.agent = agent;
         this.events = events;
         this.operations = operations;
@@ -59,7 +62,7 @@ final class Routes {
                 context -> Answers.json(
                         context, TunnelReportsJson.of(await(agent.controlPlane().surveyTunnels()))));
         new TextRoutes(agent).register(routes);
-        new LedgerRoutes(agent).register(routes);
+        new LedgerRoutes(agent, console).register(routes);
         Answers.read(routes, "/v1/plan", context -> Answers.json(context, agent.plan()));
         new PlaneRoutes(agent).register(routes);
         new RulesRoutes(agent).register(routes);

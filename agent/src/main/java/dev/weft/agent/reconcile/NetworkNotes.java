@@ -1,5 +1,6 @@
 package dev.weft.agent.reconcile;
 
+import dev.weft.agent.os.LineFile;
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.network.Route;
 import dev.weft.agent.os.network.UnderlayRoutes;

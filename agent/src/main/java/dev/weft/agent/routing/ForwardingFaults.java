@@ -97,9 +97,9 @@ public record ForwardingFaults(Map<String, String> causes) {
         return duty.name().toLowerCase(Locale.ROOT) + (ipv4 ? "4" : "6");
     }
 
-    /** Whether a gateway passes no IPv6 between its guests and other hosts. */
-    public boolean dropsIpv6OfGuests() {
-        return causes.containsKey(field(Flow.Duty.GUESTS, false));
+    /** Whether a gateway passes nothing of this address family between its guests and other hosts. */
+    public boolean dropsGuests(boolean ipv4) {
+        return causes.containsKey(field(Flow.Duty.GUESTS, ipv4));
     }
 
     /** Why an offer is not carried. An exit that lacks only IPv6 still carries. */

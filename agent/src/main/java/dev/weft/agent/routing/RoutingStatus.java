@@ -62,7 +62,7 @@ public record RoutingStatus(
                                 topology.isExit() ? topology.mesh().stream() : Stream.empty())
                         .toList(),
                 exit,
-                faults.dropsIpv6OfGuests() ? routedIpv6() : List.of());
+                faults.dropsGuests(false) ? routedIpv6() : List.of());
     }
 
     /** Programs try IPv6 first, and many never fall back. A gateway reaches its own guests without forwarding. */
@@ -72,7 +72,7 @@ public record RoutingStatus(
                         .filter(gateway -> HostNames.reachesByIpv6(gateway, snapshot))
                         .isPresent()
                 && (guest.gateway().equals(snapshot.self())
-                        || !ForwardingFaults.statedBy(guest.gateway(), view).dropsIpv6OfGuests());
+                        || !ForwardingFaults.statedBy(guest.gateway(), view).dropsGuests(false));
     }
 
     private List<IpPrefix> routedIpv6() {

@@ -36,7 +36,7 @@ class ConsoleAccessTest {
     private final InetSocketAddress local;
 
     @AutoClose
-    private final AgentServer server;
+    private AgentServer server;
 
     ConsoleAccessTest(@TempDir Path folder) throws IOException {
         this.folder = folder;
@@ -45,6 +45,7 @@ class ConsoleAccessTest {
         }
         int unused = mesh.join("node2");
         agent.controlPlane.follow(mesh);
+        agent.stateFolder = folder;
         server = AgentServer.start(agent, new ListenAddresses(folder.resolve("run/weft.sock"), local, 0));
     }
 
@@ -89,6 +90,32 @@ class ConsoleAccessTest {
     void sessionSignsADecision() throws IOException {
         assertThat(nameHost(open(link()))).isEqualTo(200);
         assertThat(mesh.view().facts().of(GivenNames.TOPIC)).hasSize(1);
+    }
+
+    @Test
+    void sessionSurvivesARestartOfTheAgent() throws IOException {
+        String session = open(link());
+
+        server.close();
+        server = AgentServer.start(agent, new ListenAddresses(folder.resolve("run/weft.sock"), local, 0));
+
+        assertThat(nameHost(session)).isEqualTo(200);
+    }
+
+    @Test
+    void sessionsAreListedOnlyInASession() throws IOException {
+        String session = open(link());
+
+        assertThat(ask("GET /v1/console/sessions", "", "").status()).isEqualTo(403);
+        assertThat(ask("GET /v1/console/sessions", link(), "").status()).isEqualTo(403);
+        assertThat(ask("GET /v1/console/sessions", session, "").status()).isEqualTo(200);
+    }
+
+    @Test
+    void adviceForSshNamesTheMemberAndAPortThatNoAgentHolds() {
+        assertThat(CommandRun.in(folder, "page", "--admin").err())
+                .contains("-L 127.0.0.1:8822:127.0.0.1:" + local.getPort() + " node1.weft\n")
+                .doesNotContain("#");
     }
 
     @Test

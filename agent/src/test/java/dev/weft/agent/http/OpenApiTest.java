@@ -12,6 +12,7 @@ import dev.weft.agent.http.json.PlanJson;
 import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.FakeControlPlane;
+import dev.weft.agent.testing.LoopbackMesh;
 import dev.weft.agent.testing.MadeUpMesh;
 import dev.weft.agent.testing.SampleFacts;
 import dev.weft.agent.testing.SampleLedger;
@@ -134,17 +135,23 @@ class OpenApiTest {
         String whois = "/v1/whois?address="
                 + mesh.view().ipv6Range().addressOf(mesh.id(2)).getHostAddress();
         check("GET", "/v1/whois", whois, http.get(whois));
-        checkSession();
+        checkSession(mesh);
         call(decisions(), called);
-        called.addAll(List.of("POST /v1/console/links", "POST /v1/console/session", "GET /v1/events"));
+        called.addAll(List.of(
+                "POST /v1/console/links",
+                "POST /v1/console/session",
+                "GET /v1/console/sessions",
+                "DELETE /v1/console/sessions/{id}",
+                "GET /v1/events"));
         checkEvents();
 
         assertThat(called).as("every route is called").isEqualTo(new TreeSet<>(server.routes()));
         assertThat(schema.seen).as("everything described occurs").containsAll(describedInAnswers());
     }
 
-    private void checkSession() throws IOException {
-        HttpReply link = http.send("POST", "/v1/console/links", "{}");
+    private void checkSession(MadeUpMesh mesh) throws IOException {
+        agent.controlPlane.snapshot = LoopbackMesh.of(mesh, Reach.NONE);
+        HttpReply link = http.send("POST", "/v1/console/links", "{\"device\":\"node2\"}");
         check("POST", "/v1/console/links", "a link", link);
         String token = Json.tree(link.body()).get("url").asText().replaceFirst(".*#", "");
         check(
@@ -154,6 +161,12 @@ class OpenApiTest {
                 http.send(
                         "POST /v1/console/session HTTP/1.1\r\nHost: weft\r\nConnection: close\r\nAuthorization: Bearer "
                                 + token + "\r\n\r\n"));
+        HttpReply listing = http.get("/v1/console/sessions");
+        check("GET", "/v1/console/sessions", "a session", listing);
+        String path = "/v1/console/sessions/"
+                + Json.tree(listing.body()).at("/sessions/0/id").asText();
+        check("DELETE", "/v1/console/sessions/{id}", path, http.send("DELETE", path, ""));
+        agent.controlPlane.follow(mesh);
     }
 
     private void call(List<String[]> calls, Set<String> called) throws IOException {
@@ -235,6 +248,7 @@ class OpenApiTest {
                         "GET|/manual/{file}|/manual/index.html|",
                         "GET|/v1/page|/v1/page|",
                         "POST|/v1/console/qr|/v1/console/qr|{\"text\":\"a\"}",
+                        "POST|/v1/console/keys|/v1/console/keys|",
                         "DELETE|/v1/console|/v1/console|",
                         "GET|/v1/plan|/v1/plan|",
                         "GET|/v1/plane|/v1/plane|",

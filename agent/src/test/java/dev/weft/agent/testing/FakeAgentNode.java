@@ -47,6 +47,7 @@ public final class FakeAgentNode implements AgentNode {
     public final AtomicInteger statusRequests = new AtomicInteger();
 
     public volatile RulesControl rules = new FakeRules();
+    public volatile @Nullable Path stateFolder;
     public volatile boolean down;
     public volatile List<Service> services = List.of();
     public volatile List<String> failures = List.of();
@@ -84,6 +85,11 @@ public final class FakeAgentNode implements AgentNode {
                 return List.of(new SearchJson("node2", true, "192.0.2.2:41821", 3));
             }
         });
+    }
+
+    @Override
+    public Optional<Path> stateFile(String name) {
+        return Optional.ofNullable(stateFolder).map(folder -> folder.resolve(name));
     }
 
     @Override

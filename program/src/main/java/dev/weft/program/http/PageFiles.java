@@ -41,7 +41,8 @@ public record PageFiles(
     private static final int ETAG_BYTES = 12;
 
     /** Assets shared by all programs' pages, stored next to this class. */
-    public static final List<String> SHARED_ASSETS = List.of("base.css", "copy.js", "dom.js", "session.js", "time.js");
+    public static final List<String> SHARED_ASSETS =
+            List.of("base.css", "clipboard.js", "copy.js", "dom.js", "session.js", "time.js");
 
     public PageFiles {
         assets = List.copyOf(assets);

@@ -48,11 +48,15 @@ public final class TokenAccess {
         if (host != null && !LOOPBACK.matcher(host).matches()) {
             throw new Problem(403, "ask for 127.0.0.1 or localhost, not for '" + host + "'");
         }
-        if (!context.path().startsWith("/v1/")) {
-            return;
+        if (context.path().startsWith("/v1/")) {
+            checkToken(context);
         }
+    }
+
+    /** Checks all but the host and the path, for an interface that has its own rules for those. */
+    public void checkToken(Context context) {
         String origin = context.header("Origin");
-        if (origin != null && !origin.equals("http://" + host)) {
+        if (origin != null && !origin.equals("http://" + context.header("Host"))) {
             throw new Problem(403, "a page of another origin may not use " + ownerName);
         }
         if (!isToken.test(tokenOf(context))) {

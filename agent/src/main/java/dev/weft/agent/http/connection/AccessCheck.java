@@ -2,8 +2,8 @@ package dev.weft.agent.http.connection;
 
 import dev.weft.program.http.Problem;
 import io.javalin.http.Context;
+import java.net.InetAddress;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -20,15 +20,29 @@ public final class AccessCheck {
 
     private static final Set<String> OWN_SITE = Set.of("same-origin", "none");
 
+    /** Judges the requests that need a session. */
+    public interface Sessions {
+        /** Whether a change that has arrived at the local port belongs to an admin's session. */
+        boolean admitsLocalChange(Context context);
+
+        /** Throws unless a request that has arrived through the mesh may be answered. */
+        void checkDevice(Context context, InetAddress source);
+    }
+
     private AccessCheck() {}
+
+    /** Whether a request has arrived at the console's port on the mesh. */
+    public static boolean isFromDevice(Context context) {
+        return AccessPoint.of(context.req()) == AccessPoint.DEVICE;
+    }
 
     /** Whether a request has arrived at the Unix socket, which no browser reaches. */
     public static boolean isOnSocket(Context context) {
         return AccessPoint.of(context.req()) == AccessPoint.SOCKET;
     }
 
-    /** @param admitted whether a change that has arrived at the local port belongs to an admin's session */
-    public static void check(Context context, Predicate<Context> admitted) {
+    /** Throws unless the request may go on to its route. */
+    public static void check(Context context, Sessions sessions) {
         AccessPoint accessPoint = AccessPoint.of(context.req());
         if (accessPoint == AccessPoint.SOCKET) {
             return;
@@ -41,6 +55,10 @@ public final class AccessCheck {
         if (isFromAnotherSite(context, host)) {
             throw new Problem(403, "a page of another site may not use this interface");
         }
+        if (accessPoint == AccessPoint.DEVICE) {
+            sessions.checkDevice(context, (InetAddress) context.req().getAttribute(Connectors.SOURCE));
+            return;
+        }
         if (accessPoint == AccessPoint.MESH && !MESH_PATHS.contains(context.path())) {
             throw new Problem(
                     403,
@@ -48,7 +66,7 @@ public final class AccessCheck {
                             + String.join(", ", MESH_PATHS.stream().sorted().toList()) + " here, and nothing else");
         }
         if (!READING.contains(context.method().name())
-                && !(accessPoint == AccessPoint.LOCAL && admitted.test(context))) {
+                && !(accessPoint == AccessPoint.LOCAL && sessions.admitsLocalChange(context))) {
             throw new Problem(
                     403, "this port is for reading; " + context.method() + " works on the agent's Unix socket");
         }

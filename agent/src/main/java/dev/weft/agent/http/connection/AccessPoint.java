@@ -9,7 +9,9 @@ enum AccessPoint {
     /** The TCP port for programs on this machine: read-only, except in an admin's session. */
     LOCAL,
     /** The TCP port on the mesh addresses: metrics and health only. */
-    MESH;
+    MESH,
+    /** The console's TCP port on a mesh address: only for devices that have a link or a session. */
+    DEVICE;
 
     private static final String ATTRIBUTE = AccessPoint.class.getName();
 

@@ -1,5 +1,7 @@
 package dev.weft.agent.http.connection;
 
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Path;
 import org.eclipse.jetty.io.Connection;
@@ -9,10 +11,14 @@ import org.eclipse.jetty.server.NetworkConnectionLimit;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.unixdomain.server.UnixDomainServerConnector;
+import org.jspecify.annotations.Nullable;
 
 /** Creates the connectors. Each has few threads and its own connection limit, so that none can starve another. */
 public final class Connectors {
     public static final int MAX_CONNECTIONS = 192;
+
+    /** The attribute of a request that holds the address of its TCP connection, which no header changes. */
+    static final String SOURCE = Connectors.class.getName() + ".source";
 
     private static final int IDLE_TIMEOUT_MILLIS = 30_000;
     /** An idle keep-alive connection must not delay shutdown. */
@@ -46,6 +52,9 @@ public final class Connectors {
         ports.useFor(port -> {
             ServerConnector connector = tcp(server, http, port);
             connector.addEventListener(connections);
+            if (port.accessPoint() == AccessPoint.DEVICE) {
+                connector.addEventListener(closingStrangers(ports));
+            }
             try {
                 connector.open(port.socket());
                 server.addConnector(connector);
@@ -55,13 +64,38 @@ public final class Connectors {
                 server.removeConnector(connector);
                 throw e;
             }
+            return () -> {
+                connector.stop();
+                server.removeConnector(connector);
+            };
         });
+    }
+
+    /** Nothing that another host sends is parsed, and it cannot hold the devices' connections. */
+    private static Connection.Listener closingStrangers(TcpListeners ports) {
+        return new Connection.Listener() {
+            @Override
+            public void onOpened(Connection connection) {
+                InetAddress source = sourceOf(connection);
+                if (source == null || !ports.expects(source)) {
+                    connection.getEndPoint().close();
+                }
+            }
+        };
+    }
+
+    private static @Nullable InetAddress sourceOf(Connection connection) {
+        return connection.getEndPoint().getRemoteSocketAddress() instanceof InetSocketAddress remote
+                ? remote.getAddress()
+                : null;
     }
 
     private static ServerConnector tcp(Server server, HttpConfiguration http, TcpListeners.Port port) {
         HttpConfiguration marked = new HttpConfiguration(http);
         marked.addCustomizer((request, headers) -> {
             request.setAttribute(port.accessPoint().attribute(), port.accessPoint());
+            request.setAttribute(
+                    SOURCE, sourceOf(request.getConnectionMetaData().getConnection()));
             return request;
         });
         ServerConnector connector = new ServerConnector(server, 0, 1, new HttpConnectionFactory(marked));

@@ -1,6 +1,8 @@
 package dev.weft.agent.http.connection;
 
 import java.io.IOException;
+import java.nio.channels.CancelledKeyException;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
@@ -45,6 +47,13 @@ public final class SocketActivation implements AutoCloseable {
         wakeUp();
     }
 
+    /** Closes a watched socket. The kernel keeps listening until the selector has noticed that. */
+    void close(ServerSocketChannel socket) throws IOException {
+        sockets.remove(socket);
+        socket.close();
+        wakeUp();
+    }
+
     private void wakeUp() {
         Selector current = selector;
         if (current != null) {
@@ -73,8 +82,12 @@ public final class SocketActivation implements AutoCloseable {
             int ready = 0;
             while (!closed && ready == 0) {
                 for (ServerSocketChannel socket : sockets) {
-                    socket.configureBlocking(false);
-                    socket.register(current, SelectionKey.OP_ACCEPT);
+                    try {
+                        socket.configureBlocking(false);
+                        socket.register(current, SelectionKey.OP_ACCEPT);
+                    } catch (ClosedChannelException | CancelledKeyException e) {
+                        LOG.debug("a port was closed before its first connection", e);
+                    }
                 }
                 ready = current.select();
             }

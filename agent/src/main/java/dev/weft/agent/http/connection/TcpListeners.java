@@ -5,11 +5,15 @@ import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.program.http.Problem;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.channels.ServerSocketChannel;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
@@ -25,6 +29,8 @@ public final class TcpListeners {
     private final ListenAddresses listen;
     private final Map<InetSocketAddress, Port> open = new ConcurrentHashMap<>();
     private final Map<String, String> failures = new TreeMap<>();
+    private final Map<InetSocketAddress, AutoCloseable> closers = new HashMap<>();
+    private volatile Set<InetAddress> devices = Set.of();
     private Use use;
 
     /** A port on which this process listens. */
@@ -32,28 +38,84 @@ public final class TcpListeners {
 
     /** Receives an open port. */
     interface Use {
-        void take(Port port) throws Exception;
+        /** Returns what closes the port again. */
+        AutoCloseable take(Port port) throws Exception;
     }
 
     /** @param activation watches each port until the server has started */
     public TcpListeners(ListenAddresses listen, SocketActivation activation) {
         this.listen = listen;
-        this.use = port -> activation.watch(port.socket());
+        this.use = port -> {
+            activation.watch(port.socket());
+            return () -> activation.close(port.socket());
+        };
     }
 
     /**
-     * Opens the ports that are not open yet; called repeatedly.
+     * Opens the ports that are not open yet, and closes those that are no longer wanted; called repeatedly.
      *
+     * @param console the mesh addresses at which devices find the console
+     * @param expected the addresses of those devices
      * @return whether all ports are now open
      */
-    public synchronized boolean openMissing(Snapshot snapshot) {
+    public synchronized boolean keep(Snapshot snapshot, Set<InetAddress> console, Set<InetAddress> expected) {
+        devices = Set.copyOf(expected);
         Map<InetSocketAddress, AccessPoint> wanted = wanted(snapshot);
+        InetSocketAddress local = listen.local();
+        if (local != null) {
+            console.forEach(own -> wanted.putIfAbsent(new InetSocketAddress(own, local.getPort()), AccessPoint.DEVICE));
+        }
+        open.values().stream()
+                .filter(port -> !wanted.containsKey(port.address()))
+                .toList()
+                .forEach(this::stop);
         wanted.forEach((address, accessPoint) -> {
             if (!open.containsKey(address)) {
                 tryOpen(address, accessPoint);
             }
         });
         return open.keySet().containsAll(wanted.keySet());
+    }
+
+    private void stop(Port port) {
+        open.remove(port.address());
+        try {
+            Objects.requireNonNull(closers.remove(port.address())).close();
+        } catch (Exception e) {
+            LOG.debug("http.close-failed", e);
+            close(port.socket());
+        }
+        LOG.atInfo().addKeyValue("address", port.address()).log("http.closed");
+    }
+
+    /** Whether a device with this address has a link or a session. */
+    boolean expects(InetAddress source) {
+        return devices.contains(source);
+    }
+
+    public boolean isOpen(InetSocketAddress address) {
+        return open.containsKey(address);
+    }
+
+    /**
+     * The port at which devices find the console, which is that for this machine's browsers.
+     *
+     * @throws Problem if the settings leave none
+     */
+    public int consolePort() {
+        int port = configured().getPort();
+        if (port == listen.meshMetricsPort()) {
+            throw new Problem(409, "the settings httpListen and metricsPort both name port " + port + ": change one");
+        }
+        return port;
+    }
+
+    private InetSocketAddress configured() {
+        InetSocketAddress local = listen.local();
+        if (local == null) {
+            throw new Problem(409, "this agent has no port for browsers: httpListen is \"off\" in its settings");
+        }
+        return local;
     }
 
     /** Hands all open and future ports to {@code next}. */
@@ -77,10 +139,7 @@ public final class TcpListeners {
      * @throws Problem when it is unavailable, with the reason
      */
     public Endpoint local() {
-        InetSocketAddress local = listen.local();
-        if (local == null) {
-            throw new Problem(409, "this agent has no port for browsers: httpListen is \"off\" in its settings");
-        }
+        InetSocketAddress local = configured();
         Endpoint endpoint = Endpoint.of(local);
         if (!open.containsKey(local)) {
             throw new Problem(
@@ -140,7 +199,7 @@ public final class TcpListeners {
 
     private boolean isTaken(Port port) {
         try {
-            use.take(port);
+            closers.put(port.address(), use.take(port));
             return true;
         } catch (Exception e) {
             close(port.socket());
@@ -164,7 +223,7 @@ public final class TcpListeners {
             LOG.atWarn()
                     .addKeyValue("address", address)
                     .addKeyValue("reason", reason)
-                    .addKeyValue("setting", accessPoint == AccessPoint.LOCAL ? "httpListen" : "metricsPort")
+                    .addKeyValue("setting", accessPoint == AccessPoint.MESH ? "metricsPort" : "httpListen")
                     .log("http.cannot-listen");
         }
     }

@@ -1,132 +1,244 @@
 package dev.weft.agent.http.console;
 
+import dev.weft.agent.http.connection.AccessCheck;
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.json.EmptyBodyJson;
-import dev.weft.agent.os.Clock;
+import dev.weft.agent.http.json.PageJson;
+import dev.weft.agent.http.routing.RoutingMachine;
 import dev.weft.agent.routing.QrCode;
+import dev.weft.agent.routing.Statements;
+import dev.weft.agent.rules.RulesControl;
+import dev.weft.controlplane.ControlPlane;
+import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Role;
-import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.feed.EntryRef;
+import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.Entropy;
+import dev.weft.controlplane.identity.PrivateKey32;
+import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.program.http.Problem;
 import dev.weft.program.http.RequestBody;
 import dev.weft.program.http.TokenAccess;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Opens and ends the sessions in which a browser acts for this machine, and admits their requests. */
+/** The routes that open, list and end the sessions in which a browser acts for this machine. */
 public final class Console {
     private static final Duration DEFAULT_SESSION = Duration.ofHours(1);
     private static final Duration MAX_SESSION = Duration.ofHours(12);
+    private static final Duration DEFAULT_DEVICE_SESSION = Duration.ofDays(7);
+    private static final Duration MAX_DEVICE_SESSION = Duration.ofDays(30);
     private static final int MAX_BODY_BYTES = 8 * 1024;
-    private static final String SESSION = "/v1/console/session";
-    private static final String ENDED =
-            "the link was used or has expired, or the session has ended; 'sudo weft page --admin' prints a new link";
+    private static final String END_OF_CHANGE = Origins.class.getName();
+    private static final Pattern SIGNS_NOTHING =
+            Pattern.compile("(GET|HEAD) .*|\\w+ /v1/(previews.*|console.*|rules/(check|merge))");
     private static final Logger LOG = LoggerFactory.getLogger(Console.class);
 
-    /**
-     * All that a session may change, or preview. What concerns the machine itself, the recovery phrase or further links
-     * stays with the Unix socket.
-     */
-    private static final Pattern ALLOWED =
-            Pattern.compile("POST /v1/(previews|invites|revocations|roles|rules/(check|merge)|console/(session|qr))"
-                    + "|POST /v1/(previews/)?(routes/(approve|remove)|guests(/[^/]+(/renew)?)?|names|removals|rules(/keep)?)"
-                    + "|(POST|DELETE) /v1/(previews/)?(domain|dns)"
-                    + "|PUT /v1/members/[^/]+/tags"
-                    + "|DELETE /v1/(console|invites/[^/]+|(previews/)?(guests|names)/[^/]+)");
+    private final Doorkeeper keeper;
+    private final Sessions sessions;
+    private final ControlPlane controlPlane;
+    private final RoutingMachine machine;
+    private final Supplier<RulesControl> rules;
+    private final Admission admission;
+    private final Origins origins;
 
-    private final Supplier<Snapshot> snapshot;
-    private final Supplier<String> pageUrl;
-    private final Sessions sessions = new Sessions(Clock.system(), Entropy.secure());
-
-    /** @param pageUrl throws a {@link Problem} if no browser can reach the page */
-    public Console(Supplier<Snapshot> snapshot, Supplier<String> pageUrl) {
-        this.snapshot = snapshot;
-        this.pageUrl = pageUrl;
+    /** @param stateFile finds a file in the state folder, if there is such a folder */
+    public Console(
+            Doorkeeper keeper,
+            ControlPlane controlPlane,
+            RoutingMachine machine,
+            Supplier<RulesControl> rules,
+            Function<String, Optional<Path>> stateFile) {
+        this.keeper = keeper;
+        this.sessions = keeper.sessions;
+        this.controlPlane = controlPlane;
+        this.machine = machine;
+        this.rules = rules;
+        this.admission = new Admission(keeper, machine);
+        this.origins =
+                new Origins(this::lastEntry, stateFile.apply(Origins.FILE).orElse(null));
     }
 
+    /** Also registers the check of all requests, so it comes before the other routes. */
     public void register(RoutesConfig routes) {
+        routes.before(context -> {
+            AccessCheck.check(context, admission);
+            if (!SIGNS_NOTHING
+                    .matcher(context.method().name() + " " + context.path())
+                    .matches()) {
+                context.attribute(
+                        END_OF_CHANGE,
+                        origins.begin(
+                                admission.find(context).map(Console::deviceOf).orElse(null)));
+            }
+        });
+        routes.after(context -> {
+            if (context.attribute(END_OF_CHANGE) instanceof Runnable end) {
+                end.run();
+            }
+        });
         routes.post("/v1/console/links", this::link);
-        routes.post(SESSION, this::session);
+        routes.post(Admission.SESSION, this::session);
+        Answers.read(routes, "/v1/console/sessions", this::list);
+        routes.delete("/v1/console/sessions/{id}", this::endOne);
+        routes.delete("/v1/console", context -> ended(context, sessions.endAll()));
+        routes.post("/v1/console/keys", Console::makeKeys);
         routes.post("/v1/console/qr", Console::draw);
-        routes.delete("/v1/console", context -> Answers.json(context, new ConsoleJson.Ended(endAll())));
     }
 
-    /**
-     * Checks a change that has arrived at the local TCP port.
-     *
-     * @return false if it has no token, or is nothing that a session may do
-     * @throws Problem if the token is not valid
-     */
-    public boolean admits(Context context) {
-        if (TokenAccess.tokenOf(context).isEmpty()
-                || !ALLOWED.matcher(context.method().name() + " " + context.path())
-                        .matches()) {
-            return false;
-        }
-        if (role() == Role.MEMBER) {
-            endAll();
-        }
-        boolean opens = context.path().equals(SESSION);
-        new TokenAccess(
-                        token -> sessions.timeLeft(token).isPresent() || (opens && sessions.isLink(token)),
-                        "X-Weft-Console",
-                        "an admin's session",
-                        ENDED)
-                .check(context);
-        context.header("Cache-Control", "no-store");
-        return true;
+    /** The device in whose session this machine signed an entry, as far as it knows. */
+    public Optional<String> originOf(EntryRef entry) {
+        return origins.deviceOf(entry.sequence())
+                .filter(device -> entry.author().equals(controlPlane.snapshot().self()));
     }
 
-    private Role role() {
-        Snapshot now = snapshot.get();
-        return now.view()
-                .member(now.self())
-                .filter(self -> now.standing() == Snapshot.Standing.MEMBER)
-                .map(now.view().owners()::roleOf)
-                .orElse(Role.MEMBER);
+    private long lastEntry() {
+        LedgerCopy ledger = Statements.await(controlPlane.ledger());
+        return ledger.entries().stream()
+                .filter(entry -> entry.author().equals(ledger.self()))
+                .mapToLong(Entry::sequence)
+                .max()
+                .orElse(0);
+    }
+
+    private static @Nullable String deviceOf(Pass pass) {
+        Device device = pass.terms().device();
+        return device == null ? null : device.name();
     }
 
     private void link(Context context) throws IOException {
-        long seconds = Objects.requireNonNullElse(
-                RequestBody.read(context, ConsoleJson.LinkRequest.class, MAX_BODY_BYTES)
-                        .sessionSeconds(),
-                DEFAULT_SESSION.toSeconds());
-        if (seconds < 1 || seconds > MAX_SESSION.toSeconds()) {
-            throw Problem.ofField("sessionSeconds", "a session lasts from 1 s to " + MAX_SESSION.toHours() + " h");
-        } else if (role() == Role.MEMBER) {
+        ConsoleJson.LinkRequest request = RequestBody.read(context, ConsoleJson.LinkRequest.class, MAX_BODY_BYTES);
+        String device = request.device();
+        Duration length = Duration.ofSeconds(Objects.requireNonNullElse(
+                request.sessionSeconds(), (device == null ? DEFAULT_SESSION : DEFAULT_DEVICE_SESSION).toSeconds()));
+        if (length.toSeconds() < 1 || length.compareTo(device == null ? MAX_SESSION : MAX_DEVICE_SESSION) > 0) {
+            throw Problem.ofField(
+                    "sessionSeconds",
+                    "a session lasts from 1 s to " + MAX_SESSION.toHours() + " h, and on another device up to "
+                            + MAX_DEVICE_SESSION.toDays() + " days");
+        }
+        Answers.json(
+                context,
+                device == null
+                        ? localLink(request, length)
+                        : new DeviceLinks(keeper, machine, rules.get()).make(device, request, length));
+    }
+
+    private ConsoleJson.NewLink localLink(ConsoleJson.LinkRequest request, Duration length) {
+        if (Boolean.TRUE.equals(request.readOnly())) {
+            throw Problem.ofField("readOnly", "on this machine, the page can be read without a link");
+        } else if (Doorkeeper.roleIn(keeper.review()) == Role.MEMBER) {
             throw new Problem(
                     409,
                     "this machine is neither an owner nor an admin, so its page can change nothing; 'weft role' lists those that are");
         }
-        String url = pageUrl.get() + "#" + sessions.link(Duration.ofSeconds(seconds));
-        Answers.json(context, new ConsoleJson.NewLink(url, Sessions.LINK_LIFETIME.toSeconds(), seconds));
+        String page = PageJson.at(keeper.ports.local()).url();
+        return new ConsoleJson.NewLink(
+                page + "#" + sessions.link(new Pass.Terms(length, true, null)).secret(),
+                Sessions.LINK_LIFETIME.toSeconds(),
+                length.toSeconds(),
+                null);
     }
 
     /** Answers a link with its new session, and a session with itself. */
     private void session(Context context) throws IOException {
         RequestBody.read(context, EmptyBodyJson.class, MAX_BODY_BYTES);
         String given = TokenAccess.tokenOf(context);
-        String token = sessions.open(given).orElse(given);
-        Duration left = sessions.timeLeft(token).orElseThrow(() -> new Problem(401, ENDED));
-        if (!token.equals(given)) {
-            LOG.atInfo().addKeyValue("seconds", left.toSeconds()).log("console.opened");
+        Sessions.Issued session = sessions.open(given)
+                .or(() -> sessions.find(given).map(pass -> new Sessions.Issued(given, pass)))
+                .orElseThrow(() -> new Problem(401, Admission.ENDED));
+        Pass pass = session.pass();
+        long secondsLeft = sessions.timeLeft(pass).toSeconds();
+        if (!session.secret().equals(given)) {
+            LOG.atInfo()
+                    .addKeyValue("id", pass.id())
+                    .addKeyValue("device", Objects.requireNonNullElse(deviceOf(pass), "-"))
+                    .addKeyValue("seconds", secondsLeft)
+                    .log("console.opened");
         }
-        Answers.json(context, new ConsoleJson.Session(token, left.toSeconds(), role().word()));
+        String role = pass.terms().isAdmin()
+                ? Doorkeeper.roleIn(controlPlane.snapshot()).word()
+                : "reader";
+        Answers.json(context, new ConsoleJson.Session(session.secret(), secondsLeft, role, pass.id(), deviceOf(pass)));
     }
 
-    private int endAll() {
-        int open = sessions.endAll();
-        if (open > 0) {
-            LOG.atInfo().addKeyValue("sessions", open).log("console.ended");
+    /** Other readers have no business knowing which phone is worth stealing. */
+    private void list(Context context) throws IOException {
+        MemberNames names = new MemberNames(keeper.review().view());
+        if (!AccessCheck.isOnSocket(context)) {
+            Pass own = admission.find(context).orElse(null);
+            if (own == null || !own.terms().isAdmin() || (deviceOf(own) != null) != AccessCheck.isFromDevice(context)) {
+                throw new Problem(403, "only an admin's session lists the sessions, and the agent's Unix socket");
+            }
         }
-        return open;
+        Answers.json(
+                context,
+                new ConsoleJson.Listing(
+                        sessions.all().stream().map(pass -> item(pass, names)).toList()));
+    }
+
+    private static ConsoleJson.Item item(Pass pass, MemberNames names) {
+        Device device = pass.terms().device();
+        return new ConsoleJson.Item(
+                pass.id(),
+                deviceOf(pass),
+                pass.terms().isAdmin(),
+                !pass.isLink(),
+                Instant.ofEpochSecond(pass.endEpochSeconds()).toString(),
+                device == null
+                        ? List.of()
+                        : device.trusted().stream().map(names::label).toList());
+    }
+
+    private void endOne(Context context) throws IOException {
+        String id = context.pathParam("id");
+        List<Pass> ended = sessions.end(pass -> pass.id().equals(id));
+        if (ended.isEmpty()) {
+            throw new Problem(404, "no session has the id '" + id + "'; 'sudo weft page --sessions' lists them");
+        }
+        ended(context, ended);
+    }
+
+    private void ended(Context context, List<Pass> ended) throws IOException {
+        Doorkeeper.log(ended, "on request");
+        // A device gets its answer first; the port closes within a second.
+        if (!AccessCheck.isFromDevice(context)) {
+            boolean unusedSettled = keeper.maintain();
+        }
+        if (sessions.isFileStale()) {
+            throw new Problem(
+                    500,
+                    "it has ended, but would be back after a restart of the agent, because the state folder cannot be"
+                            + " written; the agent keeps trying");
+        }
+        Answers.json(context, new ConsoleJson.Ended((int)
+                ended.stream().filter(pass -> !pass.isLink()).count()));
+    }
+
+    /** A page that came over plain HTTP from another machine may not use the browser's cryptography. */
+    private static void makeKeys(Context context) throws IOException {
+        RequestBody.read(context, EmptyBodyJson.class, MAX_BODY_BYTES);
+        PrivateKey32 key = PrivateKey32.random(Entropy.secure());
+        Answers.json(
+                context,
+                new ConsoleJson.Keys(
+                        Base64.getEncoder().encodeToString(key.toBytes()),
+                        new BouncyCastleCrypto().agreementPublicKey(key).toString()));
     }
 
     private static void draw(Context context) throws IOException {

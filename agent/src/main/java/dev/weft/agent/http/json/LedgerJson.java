@@ -6,6 +6,7 @@ import dev.weft.controlplane.ledger.event.EntryTopic;
 import dev.weft.controlplane.ledger.inquiry.LedgerPage;
 import dev.weft.controlplane.ledger.inquiry.OwnPastView;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,14 +81,18 @@ public record LedgerJson(
             @Nullable List<String> topics,
             @Nullable Boolean routine,
             @Nullable Boolean counts) {
-        public static EntryJson of(LedgerPage.Item item) {
+        /** @param device in whose session it was signed, which says nothing about the agent's own routine entries */
+        public static EntryJson of(LedgerPage.Item item, Optional<String> device) {
             return new EntryJson(
                     item.entry().toString(),
                     item.time().toString(),
                     item.entry().author().toString(),
                     item.authorName(),
                     item.kind(),
-                    item.text(),
+                    item.text()
+                            + device.filter(name -> !item.isRoutine())
+                                    .map(name -> " (from " + name + ")")
+                                    .orElse(""),
                     item.fact(),
                     item.topics().stream().map(EntryTopic::word).toList(),
                     item.isRoutine(),

@@ -22,6 +22,7 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.metrics.MetricsText;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +48,11 @@ public interface AgentNode {
 
     /** Empty for an agent that cannot take part in the rendezvous. */
     default Optional<RendezvousControl> rendezvous() {
+        return Optional.empty();
+    }
+
+    /** A file in the state folder; empty for an agent that stores nothing. */
+    default Optional<Path> stateFile(String name) {
         return Optional.empty();
     }
 

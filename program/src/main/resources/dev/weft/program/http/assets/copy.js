@@ -1,13 +1,13 @@
 // A value with a button that copies it.
 
+import { writeClipboard } from './clipboard.js';
 import { button, el, say } from './dom.js';
 
 const FEEDBACK_MILLIS = 2_000;
 
 /** Copies the text, and reports the outcome on the button for a moment. */
 export async function copy(text, pressed, label) {
-  // The clipboard is missing where the page is opened over plain HTTP from another machine.
-  const isCopied = await navigator.clipboard?.writeText(text).then(() => true, () => false);
+  const isCopied = await writeClipboard(text, pressed);
   say(pressed, isCopied ? 'Copied' : 'Copy failed');
   setTimeout(() => say(pressed, label), FEEDBACK_MILLIS);
 }

@@ -1,16 +1,21 @@
 // An admin's session, which 'weft page --admin' opens. The agent decides what it may do; the page only hides what would be refused.
 
-import { button, byId, el, say } from './dom.js';
-import { Refused, Session } from './session.js';
+import { isOnMesh, session } from './access.js';
+import { button, byId, say } from './dom.js';
+import { Refused } from './session.js';
+import { otherSessions } from './sessions.js';
 import { openSheet, paragraph, pasteable } from './sheet.js';
 import * as words from './words.js';
 
 /** Adding a guest waits up to 20 s for its gateway. */
 const ANSWER_WITHIN_MILLIS = 45_000;
-const session = new Session('weft-console', 'X-Weft-Console');
 let resuming = Promise.resolve();
 /** The step that says how to get a session. */
 let explanation = null;
+/** The `id` and the `device` of the last session. */
+let own = {};
+
+const linkCommand = () => `sudo weft page --admin${isOnMesh ? ` --for ${own.device ?? 'DEVICE'}` : ''}`;
 
 /** `admin` or `owner` in a session, and else `none`. */
 export const role = () => byId('app').dataset.role;
@@ -24,7 +29,7 @@ export async function send(method, path, body) {
     if (!(error instanceof Refused)) throw new Error('the agent did not answer, so it is not known whether this was done', { cause: error });
     if (error.status === 401 || session.token === null) {
       showEnded('The admin session has ended.');
-      throw new Error("the admin session has ended; 'sudo weft page --admin' prints a new link", { cause: error });
+      throw new Error(`the admin session has ended; '${linkCommand()}' prints a new link`, { cause: error });
     }
     throw error;
   }
@@ -38,7 +43,7 @@ export function resume() {
     const isLink = session.takeToken();
     if (session.token === null || await holds()) return;
     session.keep(isLink ? before : null);
-    if (session.token === null || !await holds()) showEnded(isLink ? 'That link was used before, or has expired.' : 'The admin session has ended.');
+    if (session.token === null || !await holds()) showEnded(isLink ? 'That link was used before, has expired, or is for another machine.' : 'The admin session has ended.');
   });
   return resuming;
 }
@@ -47,17 +52,19 @@ export function resume() {
 async function holds() {
   try {
     const answer = await session.request('POST', '/v1/console/session', { signal: AbortSignal.timeout(ANSWER_WITHIN_MILLIS) });
-    const { token, secondsLeft, role: given } = await answer.json();
+    const { token, secondsLeft, role: granted, id, device } = await answer.json();
+    const given = granted === 'reader' ? 'none' : granted;
+    own = { id, device };
     session.keep(token);
-    if (explanation?.isShown) explanation.close();
+    if (explanation?.isShown && given !== 'none') explanation.close();
     const isNew = given !== role();
     byId('app').dataset.role = given;
     if (isNew) dispatchEvent(new Event('session'));
-    say(byId('session'), `${given === 'owner' ? 'Owner' : 'Admin'} for ${words.span(secondsLeft)}`);
+    say(byId('session'), given === 'none' ? 'Read-only' : `${given === 'owner' ? 'Owner' : 'Admin'} for ${words.span(secondsLeft)}`);
     byId('ended').hidden = true;
     return true;
   } catch (error) {
-    return !(error instanceof Refused);
+    return error.status !== 401;
   }
 }
 
@@ -69,21 +76,23 @@ function showEnded(why) {
   byId('ended').replaceChildren(why, ' ', button('plain', explainSession, 'Get a new link'));
 }
 
+const end = (id) => send('DELETE', `/v1/console/sessions/${id}`);
+
 /** Says how to get a session, or offers to end this one. */
 export function explainSession() {
   if (role() === 'none') {
     explanation = openSheet('Make changes from this page',
-      paragraph('This page is read-only. To invite machines, add phones, approve routes and sign rules, run this on the machine that serves it, which must be an owner or an admin:'),
-      pasteable('sudo weft page --admin'),
+      paragraph('This page is read-only. To invite machines, add phones, approve routes and sign rules, run this on the machine that serves it, which must be an owner' + (isOnMesh ? ':' : ' or an admin:')),
+      pasteable(linkCommand()),
       paragraph('Then open the link that it prints. The link works once, and the session ends by itself.'));
     return;
   }
   const sheet = openSheet('Admin session',
-    paragraph(role() === 'owner' ? 'This browser acts for this machine, which is an owner of the network.'
+    paragraph(role() === 'owner' ? 'This browser acts for the machine that serves this page, which is an owner of the network.'
       : 'This browser acts for this machine, which is an admin: it can invite machines, and revoke those that it invited. Phones, routes, names, tags and roles need an owner.'),
-    el('p', 'soft', 'Ending the session ends those of other browsers on this machine too.'));
-  sheet.offer('End the session', async () => {
-    await send('DELETE', '/v1/console');
+    otherSessions(own.id, end));
+  sheet.offer('End this session', async () => {
+    await end(own.id);
     showEnded('');
     sheet.close();
   });

@@ -1,5 +1,6 @@
 // Puts the page together: what the agent tells goes to each part of it.
 
+import { isOnMesh } from './access.js';
 import * as activity from './activity.js';
 import { resume } from './admin.js';
 import { Detail } from './detail.js';
@@ -9,6 +10,7 @@ import * as guestsView from './guests.js';
 import * as invites from './invites.js';
 import { laggards } from './laggards.js';
 import { follow } from './live.js';
+import { noteRules, noteSilence } from './lockout.js';
 import * as map from './map.js';
 import { MemberTable } from './members.js';
 import * as names from './names.js';
@@ -79,6 +81,9 @@ async function restore() {
   if (member !== null) explain(member);
 }
 
+// On the mesh, even reading needs the session that the link opens.
+if (isOnMesh) await resume();
+
 follow({
   fresh(toldMembers, toldStatus, rules, guests) {
     const lagging = laggards(toldMembers, rules?.unconfirmed ?? []);
@@ -101,7 +106,10 @@ follow({
     tabs.show({ members, status, rules, guests });
     const offers = status.findings.filter(({ code }) => code === 'route-unapproved').length;
     tabs.mark('routes', offers > 0 ? `${offers}` : '', 'Waiting for approval');
-    if (rules !== null) showTrial(rules, status.node.id);
+    if (rules !== null) {
+      showTrial(rules, status.node.id);
+      noteRules(rules);
+    }
     past.heard(status.ledger.digest);
     if (isFirst) restore();
   },
@@ -110,6 +118,8 @@ follow({
     const since = lastNews === null ? '' : ` Last updated ${words.time(lastNews)}.`;
     say(byId('freshness'), `Out of date: ${error.message}.${since}`);
     if (!past.view) showNoVerdict();
+    if (error.status === 401) resume();
+    else if (error.cause) noteSilence();
   },
 });
 

@@ -4,6 +4,7 @@ import { role, send } from './admin.js';
 import { button, el, isolated, say } from './dom.js';
 import { consent } from './fields.js';
 import { read } from './live.js';
+import { watchingTrial } from './lockout.js';
 import { heading, notes, redraw } from './parts.js';
 import { closeSheet, openSheet, paragraph, withCommands } from './sheet.js';
 import { report, review } from './signing.js';
@@ -109,7 +110,7 @@ export class Editor {
           return { ...answer, lines };
         },
         render: (answer) => [...outcome(answer), diff(answer.lines)],
-        sign: (query, answer) => send('POST', `/v1/rules${query}`, { ...request(), ifVersion: answer.version }),
+        sign: (query, answer) => watchingTrial(request().trialSeconds, () => send('POST', `/v1/rules${query}`, { ...request(), ifVersion: answer.version })),
         done: () => report(wasTrial ? 'The trial has begun' : 'The earlier rules are signed again', [], '/v1/enforcement'),
       });
     } catch (error) {
@@ -219,7 +220,7 @@ export class Editor {
       preview: () => preview(request),
       render: (answer) => [answer.stale ? this.#mergeOffer(OVERTAKEN) : '', ...outcome(answer), trialSeconds ? paragraph(lapse, 'soft') : '',
         answer.stale ? consent('Do not merge: replace the changes that were made since I began.') : ''],
-      sign: (query, { version }) => send('POST', `/v1/rules${query}`, { ...request, ifVersion: version }),
+      sign: (query, { version }) => watchingTrial(trialSeconds, () => send('POST', `/v1/rules${query}`, { ...request, ifVersion: version })),
       done: ({ version }) => {
         if (!trialSeconds) this.#start = { text, version };
         // A tried draft keeps its base, because those rules return if the trial lapses. Another tab may have edited on.

@@ -1,6 +1,7 @@
-// A guest's configuration. Its private key is made in this browser, and is gone when the dialog closes.
+// A guest's configuration. Its private key is stored nowhere, and is gone when the dialog closes.
 
 import { send } from './admin.js';
+import { copy } from './copy.js';
 import { button, el } from './dom.js';
 import { awaitConnection } from './guest-connection.js';
 import { notes } from './parts.js';
@@ -13,33 +14,23 @@ const INTERFACE = '[Interface]\n';
 /** WireGuard's apps name the tunnel after the file, and refuse a longer name. */
 const MAX_TUNNEL_NAME = 15;
 
-/** Both keys in WireGuard's base64. */
-async function newKeys() {
-  try {
-    const pair = await crypto.subtle.generateKey('X25519', true, ['deriveBits']);
-    const { d, x } = await crypto.subtle.exportKey('jwk', pair.privateKey);
-    const [privateKey, publicKey] = [d, x].map((key) => `${key.replaceAll('-', '+').replaceAll('_', '/')}=`);
-    return { privateKey, publicKey };
-  } catch (error) {
-    throw new Error("this browser cannot make a WireGuard key: update it, or use 'weft guest add'", { cause: error });
-  }
-}
-
 /** Previews and signs a request that gives a guest a new key, and shows the configuration. */
 export async function configure(title, label, path, request) {
-  const { privateKey, publicKey } = await newKeys();
+  const { privateKey, publicKey } = await send('POST', '/v1/console/keys');
   await review(title, label, {
     ...mirrored('POST', path, { ...request, publicKey }),
     async done({ guest, configuration, notes: remarks, warnings }) {
       const text = configuration.replace(INTERFACE, `${INTERFACE}PrivateKey = ${privateKey}\n`);
       const code = await send('POST', '/v1/console/qr', { text })
         .then(({ rows }) => picture(rows), (error) => paragraph(`${words.sentence(error.message)} Use the file.`, 'problem'));
+      const copier = button('quiet', () => copy(text, copier, 'Copy the text'), 'Copy the text');
       awaitConnection({ guest, configuration }, (status) => report(`Scan this on ${guest.name}`, [
         ...warnings.map((warning) => paragraph(words.sentence(warning), 'problem')),
         el('div', 'scan', code, el('div', '',
           paragraph('In the WireGuard app, add a tunnel, and choose to scan a QR code. On a computer, import the file instead.'),
           paragraph('Both hold the private key, and are shown only this once.', 'soft'),
-          button('quiet', () => download(`${guest.name.slice(0, MAX_TUNNEL_NAME)}.conf`, text), 'Download the file'))),
+          el('div', 'choices', button('quiet', () => download(`${guest.name.slice(0, MAX_TUNNEL_NAME)}.conf`, text), 'Download the file'), copier),
+          isSecureContext ? '' : paragraph('If the browser calls the download insecure, choose Keep. It cannot see that the tunnel is encrypted.', 'soft'))),
         status,
         ...notes(remarks),
       ]));

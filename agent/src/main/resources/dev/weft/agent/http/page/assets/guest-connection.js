@@ -31,9 +31,11 @@ export function gatewayField(ranked, present) {
     if (!gateway) return;
     const isClosed = gateway.reachable === false;
     const isAlone = !ranked.some(({ reachable }) => reachable);
+    const passedOver = ranked.find((one) => one.self && one.reachable === false && one !== gateway);
     hint.className = isClosed ? 'note' : 'soft';
     hint.textContent = [
       `${gateway.name} ${gateway.evidence}${isClosed ? ', so the device cannot connect from outside that network' : ''}.`,
+      passedOver ? `${passedOver.name} ${passedOver.evidence}.` : '',
       isClosed && isAlone ? 'No member is known to be reachable from outside.' : '',
       "The gateway can read all of the device's traffic.",
     ].join(' ');

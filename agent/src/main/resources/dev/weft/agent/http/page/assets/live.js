@@ -1,5 +1,7 @@
 // Asks the agent, and is told by it, as long as somebody looks. A page in the background costs the agent nothing.
 
+import { headersToRead, isOnMesh, SILENCE } from './access.js';
+
 const PAUSE_MILLIS = 5_000;
 const PAUSE_AFTER_FAILURE_MILLIS = 2_000;
 /** Changes seldom come alone. */
@@ -12,14 +14,14 @@ const EVENTS = ['reset', 'member-joined', 'member-left', 'member-suspected', 'me
 export async function read(path, signal = AbortSignal.timeout(ANSWER_WITHIN_MILLIS)) {
   let answer;
   try {
-    answer = await fetch(path, { signal, cache: 'no-store', credentials: 'omit' });
+    answer = await fetch(path, { signal, headers: headersToRead(), cache: 'no-store', credentials: 'omit' });
   } catch (error) {
     if (error.name === 'AbortError') throw error;
-    throw new Error('the agent is not responding', { cause: error });
+    throw new Error(SILENCE, { cause: error });
   }
   if (answer.ok) return answer.json();
   const problem = await answer.json().catch(() => ({}));
-  throw new Error(problem.detail ?? `the agent answered with status ${answer.status}`);
+  throw Object.assign(new Error(problem.detail ?? `the agent answered with status ${answer.status}`), { status: answer.status });
 }
 
 /** Calls `fresh(members, status, rules, guests)` whenever there is news, after the page has signed something, and every few seconds, or `stale(error)`. */
@@ -60,7 +62,8 @@ export function follow({ fresh, stale }) {
   }
 
   function listen() {
-    if (document.hidden || (stream !== null && stream.readyState !== EventSource.CLOSED)) return;
+    // A stream could not send the session's secret.
+    if (isOnMesh || document.hidden || (stream !== null && stream.readyState !== EventSource.CLOSED)) return;
     stream = new EventSource('/v1/events');
     for (const name of EVENTS) stream.addEventListener(name, () => schedule(PAUSE_AFTER_EVENT_MILLIS));
     stream.addEventListener('error', () => schedule(0));

@@ -3,6 +3,7 @@
 import { el } from './dom.js';
 import { read } from './live.js';
 import { action, heading, locked, notes, redraw, table } from './parts.js';
+import { mountRendezvous } from './rendezvous.js';
 import { paragraph } from './sheet.js';
 import { mirrored, reviewAtOnce } from './signing.js';
 import * as words from './words.js';
@@ -60,8 +61,9 @@ export function mount(root) {
   root.append(waitingBox,
     el('section', 'part', heading('Routes and exits', 'The networks behind members, and the members through which others can reach the internet.'), routesBox,
       paragraph("A machine makes its own offers. There, run 'sudo weft route add 192.168.1.0/24' or 'sudo weft exit offer', and the offer appears here.", 'soft')));
+  const showRendezvous = mountRendezvous(root);
   return async ({ members }) => {
-    const { routes, notes: remarks } = await read('/v1/routes');
+    const [{ routes, notes: remarks }] = await Promise.all([read('/v1/routes'), showRendezvous()]);
     const waiting = routes.filter((route) => !route.approvedBy);
     const rest = routes.filter((route) => route.approvedBy);
     redraw(waitingBox, waiting, () => offers(waiting));

@@ -1,6 +1,5 @@
-package dev.weft.agent.reconcile;
+package dev.weft.agent.os;
 
-import dev.weft.agent.os.MachineException;
 import dev.weft.controlplane.identity.KeyFileException;
 import dev.weft.controlplane.identity.SecretFiles;
 import java.nio.charset.StandardCharsets;
@@ -13,19 +12,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A small file of the state folder: a line that names its format, any lines, and the line {@code end}. */
-final class LineFile {
+public final class LineFile {
     private static final String END = "end";
 
     /** Room for 20,000 members with the longest names. */
     private static final int MAX_BYTES = 2 << 20;
 
-    private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
+    private static final Logger LOG = LoggerFactory.getLogger(LineFile.class);
 
     private final Path file;
     private final String header;
     private boolean isSaved = true;
 
-    LineFile(Path file, String header) {
+    public LineFile(Path file, String header) {
         this.file = file;
         this.header = header;
     }
@@ -37,7 +36,7 @@ final class LineFile {
      * @param reader takes each line, and throws {@link IllegalArgumentException} for an invalid one
      * @throws MachineException if the file is damaged
      */
-    void read(String remedy, Consumer<String> reader) {
+    public void read(String remedy, Consumer<String> reader) {
         if (Files.notExists(file)) {
             return;
         }
@@ -57,7 +56,7 @@ final class LineFile {
     }
 
     /** A failure is only logged: what the lines say still holds in this run. */
-    void write(List<String> lines) {
+    public void write(List<String> lines) {
         String text =
                 lines.stream().map(line -> line + "\n").collect(Collectors.joining("", header + "\n", END + "\n"));
         try {
@@ -71,8 +70,17 @@ final class LineFile {
         }
     }
 
+    /**
+     * Removes the file, which works on a full disk too.
+     *
+     * @return false if it is still there
+     */
+    public boolean delete() {
+        return file.toFile().delete() || Files.notExists(file);
+    }
+
     /** False if the last write failed. */
-    boolean isSaved() {
+    public boolean isSaved() {
         return isSaved;
     }
 }

@@ -1,0 +1,115 @@
+package dev.weft.agent.http.console;
+
+import dev.weft.agent.http.connection.AccessCheck;
+import dev.weft.agent.http.routing.RoutingMachine;
+import dev.weft.agent.routing.Caller;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.program.http.Problem;
+import dev.weft.program.http.TokenAccess;
+import io.javalin.http.Context;
+import java.net.InetAddress;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Decides which requests at the TCP ports belong to a session, and what a session may do. */
+record Admission(Doorkeeper keeper, RoutingMachine machine) implements AccessCheck.Sessions {
+    static final String SESSION = "/v1/console/session";
+    static final String ENDED = "the link was used, has expired or is for another machine, or the session has ended;"
+            + " 'sudo weft page --admin' prints a new link";
+
+    /**
+     * All that an admin's session may change, or preview. What concerns the machine itself, the recovery phrase or
+     * further links stays with the Unix socket.
+     */
+    private static final Pattern CHANGES = Pattern.compile(
+            "POST /v1/(previews|invites|revocations|roles|rules/(check|merge)|console/(session|qr|keys))"
+                    + "|POST /v1/(previews/)?(routes/(approve|remove)|guests(/[^/]+(/renew)?)?|names|removals|rules(/keep)?)"
+                    + "|(POST|DELETE) /v1/(previews/)?(domain|dns|rendezvous)"
+                    + "|PUT /v1/members/[^/]+/tags"
+                    + "|DELETE /v1/(console(/sessions/[^/]+)?|invites/[^/]+|(previews/)?(guests|names)/[^/]+)");
+
+    /** What is the same on every machine, and what a browser loads before it can send a secret. */
+    private static final Pattern FILES = Pattern.compile("(GET|HEAD) (/|/assets/[^/]+|/manual(/.*)?)");
+
+    /** A stream would outlast its session. */
+    private static final Pattern READS = Pattern.compile("(GET|HEAD) /v1/(?!events).*|POST " + SESSION);
+
+    @Override
+    public boolean admitsLocalChange(Context context) {
+        if (TokenAccess.tokenOf(context).isEmpty() || !matches(CHANGES, context)) {
+            return false;
+        }
+        requireLocal(context);
+        return true;
+    }
+
+    /** Requires the secret of a session that was opened on this machine. */
+    void requireLocal(Context context) {
+        review();
+        guard(
+                        context,
+                        find(context)
+                                .filter(pass -> pass.terms().device() == null)
+                                .isPresent())
+                .check(context);
+    }
+
+    @Override
+    public void checkDevice(Context context, InetAddress source) {
+        if (matches(FILES, context)) {
+            return;
+        }
+        Snapshot now = review();
+        Optional<Pass> found = find(context);
+        Optional<DevicePath> path = found.flatMap(pass -> keeper.pathOf(pass, now))
+                .filter(its -> its.address().equals(source));
+        guard(context, path.isPresent()).checkToken(context);
+        Pass pass = found.orElseThrow();
+        prove(pass, path.orElseThrow());
+        if (!matches(READS, context) && !(pass.terms().isAdmin() && matches(CHANGES, context))) {
+            throw new Problem(
+                    403,
+                    pass.terms().isAdmin()
+                            ? "a session may not do that; it works on the agent's Unix socket"
+                            : "this session only reads");
+        }
+    }
+
+    private void prove(Pass pass, DevicePath path) {
+        Optional<PublicKey32> peer = machine.peerFor(path.address());
+        if (pass.terms().isAdmin() && !path.strangers(peer).isEmpty()) {
+            keeper.end(pass, path.strangers(peer).get(0).name() + " could take it over");
+            throw new Problem(401, ENDED);
+        }
+        try {
+            path.prove(peer, machine.epochSeconds());
+        } catch (Caller.UnprovenException e) {
+            throw new Problem(403, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Snapshot review() {
+        Snapshot now = keeper.review();
+        if (now.standing() == Snapshot.Standing.JOINING) {
+            throw new Problem(503, "this machine has not joined its network yet");
+        }
+        return now;
+    }
+
+    /** The session whose secret the request has. A link counts only where it is exchanged for one. */
+    Optional<Pass> find(Context context) {
+        return keeper.sessions
+                .find(TokenAccess.tokenOf(context))
+                .filter(pass -> !pass.isLink() || context.path().equals(SESSION));
+    }
+
+    private static TokenAccess guard(Context context, boolean isValid) {
+        context.header("Cache-Control", "no-store");
+        return new TokenAccess(token -> isValid, "X-Weft-Console", "a session", ENDED);
+    }
+
+    private static boolean matches(Pattern routes, Context context) {
+        return routes.matcher(context.method().name() + " " + context.path()).matches();
+    }
+}
