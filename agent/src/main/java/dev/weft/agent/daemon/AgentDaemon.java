@@ -176,6 +176,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         parts.reconciler().start();
         parts.planes().onChange(announcement::announcePlane);
         parts.starter().accept(announcement.currentFacts());
+        controlPlane().reportGuests(routing()::guestContacts);
         parts.reconciler().onUnderlayChange(() -> {
             checkAddressesSoon();
             parts.hints().networkChanged();
@@ -321,6 +322,11 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     @Override
     public Optional<RendezvousControl> rendezvous() {
         return parts.rendezvous();
+    }
+
+    @Override
+    public Optional<Path> stateFile(String name) {
+        return Optional.of(parts.settings().paths().stateFolder().resolve(name));
     }
 
     @Override

@@ -22,6 +22,7 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.metrics.MetricsText;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +53,11 @@ public interface AgentNode {
         return Optional.empty();
     }
 
+    /** A file in the state folder; empty for an agent that stores nothing. */
+    default Optional<Path> stateFile(String name) {
+        return Optional.empty();
+    }
+
     /** The domains that this machine's settings let the network answer for. */
     default DomainConsent consent() {
         return DomainConsent.NONE;
@@ -65,7 +71,9 @@ public interface AgentNode {
     /** What guests and exits mean for the names on this machine. */
     default NameDuties nameDuties() {
         RoutingStatus status = routing().status();
-        return status == null ? NameDuties.NONE : status.nameDuties();
+        return status == null
+                ? NameDuties.NONE
+                : status.nameDuties(controlPlane().snapshot());
     }
 
     /** This machine's part in routes, exits and guests. */
