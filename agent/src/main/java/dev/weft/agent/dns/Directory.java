@@ -8,7 +8,6 @@ import java.net.Inet4Address;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Whom the resolver answers, and from which zone. The zone is built only if somebody asks before the next change. */
@@ -24,12 +23,11 @@ final class Directory {
         /** @param name its labels, in lower case */
         Handling handling(InetAddress source, List<String> name);
 
-        /** May block; empty if no server responds. */
-        Optional<byte[]> ask(Handling handling, byte[] query, boolean isTcp);
+        Lookup lookup(Handling handling, byte[] query, boolean isTcp);
     }
 
     /** Passes every query from these sources on to the same servers. */
-    record PassingOn(List<IpPrefix> sources, Upstream upstream) implements OtherDomains {
+    record PassingOn(List<IpPrefix> sources, List<Turn> servers) implements OtherDomains {
         @Override
         public Handling handling(InetAddress source, List<String> name) {
             boolean isServed = sources.stream().anyMatch(range -> range.contains(source));
@@ -37,8 +35,8 @@ final class Directory {
         }
 
         @Override
-        public Optional<byte[]> ask(Handling handling, byte[] query, boolean isTcp) {
-            return upstream.ask(query, isTcp);
+        public Lookup lookup(Handling handling, byte[] query, boolean isTcp) {
+            return new Lookup(query, isTcp, servers, Lookup.CLIENT_PATIENCE_MILLIS);
         }
     }
 

@@ -6,7 +6,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedSelectorException;
@@ -15,40 +14,47 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Serves DNS over UDP and TCP. At rest it is one thread that waits. */
+/**
+ * Serves DNS over UDP and TCP. At rest it is one thread that waits. That thread only takes the queries in, because a
+ * burst would overflow the socket's buffer while it answered one; a second starts with the first query.
+ */
 final class DnsServer implements AutoCloseable {
     static final int MAX_QUERY_BYTES = 4_096;
 
-    /** How long a client may take to send its next question. */
-    static final int TCP_IDLE_MILLIS = 5_000;
+    /** A client alone gets 200 of them. */
+    static final int MAX_CONNECTIONS = 300;
 
-    /** Also ends a connection whose client does not read its answers. */
-    static final int MAX_CONNECTION_SECONDS = 30;
+    /** Room for a burst, as far as the kernel's setting rmem_max allows. */
+    private static final int RECEIVE_BUFFER_BYTES = 1 << 20;
 
+    private static final int MAX_DATAGRAMS_IN_A_ROW = 256;
+    private static final int IDLE_CHECK_MILLIS = 1_000;
     private static final Logger LOG = LoggerFactory.getLogger(DnsServer.class);
 
     private final Clock clock;
-    private final Workers workers = new Workers();
 
-    // Queries that wait for a dead server of the network must not take the threads of the others.
-    private final Workers withFallBack = new Workers();
-    private final Workers withoutFallBack = new Workers();
+    // These three belong to the thread.
+    private final List<TcpClient> clients = new ArrayList<>();
+    private final Quota<InetAddress> connections = new Quota<>(MAX_CONNECTIONS);
+    private @Nullable Resolver resolver;
 
     private final Map<InetSocketAddress, List<Closeable>> open = new HashMap<>();
     private final Map<InetSocketAddress, String> failures = new ConcurrentHashMap<>();
     private @Nullable Selector selector;
+
     private volatile @Nullable Directory directory;
     private boolean closed;
 
@@ -92,9 +98,11 @@ final class DnsServer implements AutoCloseable {
         try {
             udp = DatagramChannel.open();
             tcp = ServerSocketChannel.open();
-            udp.bind(address).configureBlocking(false);
-            tcp.setOption(StandardSocketOptions.SO_REUSEADDR, true)
+            udp.setOption(StandardSocketOptions.SO_RCVBUF, RECEIVE_BUFFER_BYTES)
                     .bind(address)
+                    .configureBlocking(false);
+            tcp.setOption(StandardSocketOptions.SO_REUSEADDR, true)
+                    .bind(address, MAX_CONNECTIONS)
                     .configureBlocking(false);
             udp.register(selector(), SelectionKey.OP_READ);
             tcp.register(selector(), SelectionKey.OP_ACCEPT);
@@ -129,12 +137,22 @@ final class DnsServer implements AutoCloseable {
         ByteBuffer buffer = ByteBuffer.allocate(MAX_QUERY_BYTES);
         try {
             while (opened.isOpen()) {
-                opened.select(key -> take(key, buffer));
+                opened.select(key -> take(key, buffer), clients.isEmpty() ? 0 : IDLE_CHECK_MILLIS);
+                for (TcpClient client :
+                        clients.stream().filter(TcpClient::isOver).toList()) {
+                    clients.remove(client);
+                    connections.release(client.address);
+                }
             }
         } catch (ClosedSelectorException e) {
             LOG.debug("the resolver has stopped");
         } catch (IOException e) {
             LOG.error("the resolver has failed", e);
+        } finally {
+            clients.forEach(TcpClient::close);
+            if (resolver != null) {
+                resolver.loop.close();
+            }
         }
     }
 
@@ -142,8 +160,10 @@ final class DnsServer implements AutoCloseable {
         try {
             if (key.channel() instanceof DatagramChannel udp) {
                 receive(udp, buffer);
+            } else if (key.attachment() instanceof TcpClient client) {
+                client.read().ifPresent(query -> pass(query, client.address, true, client::answer));
             } else {
-                accept((ServerSocketChannel) key.channel());
+                accept((ServerSocketChannel) key.channel(), key.selector());
             }
         } catch (IOException | RuntimeException e) {
             LOG.debug("cannot answer a DNS question", e);
@@ -151,27 +171,29 @@ final class DnsServer implements AutoCloseable {
     }
 
     private void receive(DatagramChannel udp, ByteBuffer buffer) throws IOException {
-        if (!(udp.receive(buffer.clear()) instanceof InetSocketAddress client)) {
-            return;
+        for (int i = 0;
+                i < MAX_DATAGRAMS_IN_A_ROW && udp.receive(buffer.clear()) instanceof InetSocketAddress client;
+                i++) {
+            byte[] query = Arrays.copyOf(buffer.array(), buffer.position());
+            pass(query, client.getAddress(), false, response -> response.ifPresent(bytes -> send(udp, bytes, client)));
         }
-        byte[] query = new byte[buffer.position()];
-        buffer.flip().get(query);
-        reply(query, client.getAddress(), false).ifPresent(reply -> {
-            if (!reply.tryUpstream()) {
-                send(udp, reply.bytes(), client);
-            } else if (!workersFor(reply.handling())
-                    .start(client.getAddress(), () -> send(udp, forward(query, reply, false), client))) {
-                // A client repeats a question that gets no answer, but would believe a failure.
-                LOG.debug("too many DNS queries are pending to accept one from {}", client);
-            }
-        });
     }
 
-    private Workers workersFor(Handling handling) {
-        if (handling.servers().isEmpty()) {
-            return workers;
+    private void pass(byte[] query, InetAddress client, boolean isTcp, Consumer<Optional<byte[]>> respond) {
+        Directory now = directory;
+        try {
+            if (now != null && now.answers(client)) {
+                Resolver running = resolver == null ? new Resolver(LookupLoop.inBackground(clock)) : resolver;
+                resolver = running;
+                Resolver.Asker asker = new Resolver.Asker(now, client, isTcp);
+                if (running.loop.submit(() -> running.answer(asker, query, respond))) {
+                    return;
+                }
+            }
+        } catch (IOException e) {
+            LOG.debug("cannot wait for DNS servers", e);
         }
-        return handling.otherwise() == Handling.Action.FAIL ? withoutFallBack : withFallBack;
+        respond.accept(Optional.empty());
     }
 
     private static void send(DatagramChannel udp, byte[] message, InetSocketAddress client) {
@@ -182,50 +204,30 @@ final class DnsServer implements AutoCloseable {
         }
     }
 
-    private void accept(ServerSocketChannel tcp) throws IOException {
+    private void accept(ServerSocketChannel tcp, Selector opened) throws IOException {
         SocketChannel connection = tcp.accept();
         if (connection == null) {
             return;
         }
-        Socket socket = connection.socket();
-        InetAddress client = socket.getInetAddress();
+        InetAddress address = connection.socket().getInetAddress();
         Directory now = directory;
-        if (now == null || !now.answers(client) || !workers.start(client, () -> converse(socket, client))) {
+        if (now == null || !now.answers(address) || !connections.take(address)) {
+            connection.close();
+            return;
+        }
+        try {
+            SelectionKey key = connection
+                    .setOption(StandardSocketOptions.SO_SNDBUF, TcpClient.SEND_BUFFER_BYTES)
+                    .setOption(StandardSocketOptions.TCP_NODELAY, true)
+                    .configureBlocking(false)
+                    .register(opened, SelectionKey.OP_READ);
+            TcpClient client = new TcpClient(key, address, clock);
+            key.attach(client);
+            clients.add(client);
+        } catch (IOException | ClosedSelectorException e) {
+            connections.release(address);
             connection.close();
         }
-    }
-
-    private void converse(Socket socket, InetAddress client) {
-        CompletableFuture<Boolean> end =
-                new CompletableFuture<Boolean>().completeOnTimeout(true, MAX_CONNECTION_SECONDS, TimeUnit.SECONDS);
-        end.thenRun(() -> quietly(socket));
-        try {
-            while (true) {
-                byte[] query = TcpMessages.read(socket, MAX_QUERY_BYTES, TCP_IDLE_MILLIS, clock);
-                Responder.Reply reply = reply(query, client, true).orElse(null);
-                if (reply == null) {
-                    return;
-                }
-                TcpMessages.write(socket, reply.tryUpstream() ? forward(query, reply, true) : reply.bytes());
-            }
-        } catch (IOException e) {
-            LOG.debug("the DNS connection of {} has ended", client);
-        } finally {
-            end.complete(true);
-        }
-    }
-
-    private Optional<Responder.Reply> reply(byte[] query, InetAddress client, boolean isTcp) {
-        Directory now = directory;
-        return now == null || !now.answers(client)
-                ? Optional.empty()
-                : Responder.reply(query, now.zone(), name -> now.others().handling(client, name), isTcp);
-    }
-
-    private byte[] forward(byte[] query, Responder.Reply failure, boolean isTcp) {
-        return Optional.ofNullable(directory)
-                .flatMap(now -> now.others().ask(failure.handling(), query, isTcp))
-                .orElse(failure.bytes());
     }
 
     @Override
@@ -237,7 +239,7 @@ final class DnsServer implements AutoCloseable {
         open.clear();
     }
 
-    private static void quietly(@Nullable Closeable closeable) {
+    static void quietly(@Nullable Closeable closeable) {
         try {
             if (closeable != null) {
                 closeable.close();

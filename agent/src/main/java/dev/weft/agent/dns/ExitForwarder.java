@@ -5,7 +5,6 @@ import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.network.Link;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.IpPrefix;
-import dev.weft.controlplane.underlay.Underlay;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -21,16 +20,13 @@ final class ExitForwarder implements AutoCloseable {
     static final int MAX_LINKS = 16;
 
     private final DnsServer server;
-    private final Upstream upstream;
-    private volatile List<InetAddress> exit = List.of();
 
     ExitForwarder(Clock clock) {
         server = new DnsServer(clock);
-        upstream = new Upstream(() -> exit, NameDuties.DNS_PORT, Underlay.SYSTEM, clock);
     }
 
     void update(Snapshot snapshot, NameDuties duties, List<Link> interfaces) {
-        exit = Stream.ofNullable(duties.exit()).toList();
+        List<InetAddress> exit = Stream.ofNullable(duties.exit()).toList();
         List<Link> links = exit.isEmpty() ? List.of() : interfaces;
         List<IpPrefix> own = links.stream()
                 .flatMap(link -> link.addresses().stream())
@@ -43,7 +39,7 @@ final class ExitForwarder implements AutoCloseable {
                         snapshot,
                         new NameDuties(duties.guests(), own, null),
                         List.of(),
-                        new Directory.PassingOn(own, upstream)),
+                        new Directory.PassingOn(own, Turn.of(exit, NameDuties.DNS_PORT, Handling.Via.ANY_ROUTE))),
                 Stream.concat(loopback, linkLocalAddresses(links).stream())
                         .map(address -> new InetSocketAddress(address, NameDuties.DNS_PORT))
                         .toList());

@@ -5,15 +5,12 @@ import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.naming.DnsServers;
 import dev.weft.controlplane.routing.Ranges;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Asks the network's servers in order, and remembers which of them were silent. */
+/** Remembers which of the network's servers answer, and says in which order to ask them. */
 final class Failover {
     /** For all servers together; a fall-back must still fit into the 5 s after which clients give up. */
     static final int MAX_WAIT_MILLIS = 3_000;
@@ -30,17 +27,11 @@ final class Failover {
     /** A server that nobody has asked for this long may well be back. */
     static final long FORGET_MILLIS = 300_000;
 
-    /** Sends the query to one server, and returns its response. */
-    interface Exchange {
-        byte[] with(Server server, int waitMillis) throws IOException;
-    }
-
     private record Failure(long triedMillis, String reason) {}
 
-    private record Attempt(Server server, int waitMillis) {}
-
-    /** Bounded by the servers that the facts have named within {@link #FORGET_MILLIS}. */
+    // Bounded by the servers that the facts have named within FORGET_MILLIS.
     private final Map<Server, Failure> failures = new ConcurrentHashMap<>();
+    private final Map<Server, Long> answeredMillis = new ConcurrentHashMap<>();
 
     private final Clock clock;
 
@@ -48,55 +39,49 @@ final class Failover {
         this.clock = clock;
     }
 
-    /** Empty only if all are silent. Filters block by refusing and validators by failing, so neither is bypassed. */
-    Optional<byte[]> ask(Handling handling, Exchange exchange) {
-        Optional<byte[]> last = Optional.empty();
-        for (Attempt attempt : attempts(handling)) {
-            try {
-                byte[] answer = exchange.with(attempt.server(), attempt.waitMillis());
-                failures.remove(attempt.server());
-                last = Optional.of(answer);
-                if (Responder.isRefusal(answer) || !Responder.isServerFailure(answer)) {
-                    break;
-                }
-            } catch (IOException e) {
-                // Java gives no message for a closed UDP port.
-                String reason = Objects.requireNonNullElse(e.getMessage(), "the port is closed");
-                failures.merge(
-                        attempt.server(),
-                        new Failure(clock.monotonicMillis(), reason),
-                        (first, next) -> new Failure(first.triedMillis(), reason));
-            }
-        }
-        return last;
+    void answered(Server server) {
+        failures.remove(server);
+        answeredMillis.put(server, clock.monotonicMillis());
     }
 
-    private List<Attempt> attempts(Handling handling) {
+    boolean hasAnsweredSince(Server server, long millis) {
+        return answeredMillis.getOrDefault(server, millis) > millis;
+    }
+
+    void silent(Server server, String reason) {
+        failures.merge(
+                server,
+                new Failure(clock.monotonicMillis(), reason),
+                (first, next) -> new Failure(first.triedMillis(), reason));
+    }
+
+    List<Turn> turns(Handling handling, int meshIndex) {
         List<Server> servers = handling.servers().stream()
                 .filter(server -> server.via() != Handling.Via.NO_ROUTE)
                 .toList();
-        List<Attempt> attempts = new ArrayList<>();
-        List<Attempt> late = new ArrayList<>();
+        List<Turn> turns = new ArrayList<>();
+        List<Turn> late = new ArrayList<>();
         long now = clock.monotonicMillis();
         for (Server server : servers) {
-            int waitMillis = Math.min(Upstream.WAIT_MILLIS, MAX_WAIT_MILLIS / servers.size());
+            int waitMillis = Math.min(Turn.WAIT_MILLIS, MAX_WAIT_MILLIS / servers.size());
             Failure failure = failures.get(server);
             if (failure == null
                     || (now - failure.triedMillis() >= RETRY_MILLIS
                             && failures.replace(server, failure, new Failure(now, failure.reason())))) {
-                attempts.add(new Attempt(server, waitMillis));
+                turns.add(new Turn(server, DnsServers.PORT, meshIndex, waitMillis));
             } else {
-                late.add(new Attempt(
-                        server, handling.otherwise() == Handling.Action.FAIL ? waitMillis : SHORT_WAIT_MILLIS));
+                int lateMillis = handling.otherwise() == Handling.Action.FAIL ? waitMillis : SHORT_WAIT_MILLIS;
+                late.add(new Turn(server, DnsServers.PORT, meshIndex, lateMillis));
             }
         }
-        attempts.addAll(late);
-        return attempts;
+        turns.addAll(late);
+        return turns;
     }
 
     /** Which of the servers in use do not answer; empty if all do. Forgets old failures. */
     String review(ServerChoice choice) {
         failures.values().removeIf(failure -> clock.monotonicMillis() - failure.triedMillis() >= FORGET_MILLIS);
+        answeredMillis.values().removeIf(millis -> clock.monotonicMillis() - millis >= FORGET_MILLIS);
         List<String> problems = new ArrayList<>();
         for (DnsServers fact : choice.factsInUse()) {
             String domain = fact.domain().isRoot() ? "all names" : fact.domain().text();

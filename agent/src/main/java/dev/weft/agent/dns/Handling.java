@@ -23,6 +23,8 @@ record Handling(List<Server> servers, Action otherwise) {
     enum Via {
         TUNNEL,
         OWN_NETWORK,
+        /** Wherever the routes for any other socket of the agent lead. */
+        ANY_ROUTE,
         /** A private address without a route would be a stranger's in every other LAN. */
         NO_ROUTE
     }

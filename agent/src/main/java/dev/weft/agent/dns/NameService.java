@@ -108,9 +108,8 @@ public final class NameService implements AutoCloseable {
                 settings,
                 Stream.concat(addresses, containers.stream()).toList());
         int index = link == null ? 0 : link.index();
-        Uplink uplink = new Uplink(settings, () -> snapshot, Clock.system());
-        Forwarder forwarder =
-                new Forwarder(choice, failover, index, settings.usesExit(), duties.exit(), uplink, Clock.system());
+
+        Forwarder forwarder = new Forwarder(choice, failover, index, settings.usesExit(), duties.exit());
         boolean isMember = snapshot.standing() == Snapshot.Standing.MEMBER;
         server.serve(
                 new Directory(snapshot, duties, containers, forwarder),

@@ -30,7 +30,7 @@ import org.xbill.DNS.SRVRecord;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
-/** Answers one DNS message. Only this class and {@link AddressQuery} use dnsjava, so it is loaded on demand. */
+/** Answers one DNS message. Few classes use dnsjava, so that it is loaded only with the first query. */
 final class Responder {
     /** Short, so that a cache hides no change of the membership. */
     static final int TTL_SECONDS = 5;
@@ -53,11 +53,35 @@ final class Responder {
      * The response to a question.
      *
      * @param bytes the message; if the query is to be forwarded, only for the case that no server responds
+     * @param maxBytes how long a response the client can take
      */
     @SuppressWarnings("ArrayRecordComponent") // only passed on
-    record Reply(byte[] bytes, Handling handling) {
+    record Reply(byte[] bytes, Handling handling, int maxBytes) {
         boolean tryUpstream() {
             return handling.isForwarded();
+        }
+
+        /** A response that came by TCP may be too long for a datagram. The client then asks by TCP itself. */
+        byte[] fitting(byte[] response) {
+            return response.length <= maxBytes ? response : withCode(Rcode.NOERROR, true);
+        }
+
+        /** For a query that finds no room. After a SERVFAIL, systemd-resolved would repeat it at once. */
+        byte[] refusal() {
+            return withCode(Rcode.REFUSED, false);
+        }
+
+        private byte[] withCode(int code, boolean isTruncated) {
+            try {
+                Message message = new Message(bytes);
+                message.getHeader().setRcode(code);
+                if (isTruncated) {
+                    message.getHeader().setFlag(Flags.TC);
+                }
+                return message.toWire();
+            } catch (IOException e) {
+                return bytes;
+            }
         }
     }
 
@@ -100,7 +124,7 @@ final class Responder {
             Message query = new Message(bytes);
             OPTRecord options = query.getOPT();
             if (options != null) {
-                maxBytes = Math.max(PLAIN_UDP_BYTES, Math.min(MAX_UDP_BYTES, options.getPayloadSize()));
+                maxBytes = Math.max(PLAIN_UDP_BYTES, options.getPayloadSize());
             }
             code = responder.answer(query, others);
             if (options != null) {
@@ -112,8 +136,8 @@ final class Responder {
             code = Rcode.FORMERR;
         }
         responder.response.getHeader().setRcode(code & 0xF);
-        return Optional.of(
-                new Reply(responder.response.toWire(isTcp ? Message.MAXLENGTH : maxBytes), responder.handling));
+        byte[] own = responder.response.toWire(isTcp ? Message.MAXLENGTH : Math.min(MAX_UDP_BYTES, maxBytes));
+        return Optional.of(new Reply(own, responder.handling, isTcp ? Message.MAXLENGTH : maxBytes));
     }
 
     /** Whether the response is one after which the C library asks its next server. */
@@ -126,8 +150,12 @@ final class Responder {
         }
     }
 
-    static boolean isRefusal(byte[] response) throws IOException {
-        return new Header(response).getRcode() == Rcode.REFUSED;
+    static boolean isRefusal(byte[] response) {
+        try {
+            return new Header(response).getRcode() == Rcode.REFUSED;
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     /** Returns the response code, which is SERVFAIL for a question to pass on. */

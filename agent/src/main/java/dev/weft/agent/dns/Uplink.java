@@ -5,6 +5,7 @@ import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.UnderlayUser;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.naming.DnsServers;
 import dev.weft.controlplane.naming.DomainName;
 import dev.weft.controlplane.routing.LostAddresses;
 import dev.weft.controlplane.underlay.Underlay;
@@ -18,6 +19,7 @@ import java.nio.channels.DatagramChannel;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -35,9 +37,15 @@ public final class Uplink implements Underlay {
         this.resolver = new UplinkResolver(
                 new ResolverFiles(Path.of("/")),
                 address -> !isOwn(address) && !isInMesh(address, snapshot.get()),
-                servers -> new Upstream(() -> servers, Upstream.PORT, this, clock)::ask,
+                servers -> (query, isTcp) -> ask(servers, query, isTcp, clock),
                 SYSTEM::resolve,
                 clock);
+    }
+
+    private static Optional<byte[]> ask(List<InetAddress> servers, byte[] query, boolean isTcp, Clock clock) {
+        Lookup lookup = new Lookup(query, isTcp, Turn.of(servers, DnsServers.PORT, Handling.Via.OWN_NETWORK), 0);
+        LookupLoop.complete(List.of(lookup), clock);
+        return lookup.response();
     }
 
     @Override

@@ -18,6 +18,7 @@ public final class LibC {
     static final int SOCK_DGRAM = 2;
     public static final int SOCK_RAW = 3;
     public static final int SOCK_CLOEXEC = 0x80000;
+    static final int SOCK_NONBLOCK = 0x800;
     static final int MSG_NOSIGNAL = 0x4000;
     public static final int POLLIN = 1;
     static final int F_SETFD = 2;
@@ -54,7 +55,13 @@ public final class LibC {
 
     public static native NativeLong recv(int socket, Pointer data, NativeLong length, int flags);
 
-    /** @param descriptors one {@code struct pollfd}: fd, events, revents */
+    static native NativeLong read(int descriptor, byte[] data, NativeLong length);
+
+    static native NativeLong write(int descriptor, byte[] data, NativeLong length);
+
+    static native int eventfd(int value, int flags);
+
+    /** @param descriptors each a {@code struct pollfd}: fd, events, revents */
     public static native int poll(byte[] descriptors, NativeLong count, int timeoutMillis);
 
     static native int gethostname(byte[] name, NativeLong length);

@@ -8,7 +8,8 @@ import dev.weft.agent.os.Clock;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.IpPrefix;
-import dev.weft.controlplane.underlay.Underlay;
+import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -16,13 +17,15 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -49,20 +52,21 @@ class DnsServerTest {
     private final Directory directory;
 
     /** A port for each test, since a closed one is released a moment later. */
-    private final InetSocketAddress address = new InetSocketAddress(own(3), PORTS.incrementAndGet());
+    private InetSocketAddress address = new InetSocketAddress(own(3), PORTS.incrementAndGet());
 
     private final Path resolvConf;
 
     @AutoClose
-    private final DnsServer server;
+    private DnsServer server;
+
+    private final AtomicLong nowMillis = new AtomicLong();
 
     DnsServerTest(@TempDir Path folder) throws IOException {
         // Nothing listens at the first.
         resolvConf = Files.writeString(
                 folder.resolve("resolv.conf"),
                 "nameserver " + own(5).getHostAddress() + "\nnameserver " + UPSTREAM.getHostString() + "\n");
-        Upstream upstream = new Upstream(
-                () -> ResolverFiles.serversIn(resolvConf), UPSTREAM.getPort(), Underlay.SYSTEM, Clock.system());
+        List<Turn> upstream = Turn.of(ResolverFiles.serversIn(resolvConf), UPSTREAM.getPort(), Handling.Via.ANY_ROUTE);
         List<IpPrefix> served = List.of(IpPrefix.host(GUEST), IpPrefix.parse("10.99.0.0/24"));
         directory = new Directory(
                 Samples.snapshot(),
@@ -104,7 +108,35 @@ class DnsServerTest {
     }
 
     private static byte[] read(Socket socket) throws IOException {
-        return TcpMessages.read(socket, 65_535, WAIT_MILLIS, Clock.system());
+        socket.setSoTimeout(WAIT_MILLIS);
+        DataInputStream stream = new DataInputStream(socket.getInputStream());
+        return stream.readNBytes(stream.readUnsignedShort());
+    }
+
+    private static void write(Socket socket, byte[] message) throws IOException {
+        socket.getOutputStream().write(TcpMessage.framed(message));
+    }
+
+    private Socket connect(InetAddress source) throws IOException {
+        return new Socket(address.getAddress(), address.getPort(), source, 0);
+    }
+
+    /** Serves anew, with a clock that only the test moves, so that no query is repeated or given up. */
+    private void stopTheClock() {
+        server.close();
+        address = new InetSocketAddress(own(3), PORTS.incrementAndGet());
+        server = new DnsServer(new Clock() {
+            @Override
+            public long monotonicMillis() {
+                return nowMillis.get();
+            }
+
+            @Override
+            public long epochSeconds() {
+                return 0;
+            }
+        });
+        server.serve(directory, List.of(address));
     }
 
     private static byte[] noSuchName(byte[] query) throws IOException {
@@ -189,33 +221,139 @@ class DnsServerTest {
     }
 
     @Test
-    void deadServerOfOneDomainHoldsUpNoOtherName() throws IOException {
-        CompletableFuture<Optional<byte[]>> silence = new CompletableFuture<>();
+    void aThousandQueriesWaitWithoutThreadsAndTheNextIsRefusedAtOnce() throws IOException {
+        stopTheClock();
+        InetSocketAddress dead = new InetSocketAddress(own(7), UPSTREAM.getPort());
         Directory.OtherDomains others = new Directory.OtherDomains() {
             @Override
             public Handling handling(InetAddress source, List<String> name) {
-                return new Handling(
-                        List.of(new Handling.Server(own(7), Handling.Via.TUNNEL)),
-                        name.contains("internal") ? Handling.Action.FAIL : Handling.Action.ASK_SYSTEM);
+                InetAddress chosen = (name.contains("internal") ? dead : UPSTREAM).getAddress();
+                return new Handling(List.of(new Handling.Server(chosen, Handling.Via.ANY_ROUTE)), Handling.Action.FAIL);
             }
 
             @Override
-            public Optional<byte[]> ask(Handling handling, byte[] query, boolean isTcp) {
-                return handling.otherwise() == Handling.Action.FAIL ? silence.join() : Optional.of(query);
+            public Lookup lookup(Handling handling, byte[] query, boolean isTcp) {
+                return new Lookup(
+                        query, isTcp, List.of(new Turn(handling.servers().get(0), dead.getPort(), 0, 2_000)), 0);
             }
         };
         server.serve(new Directory(Samples.snapshot(), NameDuties.NONE, List.of(), others), List.of(address));
-        try (DatagramSocket guest = new DatagramSocket(0, GUEST)) {
-            for (int i = 0; i <= Workers.MAX_THREADS_PER_CLIENT; i++) {
-                send(guest, query("wiki.office.internal"));
+        try (DatagramSocket office = new DatagramSocket(dead);
+                DatagramSocket world = new DatagramSocket(UPSTREAM);
+                DatagramSocket guest = new DatagramSocket(0, GUEST)) {
+            int threads = Thread.activeCount();
+            List<DatagramPacket> waiting = new ArrayList<>();
+            for (int i = 0; i < 1_000; i++) {
+                send(guest, query(i + ".office.internal"));
+                waiting.add(receive(office));
             }
-            assertThat(ask(GUEST, "other.example")).isEqualTo("NOERROR");
-            try (Socket client = new Socket(address.getAddress(), address.getPort(), GUEST, 0)) {
-                TcpMessages.write(client, query("node2.weft"));
-                assertThat(ResponderTest.text(new Message(read(client)))).isEqualTo("NOERROR 10.86.0.18");
+            assertThat(Thread.activeCount()).isLessThan(threads + 10);
+            assertThat(ask(GUEST, "more.office.internal")).isEqualTo("REFUSED");
+
+            byte[] other = query("other.example");
+            send(guest, other);
+            respond(world, Rcode.NXDOMAIN);
+            assertThat(bytes(receive(guest))).isEqualTo(noSuchName(other));
+            for (DatagramPacket asked : waiting) {
+                byte[] response = noSuchName(bytes(asked));
+                office.send(new DatagramPacket(response, response.length, asked.getSocketAddress()));
+                assertThat(bytes(receive(guest))).isEqualTo(response);
             }
+            send(guest, query("more.office.internal"));
+            respond(office, Rcode.NOERROR);
+            assertThat(new Message(bytes(receive(guest))).getRcode()).isEqualTo(Rcode.NOERROR);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"400, false", "600, true"})
+    void serverThatDropsDatagramsIsAskedByTcp(int padding, boolean isTruncated) throws IOException {
+        stopTheClock();
+        try (DatagramSocket limited = new DatagramSocket(UPSTREAM);
+                ServerSocket world = new ServerSocket(UPSTREAM.getPort(), 1, UPSTREAM.getAddress());
+                DatagramSocket guest = new DatagramSocket(0, GUEST)) {
+            byte[] query = query("other.example");
+            send(guest, query);
+            receive(limited);
+            nowMillis.addAndGet(Turn.WAIT_MILLIS / 2);
+            assertThat(ask(GUEST, "node2.weft")).startsWith("NOERROR");
+            assertThat(bytes(receive(limited))).isEqualTo(query);
+            byte[] response = Arrays.copyOf(noSuchName(query), query.length + padding);
+            world.setSoTimeout(WAIT_MILLIS);
+            try (Socket asked = world.accept()) {
+                assertThat(read(asked)).isEqualTo(query);
+                write(asked, response);
+            }
+
+            Message received = new Message(bytes(receive(guest)));
+            assertThat(received.getHeader().getFlag(Flags.TC)).isEqualTo(isTruncated);
+            assertThat(received.getRcode()).isEqualTo(isTruncated ? Rcode.NOERROR : Rcode.NXDOMAIN);
+        }
+    }
+
+    @Test
+    void connectionsToServersAreBoundedAndTheOthersWait() throws IOException {
+        stopTheClock();
+        List<Socket> open = new ArrayList<>();
+        try (ServerSocket world = new ServerSocket(UPSTREAM.getPort(), 1_000, UPSTREAM.getAddress())) {
+            for (int client = 0; client <= LookupLoop.MAX_STREAMS / TcpClient.MAX_OPEN_QUERIES; client++) {
+                open.add(connect(GUEST));
+                for (int i = 0; i < TcpClient.MAX_OPEN_QUERIES; i++) {
+                    write(open.get(client), query("other.example"));
+                }
+                // This one stays unread, or it would be answered.
+                write(open.get(client), query("node2.weft"));
+            }
+            world.setSoTimeout(WAIT_MILLIS);
+            for (int i = 0; i < LookupLoop.MAX_STREAMS; i++) {
+                open.add(world.accept());
+            }
+            world.setSoTimeout(200);
+            assertThatThrownBy(world::accept).isInstanceOf(SocketTimeoutException.class);
+            assertThat(open.get(0).getInputStream().available()).isZero();
+
+            open.get(open.size() - 1).close();
+            world.setSoTimeout(WAIT_MILLIS);
+            open.add(world.accept());
         } finally {
-            silence.complete(Optional.empty());
+            open.forEach(DnsServer::quietly);
+        }
+    }
+
+    @Test
+    void clientsConnectionsAreBoundedAndEndWhenIdle() throws IOException {
+        stopTheClock();
+        List<Socket> open = new ArrayList<>();
+        try {
+            for (int i = 0; i <= 200; i++) {
+                open.add(connect(GUEST));
+            }
+            assertThatThrownBy(() -> read(open.get(200))).isInstanceOf(EOFException.class);
+            open.add(connect(MEMBER));
+            write(open.get(201), query("node2.weft"));
+            assertThat(ResponderTest.text(new Message(read(open.get(201))))).startsWith("NOERROR");
+
+            nowMillis.addAndGet(TcpClient.IDLE_MILLIS);
+            assertThatThrownBy(() -> read(open.get(199))).isInstanceOf(EOFException.class);
+        } finally {
+            open.forEach(DnsServer::quietly);
+        }
+    }
+
+    @Test
+    void loopTakesABoundedNumberOfTasks() throws IOException {
+        CompletableFuture<Void> started = new CompletableFuture<>();
+        CompletableFuture<Void> end = new CompletableFuture<>();
+        try (LookupLoop loop = LookupLoop.inBackground(Clock.system())) {
+            loop.submit(() -> {
+                started.complete(null);
+                end.join();
+            });
+            started.join();
+            assertThat(IntStream.rangeClosed(0, LookupLoop.MAX_TASKS).filter(task -> loop.submit(() -> {})))
+                    .hasSize(LookupLoop.MAX_TASKS);
+        } finally {
+            end.complete(null);
         }
     }
 
@@ -224,17 +362,17 @@ class DnsServerTest {
         try (ServerSocket world = new ServerSocket(UPSTREAM.getPort(), 1, UPSTREAM.getAddress());
                 Socket guest = new Socket(address.getAddress(), address.getPort(), GUEST, 0)) {
             byte[] query = query("other.example");
-            TcpMessages.write(guest, query("node2.weft"));
-            TcpMessages.write(guest, query);
+            write(guest, query("node2.weft"));
+            write(guest, query);
             world.setSoTimeout(WAIT_MILLIS);
             try (Socket asked = world.accept()) {
-                TcpMessages.write(asked, noSuchName(read(asked)));
+                write(asked, noSuchName(read(asked)));
             }
 
             assertThat(ResponderTest.text(new Message(read(guest)))).isEqualTo("NOERROR 10.86.0.18");
             assertThat(read(guest)).isEqualTo(noSuchName(query));
-            TcpMessages.write(guest, new byte[] {1});
-            assertThatThrownBy(() -> read(guest)).isInstanceOf(java.io.EOFException.class);
+            write(guest, new byte[] {1});
+            assertThatThrownBy(() -> read(guest)).isInstanceOf(EOFException.class);
         }
     }
 
@@ -250,7 +388,7 @@ class DnsServerTest {
         assertThat(server.problem()).isEmpty();
 
         try (Socket client = new Socket(other.getAddress(), other.getPort())) {
-            TcpMessages.write(client, query("node1.weft"));
+            write(client, query("node1.weft"));
             assertThat(ResponderTest.text(new Message(read(client)))).startsWith("NOERROR");
         }
     }
@@ -269,17 +407,14 @@ class DnsServerTest {
     }
 
     @Test
-    void oneClientCannotTakeAllThreads() {
-        Workers workers = new Workers();
-        CompletableFuture<Void> end = new CompletableFuture<>();
-        List<Long> started = IntStream.rangeClosed(1, 5)
-                .mapToObj(client -> IntStream.range(0, 2 * Workers.MAX_THREADS_PER_CLIENT)
-                        .filter(task -> workers.start(own(client), end::join))
-                        .count())
-                .toList();
-        end.complete(null);
+    void noClientTakesAllPlaces() {
+        Quota<Integer> quota = new Quota<>(Resolver.MAX_WAITING);
 
-        assertThat(started).containsExactly(32L, 32L, 32L, 32L, 0L);
+        assertThat(IntStream.rangeClosed(1, 4)
+                        .mapToLong(client -> IntStream.range(0, Resolver.MAX_WAITING)
+                                .filter(query -> quota.take(client))
+                                .count()))
+                .containsExactly(1_000L, 334L, 111L, 37L);
     }
 
     @Test

@@ -20,7 +20,6 @@ import dev.weft.controlplane.naming.DomainName;
 import dev.weft.controlplane.naming.OwnDomain;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.Ranges;
-import dev.weft.controlplane.underlay.Underlay;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -210,7 +209,6 @@ class ServerChoiceTest {
                 Files.createDirectories(root.resolve("run/systemd/resolve")).resolve("resolv.conf"),
                 "nameserver 10.86.0.17\nnameserver 192.0.2.1\n");
         assertThat(usual(Action.ASK_PAST_STUB, null, root)).containsExactly("192.0.2.1:53");
-        assertThat(usual(Action.FAIL, null, root)).isEmpty();
 
         usesExit = true;
         assertThat(usual(Action.ASK_PAST_STUB, PI.meshIp4(), root)).containsExactly("10.86.0.18:61053");
@@ -221,12 +219,10 @@ class ServerChoiceTest {
     }
 
     private List<String> usual(Action action, @Nullable InetAddress exit, Path root) {
-        Forwarder.Usual usual = new Forwarder(
-                        choice(), new Failover(clock), 0, () -> usesExit, exit, Underlay.SYSTEM, clock)
-                .usual(action, root);
-        return usual.servers().stream()
-                .map(server -> server.getHostAddress() + ":" + usual.port())
-                .toList();
+        return new Forwarder(choice(), new Failover(clock), 0, () -> usesExit, exit)
+                .usual(action, root).stream()
+                        .map(turn -> turn.server().address().getHostAddress() + ":" + turn.port())
+                        .toList();
     }
 
     @Test
@@ -243,10 +239,7 @@ class ServerChoiceTest {
         dns(".", "192.168.2.53");
         dns("gone.internal", Samples.member(9, "gone", MemberStatus.REVOKED).id());
         Failover failover = new Failover(clock);
-        assertThat(failover.ask(handling("self", "office.internal"), (server, waitMillis) -> {
-                    throw new IOException("timed out");
-                }))
-                .isEmpty();
+        failover.silent(handling("self", "office.internal").servers().get(0), "timed out");
 
         assertThat(ask("self", "gone.internal")).isEqualTo("FAIL");
         assertThat(failover.review(choice()))
