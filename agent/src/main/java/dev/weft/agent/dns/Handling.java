@@ -13,6 +13,8 @@ record Handling(List<Server> servers, Action otherwise) {
     enum Action {
         REFUSE,
         ANSWER_FROM_ZONE,
+        /** For a name of {@link SpecialUse}. */
+        ANSWER_BY_RFC,
         FAIL,
         /** Asks the servers in resolv.conf. */
         ASK_SYSTEM,
@@ -36,6 +38,6 @@ record Handling(List<Server> servers, Action otherwise) {
     }
 
     boolean isForwarded() {
-        return otherwise != Action.REFUSE && otherwise != Action.ANSWER_FROM_ZONE;
+        return otherwise == Action.FAIL || otherwise == Action.ASK_SYSTEM || otherwise == Action.ASK_PAST_STUB;
     }
 }

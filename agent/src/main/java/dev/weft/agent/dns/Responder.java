@@ -185,7 +185,28 @@ final class Responder {
         if (handling.otherwise() == Handling.Action.ANSWER_FROM_ZONE) {
             return answerName(question, Name.fromConstantString(zone.domain().orElseThrow() + "."));
         }
+        if (handling.otherwise() == Handling.Action.ANSWER_BY_RFC) {
+            return answerSpecial(
+                    question,
+                    SpecialUse.of(labelsBelow(Name.root, question.getName())).orElseThrow());
+        }
         return handling.isForwarded() ? Rcode.SERVFAIL : Rcode.REFUSED;
+    }
+
+    private int answerSpecial(Record question, SpecialUse use) {
+        addAnswers(
+                question,
+                use.addresses.stream()
+                        .map(address -> recordOf(question.getName(), address))
+                        .toList(),
+                Name.fromConstantString(use.domain + "."));
+        return use.exists ? Rcode.NOERROR : Rcode.NXDOMAIN;
+    }
+
+    private static Record recordOf(Name name, InetAddress address) {
+        return address instanceof Inet4Address
+                ? new ARecord(name, DClass.IN, TTL_SECONDS, address)
+                : new AAAARecord(name, DClass.IN, TTL_SECONDS, address);
     }
 
     private static List<String> labelsBelow(Name apex, Name name) {
@@ -211,10 +232,7 @@ final class Responder {
                         new SRVRecord(name, DClass.IN, TTL_SECONDS, 0, 1, target.port(), nameOf(target.host(), apex)));
             }
             for (InetAddress address : target.host().addresses()) {
-                records.add(
-                        address instanceof Inet4Address
-                                ? new ARecord(name, DClass.IN, TTL_SECONDS, address)
-                                : new AAAARecord(name, DClass.IN, TTL_SECONDS, address));
+                records.add(recordOf(name, address));
             }
         }
         addAnswers(question, records, apex);

@@ -103,6 +103,12 @@ final class ServerChoice {
                 .anyMatch(own -> longest.isEmpty() || longest.get().domain().contains(own))) {
             return Handling.of(ownDomain.isPresent() ? Action.ANSWER_FROM_ZONE : Action.FAIL);
         }
+        // Servers that an owner has named for just such a domain, such as Tor's for onion, get its queries.
+        if (usual != Action.REFUSE
+                && SpecialUse.of(name).isPresent()
+                && longest.filter(fact -> !fact.domain().isRoot()).isEmpty()) {
+            return Handling.of(Action.ANSWER_BY_RFC);
+        }
         return longest.filter(mayAsk)
                 .map(fact -> new Handling(
                         servers(fact), fact.domain().isRoot() && !settings.isStrict() ? usual : Action.FAIL))

@@ -34,9 +34,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.xbill.DNS.CNAMERecord;
+import org.xbill.DNS.DClass;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
 import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
 /** The resolver on loopback addresses of this process's own, where the test plays the machine's resolver too. */
@@ -211,6 +215,32 @@ class DnsServerTest {
             send(guest, next);
             respond(first, Rcode.SERVFAIL);
             assertThat(bytes(receive(second))).isEqualTo(next);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "node2.weft., NXDOMAIN, NOERROR node2.weft. 10.86.0.18",
+        "nobody.weft., NOERROR, NXDOMAIN nobody.weft.",
+        "gone.example., NXDOMAIN, NXDOMAIN gone.example.",
+        "photos.example., NOERROR, NOERROR photos.example."
+    })
+    void publicAliasIsFollowedIntoTheNetwork(String target, String code, String expected) throws IOException {
+        try (DatagramSocket world = new DatagramSocket(UPSTREAM);
+                DatagramSocket guest = new DatagramSocket(0, GUEST)) {
+            send(guest, query("photos.example"));
+            DatagramPacket asked = receive(world);
+            Message alias = new Message(response(bytes(asked), Rcode.value(code)));
+            alias.getHeader().setFlag(Flags.AD);
+            alias.addRecord(
+                    new CNAMERecord(alias.getQuestion().getName(), DClass.IN, 300, Name.fromString(target)),
+                    Section.ANSWER);
+            world.send(new DatagramPacket(alias.toWire(), alias.toWire().length, asked.getSocketAddress()));
+
+            Message received = new Message(bytes(receive(guest)));
+            assertThat(ResponderTest.text(received)).isEqualTo(expected);
+            assertThat(received.getHeader().getID()).isEqualTo(alias.getHeader().getID());
+            assertThat(received.getHeader().getFlag(Flags.AD)).isEqualTo(!target.endsWith(".weft."));
         }
     }
 

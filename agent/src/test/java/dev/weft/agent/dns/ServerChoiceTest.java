@@ -34,6 +34,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Type;
 
 /** This machine is a gateway and an exit; node2 runs a Pi-hole and routes the office's LAN. */
 class ServerChoiceTest {
@@ -154,6 +156,35 @@ class ServerChoiceTest {
         dns("lab.home.example.org", "192.168.1.54");
 
         assertThat(ask(asker, name)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        app.localhost            | A    | NOERROR 127.0.0.1
+        LOCALHOST                | AAAA | NOERROR 0:0:0:0:0:0:0:1
+        localhost                | MX   | NOERROR
+        a.invalid                | A    | NXDOMAIN
+        a.onion                  | A    | NXDOMAIN
+        _dns.resolver.arpa       | SVCB | NOERROR
+        a.tor.onion              | A    | passed on
+        localhost.example        | A    | passed on
+        nas.home.arpa            | A    | passed on
+        dc.corp.local            | A    | passed on
+        ipv4only.arpa            | AAAA | passed on
+        1.1.168.192.in-addr.arpa | PTR  | passed on
+        """)
+    void specialUseNamesAreAnsweredAsTheRfcsSay(String name, String type, String expected) throws IOException {
+        dns(".", PI.id());
+        dns("tor.onion", PI.id());
+        Responder.Reply reply = Responder.reply(
+                        ResponderTest.query(name, Type.value(type)).toWire(),
+                        new Zone(snapshot, NameDuties.NONE),
+                        labels -> choice().handling(Endpoint.parseAddress("10.99.0.2"), labels),
+                        false)
+                .orElseThrow();
+
+        assertThat(reply.tryUpstream() ? "passed on" : ResponderTest.text(new Message(reply.bytes())))
+                .isEqualTo(expected);
     }
 
     @Test
