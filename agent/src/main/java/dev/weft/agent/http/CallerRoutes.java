@@ -51,7 +51,7 @@ final class CallerRoutes {
 
     private void whois(Context context) throws IOException {
         try {
-            Answers.json(context, identify("address", context.queryParams("address")));
+            Answers.json(context, identify(address("address", context.queryParams("address"))));
         } catch (Caller.UnprovenException e) {
             throw new Problem(404, String.valueOf(e.getMessage()));
         }
@@ -61,8 +61,7 @@ final class CallerRoutes {
         context.header("Cache-Control", "no-store");
         CallerJson caller;
         try {
-            caller = identify(
-                    ProxyRequest.ADDRESS, Collections.list(context.req().getHeaders(ProxyRequest.ADDRESS)));
+            caller = identify(seenByProxy(context));
         } catch (Caller.UnprovenException e) {
             throw refusal();
         }
@@ -75,6 +74,27 @@ final class CallerRoutes {
                 .header("X-Weft-Name", caller.name())
                 .header("X-Weft-Kind", caller.kind())
                 .header("X-Weft-Tags", caller.tags().isEmpty() ? NO_TAGS : String.join(",", caller.tags()));
+    }
+
+    /**
+     * A proxy sets one of the two headers, and may pass on the caller's own value of the other. The agent cannot tell
+     * which, so they have to agree. Only the last entry of a list is the proxy's.
+     */
+    private static InetAddress seenByProxy(Context context) {
+        List<String> stated = Collections.list(context.req().getHeaders(ProxyRequest.ADDRESS));
+        List<String> lists = Collections.list(context.req().getHeaders(ProxyRequest.FORWARDED));
+        if (lists.isEmpty()) {
+            return address(ProxyRequest.ADDRESS, stated);
+        }
+        String list = lists.get(lists.size() - 1);
+        InetAddress appended = address(ProxyRequest.FORWARDED, List.of(list.substring(list.lastIndexOf(',') + 1)));
+        if (!stated.isEmpty() && !address(ProxyRequest.ADDRESS, stated).equals(appended)) {
+            throw new Problem(
+                    403,
+                    ProxyRequest.ADDRESS + " and " + ProxyRequest.FORWARDED
+                            + " name different callers; the proxy should pass on neither from the caller");
+        }
+        return appended;
     }
 
     /** The proxy may show it to a stranger, so it tells nothing about the network. */
@@ -94,12 +114,14 @@ final class CallerRoutes {
         return conditions;
     }
 
-    private CallerJson identify(String field, List<String> values) throws Caller.UnprovenException {
+    private static InetAddress address(String field, List<String> values) {
         if (values.size() != 1) {
             throw Problem.ofField(field, "send " + field + " exactly once, with the caller's IP address");
         }
-        InetAddress address =
-                RequestException.checked(field, () -> parse(values.get(0).strip()));
+        return RequestException.checked(field, () -> parse(values.get(0).strip()));
+    }
+
+    private CallerJson identify(InetAddress address) throws Caller.UnprovenException {
         Snapshot snapshot = agent.controlPlane().snapshot();
         Caller caller = Caller.at(
                 address,

@@ -121,7 +121,28 @@ class CallerRoutesTest {
         }
         String header = "X-Weft-Address: " + ipv4;
         assertThat(get("/v1/auth", header, header)).startsWith(WRONG);
-        assertThat(get("/v1/auth?address=" + ipv4, "X-Forwarded-For: " + ipv4)).startsWith(WRONG);
+        assertThat(get("/v1/auth?address=" + ipv4, "X-Real-IP: " + ipv4)).startsWith(WRONG);
+    }
+
+    /** Traefik and Caddy, unless told otherwise, append the address that they see and pass all other headers on. */
+    @Test
+    void callerCannotOverruleTheAddressThatAProxyAppends() throws IOException {
+        String claim = "X-Weft-Address: " + ipv4;
+        String stranger = "192.0.2.7";
+        assertThat(get("/v1/auth", claim, "X-Forwarded-For: " + stranger)).startsWith(REFUSED);
+        assertThat(get("/v1/auth", claim, "X-Forwarded-For: " + ipv4 + ", " + stranger))
+                .startsWith(REFUSED);
+        assertThat(get("/v1/auth", "X-Forwarded-For: " + ipv4, "X-Forwarded-For: " + stranger))
+                .startsWith(REFUSED);
+        assertThat(get("/v1/auth", "X-Weft-Address: " + stranger, "X-Forwarded-For: " + ipv4))
+                .startsWith(REFUSED);
+        assertThat(get("/v1/auth", claim, "X-Forwarded-For: " + ipv4 + ",")).startsWith(WRONG);
+
+        assertThat(get("/v1/auth", "X-Forwarded-For: " + stranger + ", " + ipv4, "Origin: https://photos.example"))
+                .startsWith(OK)
+                .contains("X-Weft-Name: laptop");
+        assertThat(get("/v1/auth", "X-Weft-Address: [" + ipv6 + "]", "X-Forwarded-For: " + ipv6))
+                .startsWith(OK);
     }
 
     @Test
