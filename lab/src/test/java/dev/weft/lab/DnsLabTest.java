@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -66,6 +67,7 @@ class DnsLabTest {
     private static Dnsmasq provider;
     private static Dnsmasq office;
     private static Dnsmasq piHole;
+    private static String tried;
     private static int queries;
 
     @BeforeAll
@@ -89,14 +91,20 @@ class DnsLabTest {
         List.of(LAPTOP, PI).forEach(network::start);
         // It passes queries on to its own machine's resolver, which invites a loop.
         piHole = new Dnsmasq(
-                network, PI, "--server=127.0.0.53", "--address=/" + ADS + "/" + BLOCKED, "--address=/tracker.test/");
+                network,
+                PI,
+                "--server=127.0.0.53",
+                "--address=/" + ADS + "/" + BLOCKED,
+                "--address=/tracker.test/",
+                "--cname=photos.test,pi.weft",
+                "--cname=wiki.test,alias." + INTRANET);
         routing.offer(HUB, "192.168.1.0/24", true);
         sites.connectGuest(PHONE, sites.sh(HUB, "weft guest add phone --via node1 --endpoint 198.18.0.1 --output -"));
         sites.sh(PHONE, "rm -f /etc/resolv.conf; grep -m1 nameserver /etc/wireguard/resolv.conf >/etc/resolv.conf");
         await(PHONE, ADS, PUBLIC);
 
         howTo.run(HUB, "weft dns add office.internal 192.168.1.53");
-        howTo.run(HUB, "weft dns add . pi");
+        tried = howTo.run(HUB, "weft dns add . pi");
         MEMBERS.forEach(member ->
                 Eventually.holds(() -> assertThat(resolved(member).domains()).contains("~" + INTRANET)));
         await(LAPTOP, ADS, BLOCKED);
@@ -124,11 +132,27 @@ class DnsLabTest {
             assertThat(provider.askersOf(ask(asker, "tracker.test", ""))).isEmpty();
             assertOneQueryEach(asker, PI);
         }
+        assertThat(tried).contains(meshAddress(PI) + " answers this machine");
         assertThat(dig(PHONE, "+tcp " + ADS)).isEqualTo(BLOCKED);
         for (int member : List.of(HUB, PI)) {
             assertThat(piHole.askersOf(ask(member, ADS, PUBLIC))).isEmpty();
             assertThat(resolved(member).domains()).doesNotContain("~.");
         }
+    }
+
+    /** The server gives only the alias, as a public one would. */
+    @Test
+    @Order(2)
+    void guestFollowsAliasesIntoTheNetwork() {
+        assertThat(dig(PHONE, "photos.test")).isEqualTo("pi.weft.\n" + meshAddress(PI));
+        assertThat(dig(PHONE, "wiki.test")).isEqualTo("alias." + INTRANET + ".\n" + WIKI);
+    }
+
+    @Test
+    @Order(2)
+    void guestsSpecialUseNamesGoNoFurther() {
+        assertThat(piHole.askersOf(ask(PHONE, "localhost", "127.0.0.1"))).isEmpty();
+        assertThat(piHole.askersOf(ask(PHONE, "onion", ""))).isEmpty();
     }
 
     @Test
@@ -252,6 +276,55 @@ class DnsLabTest {
         assertThat(second.askersOf(name)).containsExactly(meshAddress(HUB));
         assertThat(piHole.askersOf(name)).isEmpty();
         second.daemon.kill();
+    }
+
+    /**
+     * Pi-hole's default is dnsmasq's option local-service. A namespace with a published port stands for its container.
+     */
+    @Test
+    @Order(11)
+    @LongForm
+    void serverThatIgnoresOrRefusesTheMembersIsNamed() {
+        sites.sh(LAPTOP, """
+                ip netns add hole
+                ip link add docker0 up type veth peer name eth0 netns hole
+                ip address add 172.30.0.1/24 dev docker0
+                ip -n hole address add 172.30.0.53/24 dev eth0
+                ip -n hole link set eth0 up
+                ip -n hole route add default via 172.30.0.1
+                sysctl -w net.ipv4.ip_forward=1
+                nft add table ip published
+                nft 'add chain ip published ports { type nat hook prerouting priority dstnat; }'
+                nft 'add rule ip published ports iifname wg0 meta l4proto { tcp, udp } th dport 53 dnat to 172.30.0.53'
+                """);
+        String add = "weft dns add hole.internal node" + LAPTOP;
+        String address = "--address=/hole.internal/" + WIKI;
+        NodeDaemon shipped = inContainer("--local-service", address);
+        assertThat(sites.sh(HUB, add)).contains("does not answer this machine (timed out)", "dns.listeningMode ALL");
+        shipped.kill();
+
+        NodeDaemon opened = inContainer("--except-interface=nonexisting", address);
+        assertThat(sites.sh(HUB, add)).contains("answers this machine");
+        await(PHONE, "hole.internal", WIKI);
+        opened.kill();
+
+        // Without a server to ask, it refuses every query, as a Pi-hole does above its limit.
+        NodeDaemon limited = inContainer();
+        sites.sh(PHONE, "dig -r +tries=1 $(seq -f q%g.hole.internal 50)");
+        Eventually.holds(() -> assertThat(routing.findings(HUB)).contains("dns-server-refusing"));
+        limited.kill();
+        sites.sh(HUB, "weft dns remove hole.internal");
+        sites.sh(LAPTOP, "nft delete table ip published; ip netns delete hole; sysctl -w net.ipv4.ip_forward=0");
+    }
+
+    private static NodeDaemon inContainer(String... options) {
+        NodeDaemon daemon = new NodeDaemon(
+                network.lab,
+                LAPTOP,
+                Stream.concat(Stream.of("ip", "netns", "exec", "hole"), Dnsmasq.command(options).stream())
+                        .toList());
+        Eventually.holds(() -> assertThat(sites.sh(LAPTOP, "ss -N hole -Hltn")).contains(":53"));
+        return daemon;
     }
 
     @Test

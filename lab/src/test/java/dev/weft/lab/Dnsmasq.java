@@ -10,7 +10,7 @@ final class Dnsmasq {
 
     private static final String COMMAND = """
             LD_LIBRARY_PATH=$(echo "$0"/usr/lib/*-linux-*) exec "$0/usr/sbin/dnsmasq" --keep-in-foreground --conf-file=/dev/null --user=root \
-                --pid-file= --no-resolv --no-hosts --cache-size=0 --bind-dynamic --except-interface=lo --log-queries --log-facility=/run/dnsmasq.log "$@"
+                --pid-file= --no-resolv --no-hosts --cache-size=0 "$@"
             """;
 
     final NodeDaemon daemon;
@@ -21,12 +21,19 @@ final class Dnsmasq {
     Dnsmasq(LivingNetwork network, int node, String... options) {
         this.sites = new Sites(network);
         this.node = node;
+        List<String> command =
+                command("--bind-dynamic", "--except-interface=lo", "--log-queries", "--log-facility=/run/dnsmasq.log");
         daemon = new NodeDaemon(
                 network.lab,
                 node,
-                Stream.concat(Stream.of("sh", "-c", COMMAND, HostLab.programs().toString()), Stream.of(options))
-                        .toList());
+                Stream.concat(command.stream(), Stream.of(options)).toList());
         network.await(node, "dnsmasq has started", () -> log().contains("started"));
+    }
+
+    /** For one that keeps no log, and listens as its options say. */
+    static List<String> command(String... options) {
+        return Stream.concat(Stream.of("sh", "-c", COMMAND, HostLab.programs().toString()), Stream.of(options))
+                .toList();
     }
 
     /** The sender of each query for this name, or for one below it. */

@@ -88,7 +88,10 @@ final class DnsCommand extends WeftCommand {
         protected void run() {
             DnsJson.Request request = new DnsJson.Request(domain, new ArrayList<>(servers));
             decide("Set the DNS servers for '" + domain + "'?", PATH, request, DnsJson.class)
-                    .ifPresent(state -> print(state, output, this));
+                    .ifPresent(state -> {
+                        print(state, output, this);
+                        DnsTrial.report(this, domain, output.isJson());
+                    });
         }
     }
 

@@ -9,6 +9,7 @@ import dev.weft.agent.diagnosis.Diagnosis;
 import dev.weft.agent.diagnosis.LoopWatch;
 import dev.weft.agent.diagnosis.RouteWatch;
 import dev.weft.agent.dns.NameService;
+import dev.weft.agent.dns.ServerTrial;
 import dev.weft.agent.endpoint.EndpointHints;
 import dev.weft.agent.endpoint.ManualSource;
 import dev.weft.agent.finding.Code;
@@ -42,6 +43,7 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.metrics.MetricsText;
+import dev.weft.controlplane.naming.DnsServers;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.replication.CloneEvidence;
 import dev.weft.controlplane.routing.Gateway;
@@ -318,6 +320,11 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     @Override
     public DomainConsent consent() {
         return parts.names().consent();
+    }
+
+    @Override
+    public List<ServerTrial> tryServers(DnsServers servers) {
+        return parts.names().tryServers(controlPlane().snapshot(), nameDuties(), servers);
     }
 
     @Override

@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /** Remembers which of the network's servers answer, and says in which order to ask them. */
 final class Failover {
@@ -27,11 +29,18 @@ final class Failover {
     /** A server that nobody has asked for this long may well be back. */
     static final long FORGET_MILLIS = 300_000;
 
+    /** Some filters block a name by refusing, but hardly so many in a row. */
+    static final int MAX_REFUSALS_IN_A_ROW = 50;
+
+    /** @param refusals how many of the latest responses were refusals */
+    private record Response(long millis, int refusals) {}
+
     private record Failure(long triedMillis, String reason) {}
 
     // Bounded by the servers that the facts have named within FORGET_MILLIS.
     private final Map<Server, Failure> failures = new ConcurrentHashMap<>();
-    private final Map<Server, Long> answeredMillis = new ConcurrentHashMap<>();
+    private final Map<Server, Response> responses = new ConcurrentHashMap<>();
+    private final Map<Server, Long> refusingMillis = new ConcurrentHashMap<>();
 
     private final Clock clock;
 
@@ -39,13 +48,20 @@ final class Failover {
         this.clock = clock;
     }
 
-    void answered(Server server) {
+    void answered(Server server, boolean isRefusal) {
+        long now = clock.monotonicMillis();
         failures.remove(server);
-        answeredMillis.put(server, clock.monotonicMillis());
+        Response last = responses.get(server);
+        int refusals = isRefusal ? Math.min(MAX_REFUSALS_IN_A_ROW, last == null ? 1 : last.refusals() + 1) : 0;
+        responses.put(server, new Response(now, refusals));
+        if (refusals == MAX_REFUSALS_IN_A_ROW) {
+            refusingMillis.put(server, now);
+        }
     }
 
     boolean hasAnsweredSince(Server server, long millis) {
-        return answeredMillis.getOrDefault(server, millis) > millis;
+        Response last = responses.get(server);
+        return last != null && last.millis() > millis;
     }
 
     void silent(Server server, String reason) {
@@ -78,10 +94,23 @@ final class Failover {
         return turns;
     }
 
+    /** Which servers have lately refused everything; empty if none. A limit ends within a minute, unseen by anybody. */
+    String refusals(ServerChoice choice) {
+        refusingMillis.values().removeIf(millis -> clock.monotonicMillis() - millis >= FORGET_MILLIS);
+        return choice.factsInUse().stream()
+                .flatMap(fact -> choice.servers(fact).stream())
+                .distinct()
+                .filter(refusingMillis::containsKey)
+                .map(server -> "the DNS server " + Ranges.text(IpPrefix.host(server.address())) + " has refused "
+                        + MAX_REFUSALS_IN_A_ROW + " or more queries in a row within the last "
+                        + TimeUnit.MILLISECONDS.toMinutes(FORGET_MILLIS) + " minutes")
+                .collect(Collectors.joining("; "));
+    }
+
     /** Which of the servers in use do not answer; empty if all do. Forgets old failures. */
     String review(ServerChoice choice) {
         failures.values().removeIf(failure -> clock.monotonicMillis() - failure.triedMillis() >= FORGET_MILLIS);
-        answeredMillis.values().removeIf(millis -> clock.monotonicMillis() - millis >= FORGET_MILLIS);
+        responses.values().removeIf(response -> clock.monotonicMillis() - response.millis() >= FORGET_MILLIS);
         List<String> problems = new ArrayList<>();
         for (DnsServers fact : choice.factsInUse()) {
             String domain = fact.domain().isRoot() ? "all names" : fact.domain().text();

@@ -86,7 +86,7 @@ final class Lookup {
         fallBack = null;
         boolean isRefusal = Responder.isRefusal(message);
         if (failover != null) {
-            failover.answered(by.turn.server());
+            failover.answered(by.turn.server(), isRefusal);
         }
         if (!Responder.isServerFailure(message) || (isRefusal && failover != null)) {
             turns.clear();

@@ -15,11 +15,13 @@ import dev.weft.agent.os.network.ContainerNetworks;
 import dev.weft.agent.os.network.Link;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.naming.DnsServers;
 import dev.weft.controlplane.naming.DomainName;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -89,24 +91,41 @@ public final class NameService implements AutoCloseable {
         findings.set(currentFindings());
     }
 
+    /** Asks each of these servers that a route leads to. Blocks for a few seconds at most. */
+    public List<ServerTrial> tryServers(Snapshot snapshot, NameDuties duties, DnsServers fact) {
+        List<Link> all = links.get();
+        ServerChoice choice = choice(snapshot, duties, all);
+        int index = meshLink(all).map(Link::index).orElse(0);
+        List<Turn> turns = choice.servers(fact).stream()
+                .filter(each -> each.via() != Handling.Via.NO_ROUTE)
+                .map(each -> new Turn(each, DnsServers.PORT, index, Turn.WAIT_MILLIS))
+                .toList();
+        return ServerTrial.of(fact.domain(), turns, choice::isOnMachine, Clock.system());
+    }
+
+    private Optional<Link> meshLink(List<Link> all) {
+        return all.stream().filter(each -> each.name().equals(meshInterface)).findFirst();
+    }
+
+    private ServerChoice choice(Snapshot snapshot, NameDuties duties, List<Link> all) {
+        Stream<IpPrefix> addresses =
+                all.stream().flatMap(each -> each.addresses().stream()).map(held -> IpPrefix.host(held.address()));
+        return new ServerChoice(
+                snapshot,
+                duties,
+                settings,
+                Stream.concat(addresses, ContainerNetworks.ranges(all).stream()).toList());
+    }
+
     private void serve(Snapshot snapshot, NameDuties duties, List<Link> all) {
-        Link link = all.stream()
-                .filter(each -> each.name().equals(meshInterface))
-                .findFirst()
-                .orElse(null);
+        Link link = meshLink(all).orElse(null);
         List<InetAddress> own = snapshot.view().member(snapshot.self()).stream()
                 .<InetAddress>flatMap(self -> Stream.of(self.meshIp4(), self.meshIp6()))
                 .filter(address -> link != null
                         && link.addresses().stream().map(IpPrefix::address).anyMatch(held -> held.equals(address)))
                 .toList();
         List<IpPrefix> containers = ContainerNetworks.ranges(all);
-        Stream<IpPrefix> addresses =
-                all.stream().flatMap(each -> each.addresses().stream()).map(held -> IpPrefix.host(held.address()));
-        ServerChoice choice = new ServerChoice(
-                snapshot,
-                duties,
-                settings,
-                Stream.concat(addresses, containers.stream()).toList());
+        ServerChoice choice = choice(snapshot, duties, all);
         int index = link == null ? 0 : link.index();
 
         Forwarder forwarder = new Forwarder(choice, failover, index, settings.usesExit(), duties.exit());
@@ -135,6 +154,7 @@ public final class NameService implements AutoCloseable {
                             settings.isStrict());
         }
         aboutServers = List.of(
+                Code.DNS_SERVER_REFUSING.found(failover.refusals(choice)),
                 Code.DNS_SERVER_FAILING.found(failover.review(choice)),
                 Code.DNS_SERVERS_UNUSED.found(whyUnused(choice.forwardedDomains())));
     }

@@ -189,7 +189,7 @@ final class ServerChoice {
         return !isOnMachine(address) && !Uplink.isInMesh(address, snapshot);
     }
 
-    private boolean isOnMachine(InetAddress address) {
+    boolean isOnMachine(InetAddress address) {
         return address.isLoopbackAddress() || address.isAnyLocalAddress() || isIn(machine, address);
     }
 

@@ -351,7 +351,14 @@ public enum Code {
                     + " queries for '.' go to this machine's usual servers, unless 'strictDns' is set.",
             "Check that the server listens on that address, and that a route, the rules and its firewall let this"
                     + " machine reach port 53. With a strict rp_filter in a LAN of the same range, run 'weft route"
-                    + " prefer ADDRESS'."),
+                    + " prefer ADDRESS'. A Pi-hole answers only its own subnets until you run 'sudo pihole-FTL --config"
+                    + " dns.listeningMode ALL' on it."),
+    DNS_SERVER_REFUSING(
+            Symptom.NAMES,
+            Severity.WARNING,
+            "One of the network's DNS servers refuses this machine's queries, so names are not found. A Pi-hole does that after"
+                    + " 1,000 queries in a minute, and takes a gateway and all its guests for one client.",
+            "On a Pi-hole, run 'sudo pihole-FTL --config dns.rateLimit.count 10000'. On another server, allow the mesh's addresses."),
     DNS_SERVERS_UNUSED(
             Symptom.NAMES,
             Severity.NOTE,

@@ -1,6 +1,8 @@
 package dev.weft.agent.http;
 
+import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.json.DnsJson;
+import dev.weft.agent.http.json.DnsTrialJson;
 import dev.weft.agent.http.json.DomainJson;
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.view.AgentNode;
@@ -43,6 +45,7 @@ final class DomainRoutes {
                 .get("/dns")
                 .post("/dns", this::addServers)
                 .delete("/dns", this::removeServers);
+        routes.post("/v1/dns/trial", this::tryServers);
     }
 
     private DomainPlan plan() {
@@ -67,11 +70,27 @@ final class DomainRoutes {
                 serverNotes(List.of(servers)));
     }
 
+    private void tryServers(Context context) throws IOException {
+        DomainName domain = domain(RequestBody.read(context, DnsTrialJson.Request.class, AgentServer.MAX_BODY_BYTES)
+                .domain());
+        DnsServers servers = DnsServers.in(plan().view()).stream()
+                .filter(stated -> stated.domain().equals(domain))
+                .findFirst()
+                .orElseThrow(() -> noServers(domain));
+        Answers.json(
+                context,
+                new DnsTrialJson(agent.tryServers(servers).stream()
+                        .map(DnsTrialJson.TriedJson::of)
+                        .toList()));
+    }
+
+    private static Problem noServers(DomainName domain) {
+        return new Problem(404, "'" + domain + "' has no DNS servers; 'weft dns' lists those that have");
+    }
+
     private TrustChange removeServers(Context context) {
         DomainName domain = domain(context.queryParam("domain"));
-        return plan().removal(domain)
-                .orElseThrow(() ->
-                        new Problem(404, "'" + domain + "' has no DNS servers; 'weft dns' lists those that have"));
+        return plan().removal(domain).orElseThrow(() -> noServers(domain));
     }
 
     private DomainJson showDomain(View view) {

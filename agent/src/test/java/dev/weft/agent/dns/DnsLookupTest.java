@@ -54,7 +54,7 @@ class DnsLookupTest {
             } else if (step == Attempt.Step.WAIT) {
                 clock.nowMillis = attempt.dueMillis(true);
                 if (manner.equals("busy")) {
-                    failover.answered(attempt.turn.server());
+                    failover.answered(attempt.turn.server(), false);
                 }
                 continue;
             }

@@ -153,7 +153,7 @@ class DnsServerTest {
         server.send(new DatagramPacket(response, response.length, asked.getSocketAddress()));
     }
 
-    private static byte[] response(byte[] query, int code) throws IOException {
+    static byte[] response(byte[] query, int code) throws IOException {
         Message message = new Message(query);
         message.getHeader().setFlag(Flags.QR);
         message.getHeader().setRcode(code);

@@ -266,6 +266,22 @@ class ServerChoiceTest {
     }
 
     @Test
+    void serverThatRefusesEverythingIsReportedForAWhile() {
+        Failover failover = new Failover(clock);
+        Handling.Server office = handling("self", "office.internal").servers().get(0);
+        for (int query = 1; query < 4 * Failover.MAX_REFUSALS_IN_A_ROW; query++) {
+            failover.answered(office, query % Failover.MAX_REFUSALS_IN_A_ROW != 0);
+        }
+        assertThat(failover.refusals(choice())).isEmpty();
+
+        failover.answered(office, true);
+        failover.answered(office, false);
+        assertThat(failover.refusals(choice())).contains("192.168.1.53 has refused 50 or more queries in a row");
+        clock.nowMillis += Failover.FORGET_MILLIS;
+        assertThat(failover.refusals(choice())).isEmpty();
+    }
+
+    @Test
     void uselessServersAreReportedWithTheirCause() {
         dns(".", "192.168.2.53");
         dns("gone.internal", Samples.member(9, "gone", MemberStatus.REVOKED).id());

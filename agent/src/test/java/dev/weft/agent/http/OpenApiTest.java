@@ -184,6 +184,7 @@ class OpenApiTest {
                         "POST|/v1/previews/dns|/v1/previews/dns|{\"domain\":\".\",\"servers\":[\"node2\",\"192.168.1.1\"]}",
                         "POST|/v1/dns|/v1/dns|{\"domain\":\".\",\"servers\":[\"node2\",\"192.168.1.1\"]}",
                         "GET|/v1/dns|/v1/dns|",
+                        "POST|/v1/dns/trial|/v1/dns/trial|{\"domain\":\".\"}",
                         "DELETE|/v1/previews/dns|/v1/previews/dns?domain=.|",
                         "DELETE|/v1/dns|/v1/dns?domain=.|",
                         "GET|/v1/members/{idOrName}/explain|/v1/members/node1/explain|",

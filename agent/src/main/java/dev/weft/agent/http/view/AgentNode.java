@@ -1,6 +1,7 @@
 package dev.weft.agent.http.view;
 
 import dev.weft.agent.config.PublicEndpoint;
+import dev.weft.agent.dns.ServerTrial;
 import dev.weft.agent.endpoint.ManualSource;
 import dev.weft.agent.finding.Health;
 import dev.weft.agent.hosts.DomainConsent;
@@ -22,6 +23,7 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.metrics.MetricsText;
+import dev.weft.controlplane.naming.DnsServers;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,6 +61,11 @@ public interface AgentNode {
     default NameDuties nameDuties() {
         RoutingStatus status = routing().status();
         return status == null ? NameDuties.NONE : status.nameDuties();
+    }
+
+    /** Asks these DNS servers, and blocks meanwhile. Empty for an agent without a resolver. */
+    default List<ServerTrial> tryServers(DnsServers servers) {
+        return List.of();
     }
 
     /** This machine's part in routes, exits and guests. */
