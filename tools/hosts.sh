@@ -31,7 +31,16 @@ host_programs() {
     done
 }
 
-https_programs() { unpack_tree https-programs "Caddy, nginx, lego, Pebble and Knot" "" caddy nginx nginx-common lego pebble knot libnss3-tools; }
+https_programs() {
+    local newest=$root/target/https-newest
+    unpack_tree https-programs "Caddy, nginx, lego, Pebble and Knot" "" caddy nginx nginx-common lego pebble knot libnss3-tools
+    # Debian has neither Traefik nor micromamba. Without the folder, the test says what it lacks.
+    [[ ! -e $newest/installed ]] && command -v micromamba >/dev/null || return 0
+    rm -rf "$newest"
+    step "Fetching the newest Caddy, nginx and Traefik" https-newest "is this machine online?" \
+        micromamba create --yes --prefix "$newest" --channel conda-forge caddy nginx traefik
+    touch "$newest/installed"
+}
 
 unpack_tree() { # its folder in target, what it holds, optional packages, packages…
     local name=$1 title=$2 optional=$3 folder=$root/target/$1 part package

@@ -16,6 +16,7 @@ final class HttpsLab implements AutoCloseable {
 
     static final Path PROGRAMS =
             Path.of("../target/https-programs").toAbsolutePath().normalize();
+    static final Path NEWEST = PROGRAMS.resolveSibling("https-newest");
     static final String DNS_SECRET = "b25seS1mb3ItdGhlLWxhYg==";
 
     /** Pebble's root, on every machine. */
@@ -38,13 +39,22 @@ final class HttpsLab implements AutoCloseable {
         network = new LivingNetwork("https", INTERNET, scratch);
     }
 
-    void start() {
+    /** @param isNewest whether the newest builds take the place of Debian's Caddy and nginx */
+    void start(boolean isNewest) {
         // This comes first, because it empties /run.
         network.enrol(SERVER, LAPTOP, false, "name = \"server\"");
         network.enrol(CLOUD, LAPTOP, false, "name = \"cloud\"");
         for (int node = LAPTOP; node <= INTERNET; node++) {
             LabTool.run(
-                    network.lab.inNode(node, List.of("bash", SCRIPT.toString(), "machine", PROGRAMS.toString())), "");
+                    network.lab.inNode(
+                            node,
+                            List.of(
+                                    "bash",
+                                    SCRIPT.toString(),
+                                    "machine",
+                                    PROGRAMS.toString(),
+                                    isNewest ? NEWEST.toString() : "")),
+                    "");
             write(node, "/run/profile", PROFILE);
         }
         run(INTERNET, "https-host.sh internet " + DNS_SECRET);

@@ -19,13 +19,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows docs/3-how-to/https.md, block by block, with the real Caddy, nginx, lego and Chromium. */
+/** Follows docs/3-how-to/https.md, block by block, with the real Caddy, nginx, Traefik, lego and Chromium. */
 @Tag("lab")
 @LongForm
 @Timeout(900)
@@ -35,6 +34,7 @@ class HttpsLabTest {
     private static final String PUBLIC = "https://share.example.org";
     private static final String CADDYFILE = "/etc/caddy/Caddyfile";
     private static final String JOB = "/etc/cron.daily/certificate";
+    private static final String SITE = "/etc/traefik/sites/photos.yml";
     private static final String RELOAD = "sudo systemctl reload caddy";
 
     private final Set<String> used = new HashSet<>();
@@ -43,16 +43,37 @@ class HttpsLabTest {
     @AutoClose
     private HttpsLab lab;
 
-    @BeforeEach
-    void start(@TempDir Path scratch) throws IOException {
-        Prerequisite.require(Files.exists(HttpsLab.PROGRAMS), "Caddy, nginx, lego, Pebble and Knot");
-        page = Files.readString(Path.of("../docs/3-how-to/https.md"));
-        lab = new HttpsLab(scratch);
-        lab.start();
+    @TempDir
+    private Path scratch;
+
+    @Test
+    void everyRecipeWorksWithDebiansPrograms() throws IOException {
+        followThePage(false);
+        aRevokedMemberGetsNothing();
     }
 
     @Test
-    void everyRecipeWorksAsWritten() {
+    void everyRecipeWorksWithTheNewestPrograms() throws IOException {
+        Prerequisite.require(
+                Files.exists(HttpsLab.NEWEST.resolve("installed")),
+                "the newest Caddy, nginx and Traefik, which ./run fetches if micromamba is on the PATH");
+        followThePage(true);
+
+        changeToTraefik();
+        renews();
+        knowsItsCallers();
+        aStoppedAgentCloses(500);
+        traefiksDefaultsLetNobodyChooseAnIdentity();
+        assertThat(used).containsAll(blocks());
+    }
+
+    private void followThePage(boolean isNewest) throws IOException {
+        Prerequisite.require(Files.exists(HttpsLab.PROGRAMS), "Caddy, nginx, lego, Pebble and Knot");
+        page = Files.readString(Path.of("../docs/3-how-to/https.md"));
+        lab = new HttpsLab(scratch);
+        lab.start(isNewest);
+        Figures.report(lab.run(SERVER, "caddy version; nginx -v; ! type traefik >/dev/null 2>&1 || traefik version"));
+
         prepare();
         withoutADomain();
         theIntermediateVouchesForNothingElse();
@@ -66,9 +87,6 @@ class HttpsLabTest {
         renews();
         knowsItsCallers();
         aStoppedAgentCloses(500);
-
-        aRevokedMemberGetsNothing();
-        assertThat(used).containsAll(blocks());
     }
 
     private void prepare() {
@@ -89,6 +107,7 @@ class HttpsLabTest {
         }
         Eventually.holds(() -> assertThat(type(LAPTOP, "curl --cacert")).contains("X-Weft-Tags: family"));
         opensOnlyWithRoot(PRIVATE, "root.crt");
+        carriesEverything("photos.weft", "root.crt", "laptop");
     }
 
     private void theIntermediateVouchesForNothingElse() {
@@ -171,12 +190,40 @@ class HttpsLabTest {
                         PHONE,
                         OWN + "/albums?year=1 -d caption=beach -H 'Origin: " + OWN + "' -b c=" + "x".repeat(4_000)))
                 .contains("POST /albums?year=1 ", "caption=beach", "Cookie: c=x", "X-Weft-Name: phone");
-        assertThat(fetch(PHONE, OWN + " --http1.1 -H 'Connection: Upgrade' -H 'Upgrade: websocket'"))
-                .contains("status 101");
+        carriesEverything("photos.home.example.org", PUBLIC_ROOT, "laptop");
         for (int node : List.of(CLOUD, SERVER)) {
             assertThat(fetch(node, throughMesh() + claims())).contains("status 403");
         }
         assertThat(fetch(INTERNET, besideMesh() + claims())).contains("status 403");
+    }
+
+    /** An upload, a WebSocket, and the truth about where a request comes from. */
+    private void carriesEverything(String host, String root, String caller) {
+        int node = caller.isEmpty() ? INTERNET : LAPTOP;
+        String url = "https://%s -4 --cacert %s".formatted(host, root);
+        String digest = lab.run(node, "head -c 3000000 /dev/urandom >photo; sha256sum photo")
+                .split(" ", 2)[0];
+        assertThat(fetch(node, url + " --data-binary @photo -H Expect:")).contains("status 200", digest);
+
+        String address =
+                caller.isEmpty() ? "198.18.0.5" : lab.network.identity(LAPTOP).meshIp4();
+        assertThat(fetch(node, url + " -H{X-Forwarded-{For,Proto,Host},X-Real-IP,Forwarded}:203.0.113.66"))
+                .contains("X-Forwarded-For: " + address + "\n", "X-Forwarded-Proto: https")
+                .doesNotContain("203.0.113.66");
+
+        // The key and its answer are the example of RFC 6455. The frame has a mask of zeros.
+        assertThat(lab.attempt(node, """
+                rm -f heard
+                {
+                    printf '%%s\\r\\n' 'GET / HTTP/1.1' 'Host: %1$s' 'Connection: Upgrade' 'Upgrade: websocket' \
+                        'Sec-WebSocket-Version: 13' 'Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==' ''
+                    timeout 10 sh -c 'until grep -qs " 101 " heard; do sleep 0.1; done'
+                    printf '\\x81\\x84\\0\\0\\0\\0ping'
+                    timeout 10 sh -c 'until grep -qs "ping from" heard; do sleep 0.1; done'
+                } | openssl s_client -quiet -no_ign_eof -nocommands %1$s:443 >heard
+                cat heard
+                """.formatted(host)).output())
+                .contains("s3pPLMBiTxaQ9kYGzzhZRbK+xOo=", "ping from " + caller);
     }
 
     private void publish() {
@@ -191,6 +238,7 @@ class HttpsLabTest {
             assertThat(seen).contains("status 200", "X-Forwarded-For: 198.18.0.5\n", "X-Forwarded-Proto: https");
             assertThat(identity(seen)).isEmpty();
         }
+        carriesEverything("share.example.org", PUBLIC_ROOT, "");
         assertThat(fetch(INTERNET, PUBLIC + " -H 'Host: photos.home.example.org'"))
                 .doesNotContain("GET /");
         assertThat(fetch(INTERNET, "http://198.18.0.2:8081")).contains("status 403");
@@ -214,6 +262,25 @@ class HttpsLabTest {
         save(SERVER, JOB, lab.run(SERVER, "head -n -2 " + JOB) + "systemctl reload nginx\n");
         type(SERVER, "sudo " + JOB);
         awaitPage(LAPTOP, OWN);
+    }
+
+    private void changeToTraefik() {
+        lab.run(SERVER, "systemctl stop nginx; mkdir -p /etc/traefik/sites");
+        save(SERVER, "/etc/traefik/traefik.yml", block("entryPoints:"));
+        save(SERVER, SITE, block("http:\n"));
+        lab.run(SERVER, "systemctl start traefik");
+        assertThat(page).contains("the last two lines of the daily job with `touch " + SITE + "`");
+        save(SERVER, JOB, lab.run(SERVER, "head -n -1 " + JOB) + "touch " + SITE + "\n");
+        type(SERVER, "sudo " + JOB);
+        awaitPage(LAPTOP, OWN);
+    }
+
+    private void traefiksDefaultsLetNobodyChooseAnIdentity() {
+        save(SERVER, SITE, block("http:\n").replaceAll(" *(trustForward|authRe).*\n", ""));
+        Eventually.holds(
+                () -> assertThat(fetch(LAPTOP, OWN)).contains("status 200").doesNotContain("X-Weft"));
+        assertThat(fetch(CLOUD, throughMesh() + claims())).contains("status 403");
+        assertThat(fetch(INTERNET, besideMesh() + claims())).contains("status 403");
     }
 
     private void aRevokedMemberGetsNothing() {

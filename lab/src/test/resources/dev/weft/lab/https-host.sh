@@ -1,6 +1,6 @@
 #!/bin/bash
 # What the page on HTTPS expects of a machine and of the internet, inside a lab node. Usage: https-host.sh ACTION [ARGUMENT…]
-#   machine TREE    makes the programs available, and links sudo, apt, systemctl, lego and browse in /run/bin to this script
+#   machine TREE [NEWEST] makes the programs available, and links sudo, apt, systemctl, lego and browse in /run/bin to this script
 #   internet SECRET starts the name server of example.org and the certificate authority
 #   service         starts a service that shows what it is told about its caller
 set -euo pipefail
@@ -32,6 +32,12 @@ do_machine() {
     mkdir -p /run/{bin,home} /etc/cron.daily
     install "$0" /run/bin/https-host.sh
     for name in sudo apt systemctl lego browse; do ln -s https-host.sh "/run/bin/$name"; done
+    [[ -n ${2:-} ]] || return 0
+    # The newest builds take the place of the programs in Debian's packages, whose settings and units stay.
+    ln -s "$2" /run/newest
+    ln -s "$2/bin/traefik" /run/bin
+    ln -s https-host.sh /run/bin/nginx
+    mount --bind "$2/bin/caddy" /usr/bin/caddy
 }
 
 do_internet() {
@@ -73,7 +79,7 @@ END
 }
 
 do_service() {
-    daemon perl -MIO::Socket::IP -e '
+    daemon perl -MIO::Socket::IP -MDigest::SHA=sha1_base64,sha256_hex -e '
         $SIG{PIPE} = $SIG{CHLD} = "IGNORE";
         my $server = IO::Socket::IP->new(LocalHost => "127.0.0.1", LocalPort => 8080, Listen => 9) or die $@;
         while (1) {
@@ -81,10 +87,16 @@ do_service() {
             next if fork;
             alarm 30;
             my $head = do { local $/ = "\r\n\r\n"; <$client> } =~ s/\r//gr;
+            if ($head =~ /^upgrade: websocket/mi and $head =~ /^sec-websocket-key: (\S+)/mi) {
+                my $accept = sha1_base64 $1 . "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
+                print $client "HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Accept: $accept=\r\n\r\n";
+                read $client, my $frame, 10;
+                my $text = (substr($frame, 6) ^ substr($frame, 2, 4)) . " from " . ($head =~ /^x-weft-name: (.*)/mi)[0];
+                print $client pack "C C/a", 0x81, $text;
+                exit;
+            }
             read $client, my $body, $head =~ /^content-length: (\d+)/mi ? $1 : 0;
-            print $client $head =~ /^upgrade: websocket/mi
-                ? "HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n"
-                : "HTTP/1.0 200 OK\r\nContent-Type: text/plain\r\n\r\n$head$body\n";
+            print $client "HTTP/1.0 200 OK\r\nContent-Type: text/plain\r\n\r\n$head", length $body > 999 ? sha256_hex $body : $body, "\n";
             exit;
         }'
     await listens 8080
@@ -113,6 +125,8 @@ do_systemctl() {
         'reload caddy') caddy_unit ExecReload ;;
         'stop caddy') caddy stop && await is_free 443 ;;
         'reload nginx') nginx -s reload ;;
+        'stop nginx') nginx -s stop && await is_free 443 ;;
+        'start traefik') daemon traefik && await listens 443 ;;
         *) echo "the lab has no 'systemctl $*'" >&2 && exit 1 ;;
     esac
 }
@@ -131,8 +145,18 @@ caddy_unit() { # key, wrapper
         env HOME=/var/lib/caddy "${words[@]}"
 }
 
+do_nginx() { exec /run/newest/sbin/nginx -e stderr -c /etc/nginx/nginx.conf "$@"; }
+
 # With DUE set, the certificate counts as about to expire.
-do_lego() { exec /usr/bin/lego --server "$directory" "$@" ${DUE:+--days 9999 --no-random-sleep}; }
+lego_4() { exec /usr/bin/lego --server "$directory" "$@" ${DUE:+--days 9999 --no-random-sleep}; }
+
+# No distribution has lego 5, so this imitates what its guide to migration says: the options follow "run", which also renews.
+do_lego() {
+    [[ -e /run/newest ]] || lego_4 "$@"
+    [[ $1 == run ]] || { echo "lego 5 has no option or command $1" >&2 && exit 1; }
+    [[ $2 != --help ]] || exec echo '   --domains string, -d string'
+    if [[ -n $(compgen -G "$LEGO_PATH/certificates/*.crt") ]]; then lego_4 "${@:2}" renew; else lego_4 "${@:2}" run; fi
+}
 
 # Prints the page as a fresh Chromium shows it, whose user has imported that root, if any.
 do_browse() { # URL, file of a root
