@@ -35,6 +35,8 @@ final class ServerChoice {
 
     private final List<OfferedRoute> routes;
     private final List<DnsServers> usedHere;
+    private final List<DomainName> domains;
+    private final List<IpPrefix> guests;
 
     /** @param machine the addresses of this machine, and the ranges of its containers */
     ServerChoice(Snapshot snapshot, NameDuties duties, DnsSettings settings, List<IpPrefix> machine) {
@@ -44,6 +46,7 @@ final class ServerChoice {
         this.settings = settings;
         this.machine = machine;
         facts = DnsServers.in(view);
+        guests = facts.isEmpty() ? List.of() : Ranges.guests(view);
         ownDomain = OwnDomain.in(view);
         kept = ownDomain.map(List::of).orElseGet(() -> OwnDomain.withheld(view));
         routes = facts.isEmpty()
@@ -54,6 +57,9 @@ final class ServerChoice {
         usedHere = facts.stream()
                 .filter(fact -> settings.consent().accepts(fact.domain()) && !isServedHere(fact))
                 .toList();
+        domains = Stream.concat(kept.stream().filter(settings.consent()::accepts), forwardedDomains().stream())
+                .distinct()
+                .toList();
     }
 
     /** The domains for which this machine's programs should use the network's servers. */
@@ -63,14 +69,12 @@ final class ServerChoice {
 
     /** The domains beside {@code .weft} about which this machine's programs should ask the agent. */
     List<DomainName> domains() {
-        return Stream.concat(kept.stream().filter(settings.consent()::accepts), forwardedDomains().stream())
-                .distinct()
-                .toList();
+        return domains;
     }
 
     /** @param name its labels, in lower case */
     Handling handling(InetAddress source, List<String> name) {
-        boolean isRedirected = domains().stream().anyMatch(domain -> covers(domain, name));
+        boolean isRedirected = domains.stream().anyMatch(domain -> covers(domain, name));
         boolean isServed = isIn(duties.forwardsFor(), source);
         if (isOnMachine(source)) {
             boolean isDeclined =
@@ -148,7 +152,7 @@ final class ServerChoice {
                 return new Server(route.offer().addressFor(address).address(), Via.OWN_NETWORK);
             }
         }
-        boolean isGuest = isIn(Ranges.guests(view), address);
+        boolean isGuest = isIn(guests, address);
         if (isOnMachine(address) || (isGuest && isIn(duties.forwardsFor(), address))) {
             return new Server(address, Via.OWN_NETWORK);
         } else if (isGuest || !leading.isEmpty() || Directory.isInMesh(view, address)) {
