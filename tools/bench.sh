@@ -30,6 +30,9 @@ Usage: ./run bench NAME [OPTION…]
                   one coordinator and all its machines: memory, CPU, how soon a killed one is known; beside no coordinator
   rules [--nodes 10] [--runs 10] [--turns 40] [--rules 1000] [--json FILE]
                   access rules: how soon all members enforce new ones, and what a thousand cost a transfer
+  resolver [--earlier] [--json FILE]
+                  DNS through an agent: single queries, bursts, loss, a slow server and a rate limit; beside dnsmasq and no forwarder;
+                  --earlier measures version 0.5 instead
   matrix [--only weft|nebula] [--json FILE]
                   each kind of NAT against each: the path, the time to the first ping, and 10 MB; beside Nebula
   paths [--runs 5] [--json FILE]
@@ -68,6 +71,7 @@ bench() {
         history) class=dev.weft.bench.lab.HistoryBench ;;
         chat) class=dev.weft.bench.lab.ChatBench ;;
         rules) class=dev.weft.bench.lab.RulesBench ;;
+        resolver) class=dev.weft.bench.lab.ResolverBench ;;
         matrix) class=dev.weft.bench.reach.MatrixBench ;;
         paths) class=dev.weft.bench.reach.PathsBench ;;
         page) class=dev.weft.bench.lab.PageBench ;;
@@ -96,7 +100,10 @@ bench() {
     [[ $class != *.MatrixBench ]] || hash nebula fping 2>/dev/null || install_programs nebula fping
     [[ $class != *.StrainBench ]] || hash vde_switch wirefilter 2>/dev/null || install_programs vde-switch vde-wirefilter
     [[ $class != *.PathsBench ]] || tool versions
-    [[ " ${absolute[*]-} " != *" --earlier "* ]] || require_earlier
+    [[ $class != *.ResolverBench ]] || require_programs dnsmasq:dnsmasq-base
+    if [[ " ${absolute[*]-} " == *" --earlier "* ]]; then
+        if [[ $class == *.ResolverBench ]]; then tool versions --previous; else require_earlier; fi
+    fi
     [[ " ${absolute[*]-} " != *" --serf-profile"[\ =]"matched "* ]] || require_matched_serf
     compile_tool bench
     folder=$(mktemp -d)

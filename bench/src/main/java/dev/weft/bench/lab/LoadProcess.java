@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** A {@link ChatLoad} process inside one node. It responds to each command with numbers. */
+/** A process such as {@link ChatLoad} inside one node. It responds to each command with numbers. */
 final class LoadProcess implements AutoCloseable {
     private static final long END_SECONDS = 10;
 
@@ -31,6 +31,16 @@ final class LoadProcess implements AutoCloseable {
     }
 
     static LoadProcess start(Lab lab, int number, int textBytes) {
+        return start(
+                lab,
+                number,
+                ChatLoad.class,
+                "/var/lib/weft-chat",
+                lab.node(number).name(),
+                String.valueOf(textBytes));
+    }
+
+    static LoadProcess start(Lab lab, int number, Class<?> main, String... arguments) {
         String node = lab.node(number).name();
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -39,10 +49,8 @@ final class LoadProcess implements AutoCloseable {
                 "-Xmx96m",
                 "-cp",
                 code(),
-                ChatLoad.class.getName(),
-                "/var/lib/weft-chat",
-                node,
-                String.valueOf(textBytes)));
+                main.getName()));
+        command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(lab.inNode(number, command)).redirectError(Redirect.INHERIT);
         builder.environment().putAll(lab.environment());
         try {

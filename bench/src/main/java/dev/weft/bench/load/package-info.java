@@ -1,4 +1,6 @@
-/** The chat bench's load generator, which runs inside a node and needs only the JDK and the chat's HTTP interface. */
+/**
+ * The load of the chat's and the resolver's bench, and the latter's server. They run inside a node, on the JDK alone.
+ */
 @NullMarked
 package dev.weft.bench.load;
 
