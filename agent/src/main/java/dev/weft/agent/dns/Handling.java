@@ -13,6 +13,8 @@ record Handling(List<Server> servers, Action otherwise) {
     enum Action {
         REFUSE,
         ANSWER_FROM_ZONE,
+        /** For a name of {@link SpecialUse}. */
+        ANSWER_BY_RFC,
         FAIL,
         /** Asks the servers in resolv.conf. */
         ASK_SYSTEM,
@@ -23,6 +25,8 @@ record Handling(List<Server> servers, Action otherwise) {
     enum Via {
         TUNNEL,
         OWN_NETWORK,
+        /** Wherever the routes for any other socket of the agent lead. */
+        ANY_ROUTE,
         /** A private address without a route would be a stranger's in every other LAN. */
         NO_ROUTE
     }
@@ -34,6 +38,6 @@ record Handling(List<Server> servers, Action otherwise) {
     }
 
     boolean isForwarded() {
-        return otherwise != Action.REFUSE && otherwise != Action.ANSWER_FROM_ZONE;
+        return otherwise == Action.FAIL || otherwise == Action.ASK_SYSTEM || otherwise == Action.ASK_PAST_STUB;
     }
 }

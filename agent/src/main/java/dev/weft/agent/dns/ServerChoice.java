@@ -35,6 +35,8 @@ final class ServerChoice {
 
     private final List<OfferedRoute> routes;
     private final List<DnsServers> usedHere;
+    private final List<DomainName> domains;
+    private final List<IpPrefix> guests;
 
     /** @param machine the addresses of this machine, and the ranges of its containers */
     ServerChoice(Snapshot snapshot, NameDuties duties, DnsSettings settings, List<IpPrefix> machine) {
@@ -44,6 +46,7 @@ final class ServerChoice {
         this.settings = settings;
         this.machine = machine;
         facts = DnsServers.in(view);
+        guests = facts.isEmpty() ? List.of() : Ranges.guests(view);
         ownDomain = OwnDomain.in(view);
         kept = ownDomain.map(List::of).orElseGet(() -> OwnDomain.withheld(view));
         routes = facts.isEmpty()
@@ -54,6 +57,9 @@ final class ServerChoice {
         usedHere = facts.stream()
                 .filter(fact -> settings.consent().accepts(fact.domain()) && !isServedHere(fact))
                 .toList();
+        domains = Stream.concat(kept.stream().filter(settings.consent()::accepts), forwardedDomains().stream())
+                .distinct()
+                .toList();
     }
 
     /** The domains for which this machine's programs should use the network's servers. */
@@ -63,14 +69,12 @@ final class ServerChoice {
 
     /** The domains beside {@code .weft} about which this machine's programs should ask the agent. */
     List<DomainName> domains() {
-        return Stream.concat(kept.stream().filter(settings.consent()::accepts), forwardedDomains().stream())
-                .distinct()
-                .toList();
+        return domains;
     }
 
     /** @param name its labels, in lower case */
     Handling handling(InetAddress source, List<String> name) {
-        boolean isRedirected = domains().stream().anyMatch(domain -> covers(domain, name));
+        boolean isRedirected = domains.stream().anyMatch(domain -> covers(domain, name));
         boolean isServed = isIn(duties.forwardsFor(), source);
         if (isOnMachine(source)) {
             boolean isDeclined =
@@ -102,6 +106,12 @@ final class ServerChoice {
                 .filter(own -> covers(own, name) && applies.test(own))
                 .anyMatch(own -> longest.isEmpty() || longest.get().domain().contains(own))) {
             return Handling.of(ownDomain.isPresent() ? Action.ANSWER_FROM_ZONE : Action.FAIL);
+        }
+        // Servers that an owner has named for just such a domain, such as Tor's for onion, get its queries.
+        if (usual != Action.REFUSE
+                && SpecialUse.of(name).isPresent()
+                && longest.filter(fact -> !fact.domain().isRoot()).isEmpty()) {
+            return Handling.of(Action.ANSWER_BY_RFC);
         }
         return longest.filter(mayAsk)
                 .map(fact -> new Handling(
@@ -142,7 +152,7 @@ final class ServerChoice {
                 return new Server(route.offer().addressFor(address).address(), Via.OWN_NETWORK);
             }
         }
-        boolean isGuest = isIn(Ranges.guests(view), address);
+        boolean isGuest = isIn(guests, address);
         if (isOnMachine(address) || (isGuest && isIn(duties.forwardsFor(), address))) {
             return new Server(address, Via.OWN_NETWORK);
         } else if (isGuest || !leading.isEmpty() || Directory.isInMesh(view, address)) {
@@ -183,7 +193,7 @@ final class ServerChoice {
         return !isOnMachine(address) && !Uplink.isInMesh(address, snapshot);
     }
 
-    private boolean isOnMachine(InetAddress address) {
+    boolean isOnMachine(InetAddress address) {
         return address.isLoopbackAddress() || address.isAnyLocalAddress() || isIn(machine, address);
     }
 

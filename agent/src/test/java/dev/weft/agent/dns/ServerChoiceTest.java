@@ -20,7 +20,6 @@ import dev.weft.controlplane.naming.DomainName;
 import dev.weft.controlplane.naming.OwnDomain;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.Ranges;
-import dev.weft.controlplane.underlay.Underlay;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -35,6 +34,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Type;
 
 /** This machine is a gateway and an exit; node2 runs a Pi-hole and routes the office's LAN. */
 class ServerChoiceTest {
@@ -157,6 +158,35 @@ class ServerChoiceTest {
         assertThat(ask(asker, name)).isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        app.localhost            | A    | NOERROR 127.0.0.1
+        LOCALHOST                | AAAA | NOERROR 0:0:0:0:0:0:0:1
+        localhost                | MX   | NOERROR
+        a.invalid                | A    | NXDOMAIN
+        a.onion                  | A    | NXDOMAIN
+        _dns.resolver.arpa       | SVCB | NOERROR
+        a.tor.onion              | A    | passed on
+        localhost.example        | A    | passed on
+        nas.home.arpa            | A    | passed on
+        dc.corp.local            | A    | passed on
+        ipv4only.arpa            | AAAA | passed on
+        1.1.168.192.in-addr.arpa | PTR  | passed on
+        """)
+    void specialUseNamesAreAnsweredAsTheRfcsSay(String name, String type, String expected) throws IOException {
+        dns(".", PI.id());
+        dns("tor.onion", PI.id());
+        Responder.Reply reply = Responder.reply(
+                        ResponderTest.query(name, Type.value(type)).toWire(),
+                        new Zone(snapshot, NameDuties.NONE),
+                        labels -> choice().handling(Endpoint.parseAddress("10.99.0.2"), labels),
+                        false)
+                .orElseThrow();
+
+        assertThat(reply.tryUpstream() ? "passed on" : ResponderTest.text(new Message(reply.bytes())))
+                .isEqualTo(expected);
+    }
+
     @Test
     void plainMemberForwardsNothingForOthers() {
         served.clear();
@@ -210,7 +240,6 @@ class ServerChoiceTest {
                 Files.createDirectories(root.resolve("run/systemd/resolve")).resolve("resolv.conf"),
                 "nameserver 10.86.0.17\nnameserver 192.0.2.1\n");
         assertThat(usual(Action.ASK_PAST_STUB, null, root)).containsExactly("192.0.2.1:53");
-        assertThat(usual(Action.FAIL, null, root)).isEmpty();
 
         usesExit = true;
         assertThat(usual(Action.ASK_PAST_STUB, PI.meshIp4(), root)).containsExactly("10.86.0.18:61053");
@@ -221,12 +250,10 @@ class ServerChoiceTest {
     }
 
     private List<String> usual(Action action, @Nullable InetAddress exit, Path root) {
-        Forwarder.Usual usual = new Forwarder(
-                        choice(), new Failover(clock), 0, () -> usesExit, exit, Underlay.SYSTEM, clock)
-                .usual(action, root);
-        return usual.servers().stream()
-                .map(server -> server.getHostAddress() + ":" + usual.port())
-                .toList();
+        return new Forwarder(choice(), new Failover(clock), 0, () -> usesExit, exit)
+                .usual(action, root).stream()
+                        .map(turn -> turn.server().address().getHostAddress() + ":" + turn.port())
+                        .toList();
     }
 
     @Test
@@ -239,14 +266,27 @@ class ServerChoiceTest {
     }
 
     @Test
+    void serverThatRefusesEverythingIsReportedForAWhile() {
+        Failover failover = new Failover(clock);
+        Handling.Server office = handling("self", "office.internal").servers().get(0);
+        for (int query = 1; query < 4 * Failover.MAX_REFUSALS_IN_A_ROW; query++) {
+            failover.answered(office, query % Failover.MAX_REFUSALS_IN_A_ROW != 0);
+        }
+        assertThat(failover.refusals(choice())).isEmpty();
+
+        failover.answered(office, true);
+        failover.answered(office, false);
+        assertThat(failover.refusals(choice())).contains("192.168.1.53 has refused 50 or more queries in a row");
+        clock.nowMillis += Failover.FORGET_MILLIS;
+        assertThat(failover.refusals(choice())).isEmpty();
+    }
+
+    @Test
     void uselessServersAreReportedWithTheirCause() {
         dns(".", "192.168.2.53");
         dns("gone.internal", Samples.member(9, "gone", MemberStatus.REVOKED).id());
         Failover failover = new Failover(clock);
-        assertThat(failover.ask(handling("self", "office.internal"), (server, waitMillis) -> {
-                    throw new IOException("timed out");
-                }))
-                .isEmpty();
+        failover.silent(handling("self", "office.internal").servers().get(0), "timed out");
 
         assertThat(ask("self", "gone.internal")).isEqualTo("FAIL");
         assertThat(failover.review(choice()))
