@@ -28,6 +28,7 @@ add_part test-lab "tests guides" test --pass lab "$(all_but ManualInBrowserTest 
 add_part test-lab-long "tests guides" test --pass lab "$(only "${long_labs[@]}")"
 add_part test-lab-timing "tests guides" test --pass lab-timing
 add_part matrix "tests guides" test -Dtest=HostMatrixLabTest -Dlab.matrix=all
+add_part matrix-bystanders "tests guides" test -Dtest=BystandersLabTest -Dlab.bystanders=all
 add_part matrix-containers "tests guides" test -Dtest=ContainerMatrixLabTest -Dlab.containers=all
 add_part soak-mesh "tests simulator" soak "$(all_but ChatSimulatorTest)"
 add_part soak-chat "tests simulator" soak "$(only ChatSimulatorTest)"

@@ -27,7 +27,7 @@ final class ContainerEngine implements AutoCloseable {
 
     /** Returns its version. */
     String start() {
-        lab.unpackPrograms();
+        lab.unpackPrograms(SUBJECT);
         lab.sites.sh(SUBJECT, "cat >/etc/echo.pl <<'END'\n" + Probe.SERVER + "END");
         run("start");
         return lab.sites.sh(SUBJECT, CLIENT + " --version").strip();

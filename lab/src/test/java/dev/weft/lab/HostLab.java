@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
@@ -52,6 +53,11 @@ final class HostLab implements AutoCloseable {
     }
 
     HostLab(String name, HostProfile profile, Path scratch) {
+        this(name, profile, scratch, lab -> {});
+    }
+
+    /** @param beforeWeft runs before the machine's agent first starts */
+    HostLab(String name, HostProfile profile, Path scratch, Consumer<HostLab> beforeWeft) {
         Prerequisite.require(Files.isDirectory(PROGRAMS), "firewalls");
         this.profile = profile;
         this.scratch = scratch;
@@ -69,6 +75,7 @@ final class HostLab implements AutoCloseable {
             network.enrol(SUBJECT, OWNER, false);
             run(INTERNET, "provide");
             run(SUBJECT, "start");
+            beforeWeft.accept(this);
             network.start(SUBJECT);
             network.settle(List.of(OWNER, SUBJECT));
             List.of(OWNER, SUBJECT).forEach(member -> serve(member, false, meshAddresses(member)));
@@ -115,9 +122,9 @@ final class HostLab implements AutoCloseable {
         }
     }
 
-    /** Gives the machine the programs of all profiles, whether or not its own needs any. */
-    void unpackPrograms() {
-        run(SUBJECT, "unpack");
+    /** Gives a host the programs of all profiles, whether or not its own needs any. */
+    void unpackPrograms(int host) {
+        run(host, "unpack");
     }
 
     private void run(int host, String action) {

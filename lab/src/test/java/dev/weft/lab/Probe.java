@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 /**
  * One exchange between two hosts of a lab: 60 kB there and back by TCP, a datagram of 1,000 bytes, or a DNS query.
  *
- * @param what the protocol, the address, the port and, for DNS, the name
+ * @param what the protocol, the address, the port and, for DNS, the name and optionally an address that the answer must
+ *     hold
  */
 record Probe(int from, String what) {
     private static final int ECHO_PORT = 7_100;
@@ -47,14 +48,16 @@ record Probe(int from, String what) {
             for my $probe (@ARGV) {
               next if fork // die "fork: $!";
               alarm 3;
-              my ($protocol, $address, $port, $name) = split " ", $probe;
+              my ($protocol, $address, $port, $name, $expected) = split " ", $probe;
               if ($protocol eq "lookup") { print "$probe\\n" if gethostbyname $address; exit }
               my $socket = IO::Socket::IP->new(PeerHost => $address, PeerPort => $port, Type => $protocol eq "tcp" ? SOCK_STREAM : SOCK_DGRAM) or exit;
               my $data = $protocol eq "dns" ? pack("n6", 7, 0x100, 1, 0, 0, 0) . pack("(C/a)*", split /\\./, $name) . pack("Cnn", 0, 1, 1)
                 : "x" x ($protocol eq "tcp" ? 60_000 : 1_000);
+              if ($expected) { substr($data, 10, 2) = pack("n", 1); $data .= pack("CnnNn", 0, 41, 1232, 0, 0) }
               my $answer;
               if ($protocol eq "tcp") { print $socket $data; $socket->shutdown(1); local $/; $answer = <$socket> }
               else { $socket->send($data); $socket->recv($answer, 2000) }
+              exit if $expected && index($answer, pack("C4", split /\\./, $expected)) < 0;
               print "$probe\\n" if $protocol eq "dns" ? unpack("x6n", $answer . "\\0" x 8) > 0 : $answer eq $data;
               exit;
             }

@@ -276,6 +276,11 @@ public enum Code {
             Severity.WARNING,
             "This machine is a router, an exit, a gateway or a relay, but Docker, ufw, firewalld or another packet filter drops packets that it should pass. The agent notices when the first ones are dropped, and 'weft doctor' reads it from the firewall's rules.",
             "Run 'sudo weft doctor --fix', which changes ufw, firewalld or Docker's user chain. For other firewalls it prints the rules, which you add to their saved configuration. Weft's own tables still limit where packets go."),
+    HOSTS_STRANDED(
+            Symptom.ROUTES,
+            Severity.WARNING,
+            "This machine uses an exit, and is the gateway of a LAN or of virtual machines. Its firewall passes or translates their packets only for its uplink, so the exit does not carry them.",
+            "On this machine, run 'sudo weft route add RANGE --site-to-site', and have an owner approve it. That also connects those hosts with the members, as far as the rules allow. Or let the firewall masquerade them on the mesh interface too."),
     IPV6_NOT_FORWARDED(
             Symptom.ROUTES,
             Severity.WARNING,

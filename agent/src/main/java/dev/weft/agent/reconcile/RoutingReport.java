@@ -6,6 +6,7 @@ import dev.weft.agent.kernel.ActualInterface;
 import dev.weft.agent.kernel.Feature;
 import dev.weft.agent.os.InstallHint;
 import dev.weft.agent.reconcile.desired.RoutingLayout;
+import dev.weft.agent.reconcile.desired.StrandedHosts;
 import dev.weft.agent.routing.Flow;
 import dev.weft.agent.routing.ForwardingFaults;
 import dev.weft.agent.routing.RoutingStatus;
@@ -30,12 +31,17 @@ final class RoutingReport {
     private final PassResult result;
     private final RoutingLayout layout;
     private final List<Flow.Counted> dropped;
+    private final List<IpPrefix> stranded;
 
-    /** @param dropped the flows that another packet filter drops */
-    RoutingReport(PassResult result, List<Flow.Counted> dropped) {
+    /**
+     * @param dropped the flows that another packet filter drops
+     * @param counters the packets that each counter of the tables has seen
+     */
+    RoutingReport(PassResult result, List<Flow.Counted> dropped, Map<String, Long> counters) {
         this.result = result;
         this.layout = result.desired().routing();
         this.dropped = dropped;
+        this.stranded = new StrandedHosts(layout).networks(counters);
     }
 
     RoutingStatus status() {
@@ -137,6 +143,11 @@ final class RoutingReport {
                                             "the routing rule of another VPN at priority " + priority
                                                     + " takes the traffic of routes, exits and"
                                                     + " guests, and leaves no room ahead of it; give it a priority above 26000 ('ip rule' shows it)")));
+        }
+        for (IpPrefix lan : stranded) {
+            findings.add(Code.HOSTS_STRANDED.found("the hosts in " + Ranges.text(lan)
+                    + " have no internet while their gateway, this machine, uses an exit; to let them share it, run"
+                    + " here: sudo weft route add " + Ranges.text(lan) + " --site-to-site"));
         }
         if (!dropped.isEmpty()) {
             findings.add(Code.FORWARDING_BLOCKED.found(

@@ -81,7 +81,9 @@ final class StatusKeeper {
     /** @param fileFailures why files of the state folder cannot be read or written; empty texts count as none */
     void update(PassResult result, Enforcement enforcement, StandingWish wish, List<String> fileFailures) {
         needsUpdates = true;
-        RoutingReport routing = new RoutingReport(result, dropped(result));
+        Map<String, Long> counters = new HashMap<>();
+        countingTables(result).forEach(table -> counters.putAll(machine.filterCounters(table)));
+        RoutingReport routing = new RoutingReport(result, dropped(counters), counters);
         List<Finding> findings = new ArrayList<>();
         findings.add(Code.INTERFACE_BROKEN.found(result.failures().getOrDefault(Feature.MESH, "")));
         String unenforced = unenforced(result, enforcement.switchedOff());
@@ -118,9 +120,7 @@ final class StatusKeeper {
                 .toList();
     }
 
-    private List<Flow.Counted> dropped(PassResult result) {
-        Map<String, Long> counters = new HashMap<>();
-        countingTables(result).forEach(table -> counters.putAll(machine.filterCounters(table)));
+    private List<Flow.Counted> dropped(Map<String, Long> counters) {
         return drops.update(
                 counters,
                 counters.isEmpty() ? OptionalInt.empty() : machine.filterGeneration(),

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -28,6 +29,9 @@ public final class FilterTables {
 
     /** Other programs may write to nftables concurrently; after this many attempts, the next read decides. */
     private static final int MAX_ATTEMPTS = 3;
+
+    /** The elements of a dynamic set, which are no change by another program. */
+    private static final Pattern ADDED_BY_PACKETS = Pattern.compile("(flags dynamic[^{}]*?)\\s*elements = \\{[^}]*}");
 
     private final CommandRunner runner;
     private final NetworkState network;
@@ -148,7 +152,8 @@ public final class FilterTables {
 
     private Optional<String> list(String name) {
         try {
-            return Optional.of(runner.run(List.of("nft", "-s", "list", "table", "inet", name)));
+            String listing = runner.run(List.of("nft", "-s", "list", "table", "inet", name));
+            return Optional.of(ADDED_BY_PACKETS.matcher(listing).replaceAll("$1"));
         } catch (MachineException e) {
             return Optional.empty();
         }

@@ -5,11 +5,12 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Recognizes the bridge networks of Docker and Podman by the names that these give them. They count as part of the
- * machine, so unlike {@link InnerLinks} this must not match an interface that leads to other machines.
+ * Recognizes the bridge networks of Docker, Podman and flannel by the names that these give them. They count as part of
+ * the machine, so unlike {@link InnerLinks} this must not match an interface that leads to other machines.
  */
 public final class ContainerNetworks {
-    private static final Pattern BRIDGE = Pattern.compile("docker(0|_gwbridge)|br-[0-9a-f]{12}|(cni-)?podman[0-9]+");
+    private static final Pattern BRIDGE =
+            Pattern.compile("docker(0|_gwbridge)|br-[0-9a-f]{12}|(cni-)?podman[0-9]+|cni0");
 
     private ContainerNetworks() {}
 

@@ -28,7 +28,8 @@ final class BootTable {
                         layout.remoteRanges())
                 .flatMap(Collection::stream)
                 .toList();
-        List<String> rules = new ArrayList<>(RoutingTable.exemptions(layout));
+        ExitChains chains = new ExitChains(layout);
+        List<String> rules = new ArrayList<>(chains.exemptions());
         if (!layout.remoteRanges().isEmpty()) {
             rules.add("ct direction reply accept");
         }
@@ -40,7 +41,7 @@ final class BootTable {
         return FilterTables.deleting(name)
                 + "table inet " + name + " {\n"
                 + NftText.chain("ranges", "filter hook postrouting priority filter", rules)
-                + (layout.exit() == null ? "" : RoutingTable.confinement(layout))
+                + (layout.exit() == null ? "" : chains.confinement())
                 + "}\n";
     }
 }

@@ -1,6 +1,10 @@
 package dev.weft.agent.reconcile.desired;
 
+import dev.weft.agent.hosts.NameDuties;
+import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.IpPrefix;
+import java.net.InetAddress;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -10,11 +14,25 @@ import java.util.stream.Collectors;
 /** Phrases that the nftables tables share. */
 final class NftText {
     static final String TCP_OR_UDP = "meta l4proto { tcp, udp } th ";
+    static final String DNS = TCP_OR_UDP + "dport 53 ";
 
     private NftText() {}
 
     static String family(IpPrefix range) {
         return range.isIpv4() ? "ip" : "ip6";
+    }
+
+    static String toResolver(InetAddress address) {
+        return "dnat " + family(IpPrefix.host(address)) + " to " + new Endpoint(address, NameDuties.DNS_PORT);
+    }
+
+    @SafeVarargs
+    static <T> List<T> join(Collection<T>... parts) {
+        List<T> all = new ArrayList<>();
+        for (Collection<T> part : parts) {
+            all.addAll(part);
+        }
+        return all;
     }
 
     static String quoted(Collection<String> names) {

@@ -1,32 +1,28 @@
 package dev.weft.agent.reconcile.desired;
 
-import static dev.weft.agent.reconcile.desired.NftText.TCP_OR_UDP;
+import static dev.weft.agent.reconcile.desired.NftText.DNS;
 import static dev.weft.agent.reconcile.desired.NftText.byFamily;
 import static dev.weft.agent.reconcile.desired.NftText.family;
+import static dev.weft.agent.reconcile.desired.NftText.join;
 import static dev.weft.agent.reconcile.desired.NftText.quoted;
+import static dev.weft.agent.reconcile.desired.NftText.toResolver;
 
-import dev.weft.agent.hosts.NameDuties;
 import dev.weft.agent.kernel.Footprint;
 import dev.weft.agent.kernel.Sysctl;
-import dev.weft.agent.os.UnderlayUser;
 import dev.weft.agent.os.network.Route;
 import dev.weft.agent.routing.Topology;
-import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.Ranges;
-import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * Generates the nftables table of a router, an exit, a gateway, or a machine that uses an exit or an IPv6 route, or
@@ -35,13 +31,6 @@ import java.util.stream.Collectors;
  */
 final class RoutingTable {
     private static final String ADMIT = "meta mark set meta mark | " + Marks.ADMITTED;
-    private static final String PASS_EXIT = "meta mark set meta mark | " + Marks.BESIDE_EXIT;
-    private static final String DNS = TCP_OR_UDP + "dport 53 ";
-
-    /** A network that claims wider ranges as local is trying to draw traffic out of the tunnel. */
-    private static final int WIDEST_PUBLIC_LAN_IPV4 = 16;
-
-    private static final int WIDEST_PUBLIC_LAN_IPV6 = 48;
 
     private final RoutingLayout layout;
     private final Topology topology;
@@ -71,8 +60,7 @@ final class RoutingTable {
         }
         RoutingLayout.Exit exit = layout.exit();
         if (exit != null) {
-            redirectDns(exit.addresses());
-            confine();
+            chains.append(new ExitChains(layout).text(exit.addresses()));
         }
         if (layout.collision().exists() && layout.host().hasNft()) {
             separateFromRivals();
@@ -89,10 +77,6 @@ final class RoutingTable {
 
     private List<IpPrefix> lans(Predicate<Offer> which) {
         return topology.ownRoutes().stream().filter(which).map(Offer::lan).toList();
-    }
-
-    private static String toResolver(InetAddress address) {
-        return "dnat " + family(IpPrefix.host(address)) + " to " + new Endpoint(address, NameDuties.DNS_PORT);
     }
 
     private void translate() {
@@ -203,7 +187,19 @@ final class RoutingTable {
                 .map(Sysctl::device)
                 .toList();
         if (!opened.isEmpty()) {
-            rules.addAll(List.of("ct status dnat accept", "meta nfproto ipv4 iifname " + quoted(opened) + " drop"));
+            // With br_netfilter, the frames that a bridge passes between its ports come by too. They differ from
+            // packets that are routed back to their own link only after routing, where they have no input interface.
+            rules.add("ct status dnat accept");
+            for (String device : opened) {
+                rules.add("meta nfproto ipv4 iifname \"%1$s\" oifname != \"%1$s\" drop".formatted(device));
+            }
+            chain(
+                    "turned_back",
+                    "filter hook postrouting priority filter",
+                    List.of(
+                            "ct state { established, related } accept",
+                            "ct status dnat accept",
+                            "meta nfproto ipv4 iifname %1$s oifname %1$s drop".formatted(quoted(opened))));
         }
         chain("forward", "filter hook forward priority filter - 10", rules);
 
@@ -269,120 +265,11 @@ final class RoutingTable {
                                 + collision.range() + " drop"));
     }
 
-    /** Sends every question to the exit's resolver, unless its server is reached through the mesh. */
-    private void redirectDns(List<InetAddress> exit) {
-        List<String> local =
-                join(List.of("fib daddr type local accept"), byFamily("%s daddr %s accept", layout.containerRanges()));
-        // The machine's own network may have the same range, and only the route tells them apart.
-        String inMesh = "oifname \"" + names.meshInterface() + "\" %s daddr %s accept";
-        List<IpPrefix> ranges = join(topology.mesh(), layout.carriers().keySet());
-        List<String> toExit =
-                exit.stream().map(address -> DNS + toResolver(address)).toList();
-        // The agent passes on what the kernel cannot: a socket for a link-local server is tied to its interface, and no
-        // packet changes its address family.
-        List<String> linkLocal =
-                List.of("ip6 daddr fe80::/10 " + DNS + "dnat ip6 to ip6 saddr : " + NameDuties.DNS_PORT);
-        List<String> otherFamily = exit.stream().anyMatch(Inet4Address.class::isInstance)
-                ? List.of()
-                : List.of(DNS + toResolver(NameDuties.LOOPBACK));
-        chain(
-                "own_dns",
-                "nat hook output priority -100",
-                join(agentTrafficRules(layout), local, byFamily(inMesh, ranges), linkLocal, toExit, otherFamily));
-        chain(
-                "containers_dns",
-                "nat hook prerouting priority dstnat + 1",
-                join(List.of("iifname " + inside + " accept"), local, byFamily("fib daddr " + inMesh, ranges), toExit));
-        chain(
-                "dns_source",
-                "nat hook postrouting priority srcnat - 1",
-                List.of("oifname \"" + names.meshInterface() + "\" iifname != " + inside
-                        + " ct status dnat masquerade"));
-    }
-
-    private static List<String> agentTrafficRules(RoutingLayout layout) {
-        int user = layout.inputs().settings().user();
-        return user == UnderlayUser.NONE ? List.of() : List.of("meta skuid " + user + " accept");
-    }
-
-    /** Accepts what enters a tunnel, what carries the tunnels, and what the agent needs in order to recover. */
-    static List<String> exemptions(RoutingLayout layout) {
-        Footprint names = layout.names();
-        return join(
-                List.of(
-                        "oifname " + quoted(List.of("lo", names.meshInterface(), names.guestInterface())) + " accept",
-                        "udp sport { "
-                                + layout.ownPorts().stream()
-                                        .map(String::valueOf)
-                                        .collect(Collectors.joining(", ")) + " } accept"),
-                agentTrafficRules(layout));
-    }
-
-    private void confine() {
-        chain(
-                "replies",
-                "filter hook prerouting priority dstnat - 10",
-                List.of(
-                        "iifname " + inside + " accept",
-                        "ct direction reply " + PASS_EXIT,
-                        // For a container's published port, a strict rp_filter must find the route that the reply
-                        // takes.
-                        "fib daddr type local " + PASS_EXIT));
-        chains.append(confinement(layout));
-    }
-
-    /** The chain that lets nothing leave beside the tunnel but the tunnel itself, replies, and local traffic. */
-    static String confinement(RoutingLayout layout) {
-        Topology topology = layout.topology();
-        Collision collision = layout.collision();
-        // The agent is exempt, but the questions that it passes on for others are not.
-        List<String> rules = join(
-                byFamily(
-                        "oifname != " + quoted(List.of("lo", layout.names().meshInterface())) + " %s daddr %s "
-                                + TCP_OR_UDP + "dport " + NameDuties.DNS_PORT + " drop",
-                        topology.mesh()),
-                exemptions(layout));
-        rules.addAll(byFamily(
-                "%s daddr %s drop",
-                collision.exists()
-                        ? join(collision.kept(), List.of(topology.mesh().get(1)))
-                        : topology.mesh()));
-        rules.addAll(acceptingContainers(layout, "oifname"));
-        rules.addAll(List.of(
-                "ct direction reply accept",
-                // The kernel does not know who began a connection that is older than this table, such as an SSH
-                // session.
-                "tcp flags & (syn | ack) != syn tcp sport < 32768 accept",
-                TCP_OR_UDP + "dport { 53, 853 } drop"));
-        List<IpPrefix> local = layout.host().onLink().stream()
-                .filter(lan -> Ranges.isPrivate(lan)
-                        || lan.prefixLength() >= (lan.isIpv4() ? WIDEST_PUBLIC_LAN_IPV4 : WIDEST_PUBLIC_LAN_IPV6))
-                .toList();
-        rules.addAll(byFamily(
-                "%s daddr %s accept",
-                join(
-                        local,
-                        collision.localRanges(),
-                        Ranges.UNROUTABLE,
-                        topology.ownRoutes().stream().map(Offer::lan).toList())));
-        rules.add("counter drop");
-        return NftText.chain("confine", "filter hook postrouting priority filter", rules);
-    }
-
     /** Containers are part of the machine: they may begin connections, and what is sent to them has not left it. */
-    private static List<String> acceptingContainers(RoutingLayout layout, String selector) {
+    static List<String> acceptingContainers(RoutingLayout layout, String selector) {
         return layout.containerBridges().stream()
                 .map(bridge -> selector + " \"" + bridge + "\" accept")
                 .toList();
-    }
-
-    @SafeVarargs
-    private static <T> List<T> join(Collection<T>... parts) {
-        List<T> all = new ArrayList<>();
-        for (Collection<T> part : parts) {
-            all.addAll(part);
-        }
-        return all;
     }
 
     private void chain(String name, String hook, List<String> rules) {
