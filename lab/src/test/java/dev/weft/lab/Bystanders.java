@@ -48,7 +48,7 @@ enum Bystanders {
         }
     }
 
-    private static void run(HostLab lab, int host, String parts) {
+    static void run(HostLab lab, int host, String parts) {
         lab.unpackPrograms(host);
         lab.sites.sh(host, "cat >/run/echo.pl <<'END'\n" + Probe.SERVER + "END\nbash '" + SCRIPT + "' " + parts);
     }

@@ -10,6 +10,8 @@ import dev.weft.agent.http.json.RoutesJson;
 import dev.weft.agent.rules.AccessJson;
 import dev.weft.agent.rules.RulesJson;
 import dev.weft.agent.rules.RulesRequestJson;
+import dev.weft.controlplane.LongForm;
+import dev.weft.controlplane.routing.Offer;
 import dev.weft.lab.process.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +23,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,6 +99,33 @@ class ContainerMatrixLabTest {
                         .formatted(version, profile.title, role.title, time.elapsedMillis() / 1_000));
             }
             host.cells.assertAll();
+        }
+    }
+
+    /** The rules are an imitation, but the packets and the doctor are real. */
+    @Test
+    @LongForm
+    void fixOpensARouteUnderDockersNftablesBackendToTheMembersOnly() {
+        try (HostLab lab = new HostLab("docker-nft", HostProfile.RP_FILTER_1, scratch)) {
+            Bystanders.run(lab, SUBJECT, "docker_network");
+            List<Probe> members = Probe.echoes(OWNER, List.of("172.30.0.80")).toList();
+            List<Probe> neighbours = Probe.echoes(NAS, List.of("172.30.0.80")).toList();
+            lab.offer(SUBJECT, RANGE, true);
+            lab.settle();
+            assertThat(lab.failing(members)).isEqualTo(members);
+
+            String printed = lab.type("weft doctor --fix --yes");
+            // As Docker does when it restarts.
+            Bystanders.run(lab, SUBJECT, "docker_rules");
+
+            lab.awaitPassing("after this:\n" + printed, members);
+            assertThat(printed).contains("when you restart Docker");
+            assertThat(lab.doctor()).contains("no rule drops what this machine carries");
+            // An exit's user marks the neighbours' packets too, with another bit.
+            lab.offer(OWNER, Offer.EXIT_KEY, true);
+            lab.useExit(SUBJECT, OWNER);
+            lab.settle();
+            assertThat(lab.failing(neighbours)).isEqualTo(neighbours);
         }
     }
 

@@ -153,4 +153,41 @@ END
         --bind-interfaces --listen-address=192.168.1.1 '--server=127.0.0.1#5335'
 }
 
+# No distribution has Docker 29 yet. This imitates the filters of its nftables backend, and the two settings that open them.
+docker_network() {
+    sysctl -qw net.ipv4.ip_forward=1
+    add_bridge br-0123456789ab 172.30.0.1/24
+    add_system container br-0123456789ab 172.30.0.80/24 172.30.0.1
+    mkdir -p /etc/docker
+    echo '{"firewall-backend": "nftables"}' >/etc/docker/daemon.json
+    docker_rules
+}
+docker_rules() {
+    local direct='ip daddr 172.30.0.80 iifname != "br-0123456789ab" counter drop' marked
+    ! grep -Eq '"allow-direct-routing" *: *true' /etc/docker/daemon.json || direct=
+    marked=$(sed -En 's,.*"bridge-accept-fwmark" *: *"(.*)/(.*)".*,meta mark \& \2 == \1 counter accept,p' /etc/docker/daemon.json)
+    nft -f - <<END
+table ip docker-bridges
+delete table ip docker-bridges
+table ip docker-bridges {
+  chain filter-forward-in__docker0 { counter drop; }
+  chain filter-forward-in__br-0123456789ab {
+    ct state established,related counter accept
+    $marked
+    iifname "br-0123456789ab" counter accept
+    counter drop comment "not published"
+  }
+  map filter-forward-in-jumps {
+    type ifname : verdict
+    elements = { "docker0" : jump filter-forward-in__docker0, "br-0123456789ab" : jump filter-forward-in__br-0123456789ab }
+  }
+  chain filter-FORWARD { type filter hook forward priority filter; oifname vmap @filter-forward-in-jumps; }
+  chain raw-PREROUTING {
+    type filter hook prerouting priority raw
+    $direct
+  }
+}
+END
+}
+
 for part in "$@"; do "$part"; done

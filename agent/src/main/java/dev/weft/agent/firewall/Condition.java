@@ -1,5 +1,6 @@
 package dev.weft.agent.firewall;
 
+import dev.weft.agent.os.network.ContainerNetworks;
 import dev.weft.controlplane.identity.IpPrefix;
 import java.util.List;
 import java.util.Locale;
@@ -21,7 +22,9 @@ record Condition(Field field, boolean isNegated, List<String> values) {
         FAMILY,
         PROTOCOL,
         PORT,
-        STATE
+        STATE,
+        /** A bit that has to be set in the mark. */
+        MARK
     }
 
     /** Whether it holds for every packet of that kind. */
@@ -39,6 +42,9 @@ record Condition(Field field, boolean isNegated, List<String> values) {
                     packet.port() != Packet.ANY_PORT
                             && isNegated != values.stream().anyMatch(ports -> includes(ports, packet.port()));
                 case STATE -> isNegated != packet.states().stream().anyMatch(this::has);
+                case MARK ->
+                    packet.isRouted()
+                            && values.stream().allMatch(bit -> Long.decode(bit) == ContainerNetworks.ROUTED_MARK);
             };
         } catch (IllegalArgumentException e) {
             // A range of addresses with a dash, or the name of a service.

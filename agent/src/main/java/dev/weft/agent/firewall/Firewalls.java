@@ -87,7 +87,9 @@ public final class Firewalls {
     private Manager managerOf(Ruleset rules, Ruleset.Drop drop, Opening opening) {
         String chain = drop.chain();
         Set<String> chains = rules.chains().keySet();
-        if (!rules.isIptables()) {
+        if (rules.name().endsWith(" " + DockerSettings.TABLE)) {
+            return new DockerSettings(root);
+        } else if (!rules.isIptables()) {
             return rules.name().equals("inet firewalld") && !(opening instanceof Opening.Raw)
                     ? firewalld
                     : new Nftables(rules.name(), chain);

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +24,10 @@ final class NftListing {
             "comment \"[^\"]*\"|\\blog( prefix \"[^\"]*\")?( level \\w+)?(?= )|\\bcounter( name \"[^\"]*\")?(?= )");
     private static final Pattern VERDICT =
             Pattern.compile("(?:^| )(accept|drop|return|reject|jump|goto)(?: (\\S.*))?$");
-    private static final Pattern VERDICT_MAP = Pattern.compile("(.*) vmap \\{ (.*) }");
+    private static final Pattern VERDICT_MAP = Pattern.compile("(.*) vmap (?:\\{ (.*) }|@(\\S+))");
+    private static final Pattern NAMED_MAP =
+            Pattern.compile("map (\\S+) \\{[^{}]*: verdict[^{}]*elements = \\{([^{}]*)}");
+    private static final Pattern MARK_BIT = Pattern.compile("meta mark & (0x\\p{XDigit}+) == \\1\\b");
     private static final Map<String, Field> FIELDS = Map.ofEntries(
             Map.entry("iif", Field.IN),
             Map.entry("iifname", Field.IN),
@@ -37,6 +41,7 @@ final class NftListing {
             Map.entry("protocol", Field.PROTOCOL),
             Map.entry("nexthdr", Field.PROTOCOL),
             Map.entry("dport", Field.PORT),
+            Map.entry("markbit", Field.MARK),
             Map.entry("ct state", Field.STATE),
             Map.entry("ct status", Field.STATE));
     /**
@@ -49,21 +54,25 @@ final class NftListing {
 
     /** The tables that filter IP packets. */
     static List<Ruleset> parse(String listing) {
-        List<Ruleset> tables = new ArrayList<>();
-        Ruleset table = new Ruleset("", new ArrayList<>(), new HashMap<>());
-        String family = "";
+        return Stream.of(listing.split("(?m)^(?=table )", -1))
+                .flatMap(text -> table(text).stream())
+                .toList();
+    }
+
+    private static Optional<Ruleset> table(String text) {
+        Matcher head = TABLE.matcher(text);
+        if (!head.lookingAt() || !List.of("ip", "ip6", "inet").contains(head.group(1))) {
+            return Optional.empty();
+        }
+        String family = head.group(1);
+        Ruleset table = new Ruleset(family + " " + head.group(2), new ArrayList<>(), new HashMap<>());
+        Map<String, String> maps =
+                NAMED_MAP.matcher(text).results().collect(Collectors.toMap(map -> map.group(1), map -> map.group(2)));
         String chain = "";
-        for (String line : listing.lines().map(String::strip).toList()) {
-            Matcher newTable = TABLE.matcher(line);
+        for (String line : text.lines().map(String::strip).toList()) {
             Matcher newChain = CHAIN.matcher(line);
             Matcher hook = HOOK.matcher(line);
-            if (newTable.matches()) {
-                family = newTable.group(1);
-                table = new Ruleset(family + " " + newTable.group(2), new ArrayList<>(), new HashMap<>());
-                if (List.of("ip", "ip6", "inet").contains(family)) {
-                    tables.add(table);
-                }
-            } else if (newChain.matches() || line.equals("}")) {
+            if (newChain.matches() || line.equals("}")) {
                 chain = line.equals("}") ? "" : newChain.group(1);
             } else if (hook.matches()) {
                 table.hooks()
@@ -75,24 +84,33 @@ final class NftListing {
             } else if (!chain.isEmpty()) {
                 table.chains()
                         .computeIfAbsent(chain, name -> new ArrayList<>())
-                        .addAll(expanded(WITHOUT_EFFECT
-                                        .matcher(line)
-                                        .replaceAll("")
-                                        .strip())
-                                .flatMap(text -> rule(text).stream())
+                        .addAll(expanded(plain(line), maps)
+                                .flatMap(each -> rule(each).stream())
                                 .toList());
             }
         }
-        return tables;
+        return Optional.of(table);
     }
 
-    /** A verdict map stands for one rule for each of its elements. */
-    private static Stream<String> expanded(String line) {
+    /** Leaves only comparisons of a field with a value, and the verdict. */
+    private static String plain(String text) {
+        return MARK_BIT.matcher(WITHOUT_EFFECT.matcher(text).replaceAll(""))
+                .replaceAll("markbit $1")
+                .strip();
+    }
+
+    /**
+     * A verdict map stands for one rule for each of its elements.
+     *
+     * @param named the elements of the table's maps
+     */
+    private static Stream<String> expanded(String line, Map<String, String> named) {
         Matcher map = VERDICT_MAP.matcher(line);
-        return map.matches()
-                ? Stream.of(map.group(2).split(", ", -1))
-                        .map(element -> map.group(1) + " " + element.replace(" : ", " "))
-                : Stream.of(line);
+        if (!map.matches()) {
+            return Stream.of(line);
+        }
+        String elements = map.group(2) != null ? map.group(2) : plain(named.getOrDefault(map.group(3), ""));
+        return Stream.of(elements.split(",\\s+", -1)).map(element -> map.group(1) + " " + element.replace(" : ", " "));
     }
 
     private static Optional<Ruleset.Rule> rule(String line) {

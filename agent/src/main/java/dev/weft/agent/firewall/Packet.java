@@ -1,5 +1,6 @@
 package dev.weft.agent.firewall;
 
+import dev.weft.agent.os.network.ContainerNetworks;
 import dev.weft.controlplane.identity.IpPrefix;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,11 @@ record Packet(
         PREROUTING,
         INPUT,
         FORWARD
+    }
+
+    /** Whether it begins a connection into a route, and so has {@link ContainerNetworks#ROUTED_MARK}. */
+    boolean isRouted() {
+        return stage() == Stage.FORWARD && states.equals(NEW) && destination != null && destination.prefixLength() > 0;
     }
 
     Stage stage() {

@@ -1,11 +1,16 @@
 package dev.weft.agent.os;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weft.program.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** A change to the machine's own configuration, which is shown to the user before it is made. */
@@ -33,6 +38,49 @@ public sealed interface Change {
         @Override
         public void make(CommandRunner runner) {
             runner.run(command);
+        }
+    }
+
+    /** Adds settings to the JSON object in a file. It overrules none that the file has. */
+    record SetInJson(Path file, Map<String, Object> settings) implements Change {
+        @Override
+        public String show() {
+            return settings.entrySet().stream()
+                    .map(setting -> Json.text(setting.getKey()) + ": " + Json.text(setting.getValue()))
+                    .collect(Collectors.joining("\n  ", "add to " + file + ":\n  ", ""));
+        }
+
+        @Override
+        public void make(CommandRunner runner) {
+            try {
+                String text = Files.exists(file) ? Files.readString(file) : "";
+                if (!(Json.tree(text.isBlank() ? "{}" : text) instanceof ObjectNode all)) {
+                    throw new IOException("it holds no JSON object");
+                }
+                for (Map.Entry<String, Object> setting : settings.entrySet()) {
+                    JsonNode wanted = Json.tree(Json.text(setting.getValue()));
+                    JsonNode present = all.putIfAbsent(setting.getKey(), wanted);
+                    if (present != null && !present.equals(wanted)) {
+                        throw new IOException("it sets " + setting.getKey() + " to " + present + "; change that to "
+                                + wanted + " yourself, if nothing else needs it");
+                    }
+                }
+                replace(Json.pretty(all) + "\n");
+            } catch (IOException e) {
+                throw new MachineException("cannot change " + file + ": " + e.getMessage(), e);
+            }
+        }
+
+        /** Half a file would keep its program from starting. The copy has the owner and mode, for any secrets. */
+        private void replace(String text) throws IOException {
+            Files.createDirectories(file.getParent());
+            Path real = Files.exists(file) ? file.toRealPath() : file;
+            Path fresh = real.resolveSibling(real.getFileName() + ".new");
+            if (Files.exists(real)) {
+                Files.copy(real, fresh, StandardCopyOption.COPY_ATTRIBUTES, StandardCopyOption.REPLACE_EXISTING);
+            }
+            Files.writeString(fresh, text);
+            Files.move(fresh, real, StandardCopyOption.ATOMIC_MOVE);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.weft.agent.firewall;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weft.agent.config.AgentConfigReader;
 import dev.weft.agent.os.Change;
@@ -10,6 +11,7 @@ import dev.weft.controlplane.identity.IpPrefix;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -180,6 +182,42 @@ class FirewallsTest {
                 .containsExactly(
                         "nft 'insert rule inet office gate udp dport 51820 accept'",
                         "nft 'insert rule inet office gate udp dport 51821 accept'");
+    }
+
+    @Test
+    void namedVerdictMapsAreFollowedWithinTheirTable() {
+        String map =
+                "\tmap ways {\n\t\ttype ifname : verdict\n\t\telements = { \"lo\" : drop,\n\t\t\t     \"eth0\" : accept }\n\t}\n";
+        String using = table("input", "iifname vmap @ways");
+
+        assertThat(shown(NFT, using.replaceFirst("\n", "\n" + map), needs().ports()))
+                .isEmpty();
+        assertThat(shown(NFT, "table inet other {\n" + map + "}\n" + using, needs().ports()))
+                .hasSize(2);
+    }
+
+    @Test
+    void dockersSettingsAreAddedToItsFileAndOverruleNone() throws IOException {
+        Path file = Files.createDirectories(root.resolve("etc/docker")).resolve("daemon.json");
+        Files.createDirectories(root.resolve("run/systemd/system"));
+        List<Change> changes = new DockerSettings(root).open(List.of(new Opening.From("wg0")));
+        assertThat(changes.get(1).show()).isEqualTo("systemctl restart docker");
+
+        for (String refused : List.of("{\"bridge-accept-fwmark\": \"1\"}", "[]", "{")) {
+            Files.writeString(file, refused);
+            assertThatThrownBy(() -> changes.get(0).make(new PrintingRunner(Map.of())))
+                    .hasMessageStartingWith("cannot change " + file);
+            assertThat(file).hasContent(refused);
+        }
+        Files.writeString(file, "{\"firewall-backend\": \"nftables\"}");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        changes.get(0).make(new PrintingRunner(Map.of()));
+
+        assertThat(Files.readString(file))
+                .isEqualToIgnoringWhitespace(
+                        "{\"firewall-backend\": \"nftables\", \"bridge-accept-fwmark\": \"0x4000000/0x4000000\"}");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                .isEqualTo("rw-------");
     }
 
     @Test

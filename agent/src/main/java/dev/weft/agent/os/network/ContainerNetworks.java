@@ -9,6 +9,11 @@ import java.util.regex.Pattern;
  * the machine, so unlike {@link InnerLinks} this must not match an interface that leads to other machines.
  */
 public final class ContainerNetworks {
+    /**
+     * The bit of a packet's mark that a router sets on the way to its routes, and that Docker can be told to accept.
+     */
+    public static final int ROUTED_MARK = 0x0400_0000;
+
     private static final Pattern BRIDGE =
             Pattern.compile("docker(0|_gwbridge)|br-[0-9a-f]{12}|(cni-)?podman[0-9]+|cni0");
 

@@ -1,9 +1,14 @@
 package dev.weft.agent.reconcile.desired;
 
+import dev.weft.agent.os.network.ContainerNetworks;
+
 /** The bits of a packet's mark by which the tables tell the routing rules what they have decided. */
 final class Marks {
     /** Lets a packet pass the rules of the mesh's interfaces. Without the routing table, no packet has it. */
     static final int ADMITTED = 0x0200_0000;
+
+    /** Unlike {@link #ADMITTED}, only packets from members and guests get it, so other filters may trust it. */
+    static final int ROUTED = ContainerNetworks.ROUTED_MARK;
 
     /** For connections that came in beside the exit, and whose replies therefore leave beside it. */
     static final int BESIDE_EXIT = 0x0800_0000;

@@ -231,7 +231,7 @@ final class RoutingTable {
                         rules.add(toLan + (devices.isEmpty() ? "" : " oifname != " + quoted(devices))
                                 + " reject with icmpx type host-unreachable");
                     }
-                    rules.add(toLan + " accept");
+                    rules.add(toLan + " meta mark set meta mark | " + Marks.ROUTED + " accept");
                 });
     }
 
