@@ -39,17 +39,19 @@ enum Bystanders {
     }
 
     void start(HostLab lab) {
+        lab.unpackPrograms(INTERNET);
         run(lab, INTERNET, "internet");
         if (this == HYPERVISOR) {
             run(lab, SUBJECT, "bridged");
         } else {
+            lab.unpackPrograms(SUBJECT);
             run(lab, SUBJECT, "bridged routed first_node recursive");
             run(lab, NAS, "second_node beyond");
         }
     }
 
     static void run(HostLab lab, int host, String parts) {
-        lab.unpackPrograms(host);
+
         lab.sites.sh(host, "cat >/run/echo.pl <<'END'\n" + Probe.SERVER + "END\nbash '" + SCRIPT + "' " + parts);
     }
 

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Sets up what else lives on and beside a machine of a HostLab. Usage: bystanders.sh PART…, in a node that has the programs of host-profile.sh.
+# Sets up what else lives on and beside a machine of a HostLab. Usage: bystanders.sh PART…; some need the programs of host-profile.sh.
 # Virtual machines and pods are network namespaces. Their bridges and rules imitate Proxmox, libvirt, flannel and kube-proxy.
 set -euo pipefail
 PATH=/usr/sbin:/usr/bin:/sbin:/bin
