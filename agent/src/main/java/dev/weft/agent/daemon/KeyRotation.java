@@ -121,6 +121,8 @@ final class KeyRotation {
     private void undo(NodePlane.KeyChange change) {
         synchronized (announcement) {
             use(change.before());
+            // The control plane would otherwise announce the new key once it can store again.
+            CompletableFuture<Snapshot> unused = announcement.announceFacts();
             change.undo().run();
         }
     }

@@ -475,9 +475,9 @@ public enum Code {
     DISK_FULL(
             Symptom.MACHINE,
             Severity.WARNING,
-            "The disk of the state folder is full or nearly full. An agent that cannot store entries ends, though"
-                    + " its tunnels stay up.",
-            "Free some space on that disk."),
+            "The disk of the state folder is nearly full, full or read-only. An agent that cannot store entries still"
+                    + " enforces what it hears, but forgets it when it ends, and signs nothing.",
+            "Free some space on that disk. If it is read-only, repair it and restart the agent."),
     CLOCK_WRONG(
             Symptom.MACHINE,
             Severity.WARNING,

@@ -10,6 +10,7 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.GroupPrincipal;
 import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.nio.file.attribute.UserPrincipalLookupService;
@@ -84,8 +85,12 @@ public record FolderOwner(UserPrincipal user, GroupPrincipal group) {
         PosixFileAttributeView view =
                 Files.getFileAttributeView(path, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
         try {
-            view.setOwner(user);
-            view.setGroup(group);
+            PosixFileAttributes present = view.readAttributes();
+            // A read-only disk refuses even what changes nothing.
+            if (!present.owner().equals(user) || !present.group().equals(group)) {
+                view.setOwner(user);
+                view.setGroup(group);
+            }
         } catch (NoSuchFileException e) {
             // Deleted in the meantime.
         }

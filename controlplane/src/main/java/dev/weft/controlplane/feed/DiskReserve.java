@@ -11,18 +11,21 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
 /**
- * Reserves disk space in a file that is deleted when a write fails, so that a member whose disk is full remains a
- * member. The file holds pseudorandom bytes, because a compressing file system would reserve almost no space for zeros.
- * Used by one thread.
+ * Reserves disk space in a file that shrinks when a write fails, so that a member whose disk is full remains a member.
+ * It gives up a small piece at a time, because whatever filled the disk takes the rest of each. The file holds
+ * pseudorandom bytes, because a compressing file system would reserve almost no space for zeros. Used by one thread.
  */
 public final class DiskReserve {
-    /** Enough for the library that SQLite unpacks at startup, plus hundreds of entries. */
+    /** Enough for hundreds of entries. */
     public static final int BYTES = 3 * 1024 * 1024;
 
     /**
      * The space that must remain free after creating the reserve, so that the reserve itself does not fill the disk.
      */
     static final int LEFT_BESIDE_BYTES = BYTES;
+
+    /** Enough for a few small transactions. */
+    static final int PIECE_BYTES = 32 * 1024;
 
     private static final String SUFFIX = ".reserve";
 
@@ -36,7 +39,7 @@ public final class DiskReserve {
     /** @param store the file that the space is reserved for; the reserve is created next to it */
     public DiskReserve(Path store) {
         this.file = store.resolveSibling(store.getFileName() + SUFFIX);
-        this.held = Files.exists(file);
+        this.held = file.toFile().length() >= BYTES;
         this.zeroFilled = held && isZeroFilled(file);
     }
 
@@ -53,6 +56,7 @@ public final class DiskReserve {
         }
     }
 
+    /** Whether the reserve is whole. */
     boolean isHeld() {
         return held;
     }
@@ -69,10 +73,8 @@ public final class DiskReserve {
         if ((held && !zeroFilled) || usableBytes() < BYTES + LEFT_BESIDE_BYTES) {
             return;
         }
-        if (zeroFilled) {
-            zeroFilled = false;
-            release();
-        }
+        zeroFilled = false;
+        delete();
         try (FileChannel channel = FileChannel.open(
                 file,
                 Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
@@ -85,8 +87,7 @@ public final class DiskReserve {
             channel.force(true);
             held = true;
         } catch (IOException e) {
-            held = Files.exists(file);
-            release();
+            delete();
         }
     }
 
@@ -103,24 +104,27 @@ public final class DiskReserve {
         return filling.flip();
     }
 
-    /**
-     * Frees the reserve if space is low. Call this after taking the folder and before writing to it, because startup
-     * needs as much space as the reserve.
-     */
-    public void releaseWhenScarce() {
-        if (usableBytes() < BYTES) {
-            release();
+    /** Frees one piece, and returns whether there was any. */
+    boolean release() {
+        long bytes = file.toFile().length();
+        if (bytes <= PIECE_BYTES) {
+            return delete();
+        }
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            channel.truncate(bytes - PIECE_BYTES);
+            held = false;
+            return true;
+        } catch (IOException e) {
+            // A file system that copies on write may need room to shorten a file.
+            return delete();
         }
     }
 
-    /** Deletes the reserve and returns whether that freed any space. */
-    boolean release() {
-        if (!held) {
-            return false;
-        }
-        held = false;
+    private boolean delete() {
         try {
-            return Files.deleteIfExists(file);
+            boolean existed = Files.deleteIfExists(file);
+            held = false;
+            return existed;
         } catch (IOException e) {
             return false;
         }

@@ -31,6 +31,13 @@ public interface FeedStore extends AutoCloseable {
     void write(List<Entry> entries, List<Pruning> prunings, boolean sync);
 
     /**
+     * Writes to the disk without changing anything.
+     *
+     * @throws StoreException if that fails
+     */
+    default void tryWrite() {}
+
+    /**
      * Performs maintenance; should be called periodically.
      *
      * @return a warning for the user about the store; empty if there is none

@@ -44,6 +44,10 @@ public final class SqliteFeedStore implements FeedStore {
     private static final int SQLITE_FULL = 13;
 
     private static final int SQLITE_IOERR = 10;
+    /** Those for a file that may only be read, and one that cannot be created. */
+    private static final int SQLITE_READONLY = 8;
+
+    private static final int SQLITE_CANTOPEN = 14;
     private static final int PRIMARY_CODE = 0xff;
 
     /** What to do about a damaged store of a member. */
@@ -91,24 +95,56 @@ public final class SqliteFeedStore implements FeedStore {
         config.setSynchronous(SynchronousMode.FULL);
         config.setBusyTimeout(2_000);
         config.setGetGeneratedKeys(false); // otherwise the driver runs a query after every insert
-        Connection connection = null;
-        try {
-            syncLog(file);
-            connection = config.createConnection("jdbc:sqlite:" + file);
-            if (fresh) {
-                create(connection, network);
-            } else {
-                check(file, remedy, connection, network);
+        while (true) {
+            Connection connection = null;
+            try {
+                syncLog(file);
+                connection = config.createConnection("jdbc:sqlite:" + file);
+                if (fresh) {
+                    create(connection, network);
+                } else {
+                    check(file, remedy, connection, network);
+                }
+                execute(connection, "PRAGMA wal_autocheckpoint = " + CHECKPOINT_PAGES);
+                reserve.keep();
+                return new SqliteFeedStore(file, remedy, crypto, maxEntryBytes, connection, reserve);
+            } catch (StoreException e) {
+                closeQuietly(connection, e);
+                throw e;
+            } catch (SQLException e) {
+                closeQuietly(connection, e);
+                if (fresh || !isUnwritable(e)) {
+                    throw StoreFile.damaged(file, remedy, String.valueOf(e.getMessage()), e);
+                } else if (!isDiskFull(e) || !reserve.release()) {
+                    throw cannotWrite(file, e);
+                }
             }
-            execute(connection, "PRAGMA wal_autocheckpoint = " + CHECKPOINT_PAGES);
-            reserve.keep();
-            return new SqliteFeedStore(file, remedy, crypto, maxEntryBytes, connection, reserve);
-        } catch (SQLException | StoreException e) {
-            closeQuietly(connection, e);
-            throw e instanceof StoreException refused
-                    ? refused
-                    : StoreFile.damaged(file, remedy, String.valueOf(e.getMessage()), e);
         }
+    }
+
+    /**
+     * Loads a member's store without writing a byte. No other process may be writing to it.
+     *
+     * @throws StoreException as {@link #open} and {@link #load} do
+     */
+    static List<Entry> read(Path file, NetworkId network, Crypto crypto, int maxEntryBytes) {
+        StoreFile.requireHeader(file, MEMBERS_REMEDY);
+        SQLiteConfig config = new SQLiteConfig();
+        config.setReadOnly(true);
+        // The last commits are in the log. Without locks, SQLite keeps its index in memory instead of in a file.
+        String options = logOf(file).toFile().length() > 0 ? "?vfs=unix-none" : "?immutable=1";
+        config.setLockingMode(SQLiteConfig.LockingMode.EXCLUSIVE);
+        try (Connection connection = config.createConnection("jdbc:sqlite:" + file.toUri() + options)) {
+            check(file, MEMBERS_REMEDY, connection, network);
+            return new SqliteFeedStore(file, MEMBERS_REMEDY, crypto, maxEntryBytes, connection, new DiskReserve(file))
+                    .load();
+        } catch (SQLException e) {
+            throw StoreFile.damaged(file, MEMBERS_REMEDY, String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private static Path logOf(Path file) {
+        return file.resolveSibling(file.getFileName() + "-wal");
     }
 
     /**
@@ -116,12 +152,12 @@ public final class SqliteFeedStore implements FeedStore {
      * peers, so those commits must reach the disk first.
      */
     private static void syncLog(Path file) {
-        Path log = file.resolveSibling(file.getFileName() + "-wal");
+        Path log = logOf(file);
         if (Files.exists(log)) {
             try (FileChannel channel = FileChannel.open(log, StandardOpenOption.WRITE)) {
                 channel.force(true);
             } catch (IOException e) {
-                throw new StoreException("cannot write " + log + " to the disk: " + e, e);
+                throw cannotWrite(log, e);
             }
         }
     }
@@ -231,18 +267,39 @@ public final class SqliteFeedStore implements FeedStore {
         if (entries.isEmpty() && prunings.isEmpty()) {
             return;
         }
-        try {
-            transaction(entries, prunings, sync);
-        } catch (SQLException e) {
-            if (!isDiskFull(e) || !reserve.release()) {
-                throw cannotWrite(e);
+        commit(sync, () -> {
+            insert(entries);
+            for (Pruning pruning : prunings) {
+                prune(pruning);
             }
+        });
+    }
+
+    @Override
+    public void tryWrite() {
+        commit(true, () -> execute(connection, "PRAGMA user_version = " + SCHEMA_VERSION));
+    }
+
+    private interface Statements {
+        void run() throws SQLException;
+    }
+
+    private void commit(boolean sync, Statements statements) {
+        while (true) {
             try {
-                transaction(entries, prunings, sync);
-            } catch (SQLException again) {
-                throw cannotWrite(again);
+                transaction(sync, statements);
+                return;
+            } catch (SQLException e) {
+                if (!isDiskFull(e) || !reserve.release()) {
+                    throw cannotWrite(file, e);
+                }
             }
         }
+    }
+
+    private static boolean isUnwritable(SQLException e) {
+        int code = e.getErrorCode() & PRIMARY_CODE;
+        return isDiskFull(e) || code == SQLITE_READONLY || code == SQLITE_CANTOPEN;
     }
 
     private static boolean isDiskFull(SQLException e) {
@@ -250,8 +307,8 @@ public final class SqliteFeedStore implements FeedStore {
         return code == SQLITE_FULL || code == SQLITE_IOERR;
     }
 
-    private StoreException cannotWrite(SQLException e) {
-        return new StoreException(
+    private static StoreException cannotWrite(Path file, Exception e) {
+        return new UnwritableException(
                 "cannot write to " + file + ": " + e.getMessage() + ". Is the disk full or read-only?", e);
     }
 
@@ -259,14 +316,11 @@ public final class SqliteFeedStore implements FeedStore {
      * Controls the transaction with plain SQL: once SQLite has ended a failed transaction itself, the driver's
      * transaction methods would fail too.
      */
-    private void transaction(List<Entry> entries, List<Pruning> prunings, boolean sync) throws SQLException {
+    private void transaction(boolean sync, Statements statements) throws SQLException {
         setSync(sync);
         execute(connection, "BEGIN IMMEDIATE");
         try {
-            insert(entries);
-            for (Pruning pruning : prunings) {
-                prune(pruning);
-            }
+            statements.run();
             execute(connection, "COMMIT");
         } catch (SQLException e) {
             try {
@@ -300,7 +354,7 @@ public final class SqliteFeedStore implements FeedStore {
         }
         return reserve.isHeld()
                 ? ""
-                : "%,d KiB are left on the disk of %s: free some space. This node cannot continue once the disk is full."
+                : "%,d KiB are left on the disk of %s: free some space. Once the disk is full, nothing more can be stored."
                         .formatted(reserve.usableBytes() / 1_024, file);
     }
 

@@ -1,7 +1,7 @@
 package dev.weft.controlplane.feed;
 
 /** Thrown when a store cannot be read or written. The message names the file and the remedy. */
-public final class StoreException extends RuntimeException {
+public class StoreException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     public StoreException(String message) {

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 final class CoreGovernance implements Governance {
     private static final Logger LOG = LoggerFactory.getLogger(CoreGovernance.class);
 
-    private final NodeCore core;
+    private final Supplier<NodeCore> core;
     private final Loop loop;
     private final Supplier<Set<NodeId>> awareOfLeave;
     private final Set<TrustChange> asked = new HashSet<>();
@@ -47,7 +47,7 @@ final class CoreGovernance implements Governance {
         <T> CompletableFuture<T> submit(EventLoop.Command<T> command);
     }
 
-    CoreGovernance(NodeCore core, Loop loop, Supplier<Set<NodeId>> awareOfLeave) {
+    CoreGovernance(Supplier<NodeCore> core, Loop loop, Supplier<Set<NodeId>> awareOfLeave) {
         this.core = core;
         this.loop = loop;
         this.awareOfLeave = awareOfLeave;
@@ -62,7 +62,7 @@ final class CoreGovernance implements Governance {
     }
 
     private <T> CompletableFuture<T> rehearse(List<TrustChange> changes, Function<Rehearsal, T> work) {
-        return loop.submit(now -> core.rehearsal(changes, now)).thenApplyAsync(work);
+        return loop.submit(now -> core.get().rehearsal(changes, now)).thenApplyAsync(work);
     }
 
     private CompletableFuture<Plan> plan(TrustChange change) {
@@ -74,17 +74,17 @@ final class CoreGovernance implements Governance {
         return inTurn(() -> Planner.replays(change)
                 ? plan(change)
                         .thenCompose(plan -> loop.submit(now -> {
-                            core.commit(plan, now);
+                            core.get().commit(plan, now);
                             return plan;
                         }))
-                : loop.submit(now -> core.sign(change, now)));
+                : loop.submit(now -> core.get().sign(change, now)));
     }
 
     /**
      * Signs what the core finds due. Call this on its thread. What is refused is tried again when the node restarts.
      */
     void signDue() {
-        List<TrustChange> due = core.dueChanges();
+        List<TrustChange> due = core.get().dueChanges();
         asked.retainAll(due);
         for (TrustChange change : due) {
             if (asked.add(change)) {
@@ -107,7 +107,7 @@ final class CoreGovernance implements Governance {
         if (change instanceof TrustChange.Leave) {
             return CompletableFuture.failedFuture(new ControlPlaneException("a leave also ends the node: use leave()"));
         }
-        return commit(change).thenCompose(plan -> loop.submit(now -> core.ledgerView()));
+        return commit(change).thenCompose(plan -> loop.submit(now -> core.get().ledgerView()));
     }
 
     CompletableFuture<Readmissions> readmissions(NodeId node, OptionalLong cut) {
@@ -153,15 +153,15 @@ final class CoreGovernance implements Governance {
     @Override
     public CompletableFuture<View> setRecoveryKey(PublicKey32 key) {
         return loop.submit(now -> {
-            core.commit(core.planner(now).recoveryKey(key), now);
-            return core.ledgerView();
+            core.get().commit(core.get().planner(now).recoveryKey(key), now);
+            return core.get().ledgerView();
         });
     }
 
     @Override
     public CompletableFuture<String> invite(Duration validity, Role role, @Nullable NodeId replaces) {
         return replaces == null
-                ? loop.submit(now -> core.invite(validity, role, null, Plan.of(List.of()), now))
+                ? loop.submit(now -> core.get().invite(validity, role, null, Plan.of(List.of()), now))
                 : replace(new TrustChange.Replace(new TrustChange.Revoke(replaces)), validity, role);
     }
 
@@ -169,7 +169,8 @@ final class CoreGovernance implements Governance {
     public CompletableFuture<String> replace(TrustChange.Replace replacement, Duration validity, Role role) {
         NodeId replaced = replacement.revocation().member();
         return inTurn(() -> plan(replacement)
-                .thenCompose(vacating -> loop.submit(now -> core.invite(validity, role, replaced, vacating, now))));
+                .thenCompose(
+                        vacating -> loop.submit(now -> core.get().invite(validity, role, replaced, vacating, now))));
     }
 
     @Override

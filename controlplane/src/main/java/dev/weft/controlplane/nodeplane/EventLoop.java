@@ -6,7 +6,6 @@ import dev.weft.controlplane.MeshSize;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.feed.FeedStore;
 import dev.weft.controlplane.feed.StoreException;
-import dev.weft.controlplane.nodeplane.core.NodeCore;
 import dev.weft.controlplane.nodeplane.core.Phase;
 import dev.weft.controlplane.nodeplane.step.Step;
 import dev.weft.controlplane.time.Moment;
@@ -56,8 +55,9 @@ final class EventLoop {
     private static final long IDLE_ANSWERS_MILLIS = 60_000;
 
     private final UdpSockets sockets;
-    private final NodeCore core;
+    private final CurrentCore core;
     private final FeedStore store;
+    private final Backlog backlog;
     private final Publisher publisher;
     private final StepGuard guard;
     private final BlockingQueue<Runnable> commands = new ArrayBlockingQueue<>(MAX_COMMANDS);
@@ -81,6 +81,7 @@ final class EventLoop {
     private boolean statusNews;
     private boolean isStatusCurrent;
     private boolean hasStoreProblem;
+    private boolean wasBehind;
     private final PublishPace pace = new PublishPace(SystemTime.now().millis());
 
     /** Whether the view has changed since the last snapshot. */
@@ -97,10 +98,11 @@ final class EventLoop {
         T run(Moment now);
     }
 
-    private EventLoop(UdpSockets sockets, NodeCore core, FeedStore store, Publisher publisher) {
+    private EventLoop(UdpSockets sockets, CurrentCore core, FeedStore store, Publisher publisher) {
         this.sockets = sockets;
         this.core = core;
         this.store = store;
+        this.backlog = new Backlog(store);
         this.publisher = publisher;
         this.guard = new StepGuard(core);
         this.thread = new Thread(this::run, "weft-nodeplane");
@@ -112,7 +114,7 @@ final class EventLoop {
         return answering;
     }
 
-    static EventLoop bind(InetSocketAddress listen, NodeCore core, FeedStore store, Publisher publisher) {
+    static EventLoop bind(InetSocketAddress listen, CurrentCore core, FeedStore store, Publisher publisher) {
         return new EventLoop(UdpSockets.bind(listen), core, store, publisher);
     }
 
@@ -128,13 +130,15 @@ final class EventLoop {
     /** A partial failure may recover later, but a node that has not started at all is useless. */
     private void begin(LocalFacts facts) {
         try {
-            core.start(facts, SystemTime.now());
+            core.get().start(facts, SystemTime.now());
         } catch (RuntimeException e) {
-            if (core.phase() == Phase.IDLE) {
+            if (core.get().phase() == Phase.IDLE) {
                 throw e;
             }
             guard.failed("start", e);
         }
+        // Or it would be discarded together with the first command, which may have signed nothing.
+        carryOut(core.get().takeStep());
     }
 
     <T> CompletableFuture<T> submit(Command<T> command) {
@@ -146,11 +150,13 @@ final class EventLoop {
                 && commands.offer(() -> {
                     try {
                         Moment now = SystemTime.now();
-                        core.setTime(now);
+                        core.get().setTime(now);
                         T value = command.run(now);
                         // Store and send what the command wrote before reporting completion.
-                        Step step = core.takeStep();
-                        carryOut(step);
+                        Step step = core.get().takeStep();
+                        if (!carryOut(step)) {
+                            throw new ControlPlaneException("nothing was signed: " + backlog.failure());
+                        }
                         if (step.viewChanged()) {
                             publish();
                         }
@@ -265,12 +271,12 @@ final class EventLoop {
         if (now.millis() >= timersAt) {
             guard.wake(now);
         }
-        Step step = core.takeStep();
+        Step step = core.get().takeStep();
         carryOut(step);
         if (viewNews && (now.millis() >= publishAt() || mayClose(step))) {
             publish();
         }
-        if (core.phase() == Phase.GONE) {
+        if (core.get().phase() == Phase.GONE) {
             gone.complete(null);
         }
         isStatusCurrent = false;
@@ -278,6 +284,8 @@ final class EventLoop {
             statusFrom = now.millis();
             statusNews = false;
             String problem = maintainStore();
+            // A store that works again is followed by an announcement, which nothing may show before it is stored.
+            carryOut(core.get().takeStep());
             guard.survives("status", () -> publisher.refreshStatus("", problem));
             if (unpublished) {
                 publish();
@@ -288,9 +296,16 @@ final class EventLoop {
 
     /** Returns the store's problem on every call, but logs it only once. */
     private String maintainStore() {
-        String problem = store.maintain();
-        if (hasStoreProblem != !problem.isEmpty()) {
-            hasStoreProblem = !hasStoreProblem;
+        backlog.retry(SystemTime.now().millis());
+        guard.survives("store", () -> core.get().setStoreFailure(backlog.failure(), SystemTime.now()));
+        String problem = backlog.failure().isEmpty()
+                ? store.maintain()
+                : backlog.failure() + " Meanwhile this agent enforces what it hears, but forgets it when it ends. It"
+                        + " signs nothing, so the others may show it as dead.";
+        if (hasStoreProblem != !problem.isEmpty()
+                || wasBehind != !backlog.failure().isEmpty()) {
+            hasStoreProblem = !problem.isEmpty();
+            wasBehind = !backlog.failure().isEmpty();
             if (hasStoreProblem) {
                 LOG.atWarn()
                         .setMessage("store.troubled")
@@ -311,8 +326,15 @@ final class EventLoop {
         return statusFrom + (statusNews ? NEWS_MILLIS : STATUS_MILLIS);
     }
 
-    private void carryOut(Step step) {
-        store(step);
+    /** Returns false if the step was discarded. */
+    private boolean carryOut(Step step) {
+        if (!backlog.store(step, SystemTime.now().millis())) {
+            core.replace(backlog.failure(), SystemTime::now);
+            statusNews = true;
+            return false;
+        } else if (!backlog.failure().isEmpty()) {
+            core.get().setStoreFailure(backlog.failure(), SystemTime.now());
+        }
         for (Step.Send send : step.sends()) {
             try {
                 InetSocketAddress to = new InetSocketAddress(
@@ -343,6 +365,7 @@ final class EventLoop {
         }
         statusNews |= step.viewChanged() || !step.store().isEmpty();
         viewNews |= step.viewChanged();
+        return true;
     }
 
     /**
@@ -350,7 +373,7 @@ final class EventLoop {
      * revocation.
      */
     private boolean mayClose(Step step) {
-        Snapshot.Standing standing = core.standing();
+        Snapshot.Standing standing = core.get().standing();
         return standing != publisher.snapshot().standing() || (step.sync() && standing == Snapshot.Standing.MEMBER);
     }
 
@@ -359,17 +382,6 @@ final class EventLoop {
         unpublished = !guard.survives("view", publisher::publish);
         pace.published(
                 MeshSize.of(publisher.snapshot().view()), SystemTime.now().millis());
-    }
-
-    /** If a step cannot be stored, for any reason, neither it nor anything that builds on it may be sent. */
-    private void store(Step step) {
-        try {
-            store.write(step.store(), step.prunings(), step.sync());
-        } catch (StoreException e) {
-            throw e;
-        } catch (RuntimeException e) {
-            throw new StoreException("cannot store ledger entries: " + e, e);
-        }
     }
 
     private static String reason(Exception e) {
@@ -389,12 +401,12 @@ final class EventLoop {
         @Override
         public void received(byte[] datagram, InetSocketAddress from) {
             InetSocketAddress source = new InetSocketAddress(translation.inward(from.getAddress()), from.getPort());
-            guard.survives("datagram", () -> core.receive(datagram, source, SystemTime.now()));
+            guard.survives("datagram", () -> core.get().receive(datagram, source, SystemTime.now()));
         }
 
         @Override
         public void refused(Step.Probe probe) {
-            guard.survives("refusal", () -> core.refused(probe.target(), probe.id(), SystemTime.now()));
+            guard.survives("refusal", () -> core.get().refused(probe.target(), probe.id(), SystemTime.now()));
         }
     }
 }

@@ -16,6 +16,7 @@ import dev.weft.controlplane.TunnelProbe;
 import dev.weft.controlplane.TunnelReport;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.FeedStore;
+import dev.weft.controlplane.feed.MemberStore;
 import dev.weft.controlplane.feed.SqliteFeedStore;
 import dev.weft.controlplane.feed.StoreException;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
@@ -45,6 +46,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +60,7 @@ public final class NodePlane implements ControlPlane {
     private final FeedStore store;
     private final NodePlaneConfig config;
     private volatile PublicKey32 wireguardPublicKey;
-    private final NodeCore core;
+    private final CurrentCore core;
     private final CoreGovernance governance;
     private volatile Set<NodeId> awareOfLeave = Set.of();
     private final Publisher publisher;
@@ -70,7 +72,7 @@ public final class NodePlane implements ControlPlane {
             FeedStore store,
             NodePlaneConfig config,
             PublicKey32 wireguardPublicKey,
-            NodeCore core) {
+            CurrentCore core) {
         this.folder = folder;
         this.store = store;
         this.config = config;
@@ -79,7 +81,7 @@ public final class NodePlane implements ControlPlane {
         this.governance = new CoreGovernance(core, this::submit, () -> awareOfLeave);
         boolean isJoining = folder.isJoining();
         if (isJoining) {
-            core.awaitFirstSync();
+            core.get().awaitFirstSync();
         }
         this.publisher = new Publisher(core);
         publisher.subscribe((snapshot, events) -> governance.signDue());
@@ -105,7 +107,7 @@ public final class NodePlane implements ControlPlane {
             throw new ControlPlaneException("this machine is not in a network yet (" + stateFolder
                     + " holds none). Create one with 'weft init', or join one with 'weft join'.");
         }
-        StateFolder folder = StateFolder.lock(stateFolder);
+        StateFolder folder = StateFolder.lock(stateFolder, true);
         FeedStore store = null;
         try {
             Crypto crypto = new BouncyCastleCrypto();
@@ -115,10 +117,16 @@ public final class NodePlane implements ControlPlane {
             if (!folder.hasLedger()) {
                 throw new StoreException(folder.ledgerFile() + " is missing. " + SqliteFeedStore.MEMBERS_REMEDY);
             }
-            store = SqliteFeedStore.open(
-                    folder.ledgerFile(), membership.network(), crypto, LedgerLimits.MAX_ENTRY_BYTES);
-            Ledger ledger = new Ledger(membership.network(), crypto, self);
-            fill(ledger, store.load(), folder.ledgerFile());
+            FeedStore entries = new MemberStore(
+                    folder.ledgerFile(),
+                    membership.network(),
+                    crypto,
+                    LedgerLimits.MAX_ENTRY_BYTES,
+                    !folder.isReadOnly());
+            store = entries;
+            Supplier<Ledger> stored =
+                    () -> fill(new Ledger(membership.network(), crypto, self), entries.load(), folder.ledgerFile());
+            Ledger ledger = stored.get();
             // Entries beyond a cut count as held, so an expelled node starts and reports it.
             if (ledger.feeds().heldSequence(self) == 0) {
                 throw new StoreException(folder.ledgerFile() + " has no feed for the key in "
@@ -135,7 +143,8 @@ public final class NodePlane implements ControlPlane {
             }
             RandomGenerator random = Entropy.secure();
             NodeCore core = new NodeCore(config.core(), crypto, keys, ledger, membership.contacts(), random);
-            return new NodePlane(folder, store, config, crypto.agreementPublicKey(keys.wireguard()), core);
+            return new NodePlane(
+                    folder, store, config, crypto.agreementPublicKey(keys.wireguard()), new CurrentCore(core, stored));
         } catch (RuntimeException e) {
             if (store != null) {
                 store.close();
@@ -145,7 +154,7 @@ public final class NodePlane implements ControlPlane {
         }
     }
 
-    private static void fill(Ledger ledger, List<Entry> entries, Path file) {
+    private static Ledger fill(Ledger ledger, List<Entry> entries, Path file) {
         StoredEntries.fill(ledger, entries).ifPresent(misfit -> {
             throw new StoreException((misfit.verdict().isEarly()
                             ? file + " lacks entries that " + misfit.entry() + " builds on"
@@ -153,6 +162,7 @@ public final class NodePlane implements ControlPlane {
                                     + misfit.verdict().word() + ")")
                     + ". " + SqliteFeedStore.MEMBERS_REMEDY);
         });
+        return ledger;
     }
 
     /** Sends and receives through a translator from now on. It has no effect before the start. */
@@ -210,7 +220,7 @@ public final class NodePlane implements ControlPlane {
     }
 
     /**
-     * Completes with the reason if this node cannot continue, for example because its store cannot be written. Its
+     * Completes with the reason if this node cannot continue, for example because its store cannot be read. Its
      * published state goes stale from then on.
      *
      * @throws IllegalStateException before {@link #start}
@@ -258,7 +268,7 @@ public final class NodePlane implements ControlPlane {
             return CompletableFuture.failedFuture(e);
         }
         return submit(now -> {
-                    core.announce(facts, now);
+                    core.get().announce(facts, now);
                     return publisher;
                 })
                 .thenApply(Publisher::snapshot);
@@ -273,12 +283,12 @@ public final class NodePlane implements ControlPlane {
     public CompletableFuture<Boolean> setPassive(boolean passive) {
         synchronized (this) {
             if (loop == null && !closed) {
-                core.setPassive(passive, SystemTime.now());
+                core.get().setPassive(passive, SystemTime.now());
                 return CompletableFuture.completedFuture(passive);
             }
         }
         return submit(now -> {
-            core.setPassive(passive, now);
+            core.get().setPassive(passive, now);
             return passive;
         });
     }
@@ -296,7 +306,7 @@ public final class NodePlane implements ControlPlane {
             List<Entry> part = entries.subList(from, Math.min(entries.size(), from + MAX_TAKEN_AT_ONCE));
             left = left.thenCompose(before -> submit(now -> {
                 Map<Entry, Verdict> all = new LinkedHashMap<>(before);
-                all.putAll(core.takeFound(part, now));
+                all.putAll(core.get().takeFound(part, now));
                 return all;
             }));
         }
@@ -306,7 +316,7 @@ public final class NodePlane implements ControlPlane {
     /** Reports that all entries of a service or a file have been taken, which completes a newcomer's first sync. */
     public CompletableFuture<Snapshot> tookAll() {
         return submit(now -> {
-                    core.holdsAllOf(null);
+                    core.get().holdsAllOf(null);
                     return publisher;
                 })
                 .thenApply(Publisher::snapshot);
@@ -314,7 +324,7 @@ public final class NodePlane implements ControlPlane {
 
     /** Runs the reader on the core's thread; it must not modify or retain any part of the ledger. */
     public <T> CompletableFuture<T> read(Function<Ledger, T> reader) {
-        return submit(now -> reader.apply(core.ledger()));
+        return submit(now -> reader.apply(core.get().ledger()));
     }
 
     /**
@@ -328,13 +338,14 @@ public final class NodePlane implements ControlPlane {
             Map<NodeId, Contact> all = new LinkedHashMap<>();
             stored.forEach(contact -> all.put(contact.node(), contact));
             resolved.forEach((node, endpoints) -> {
-                core.ledger()
+                core.get()
+                        .ledger()
                         .record(node)
                         .ifPresent(record -> all.putIfAbsent(node, new Contact(node, record.controlKey(), List.of())));
                 all.computeIfPresent(node, (same, contact) -> contact.preferring(endpoints));
             });
             List<Contact> contacts = List.copyOf(all.values());
-            core.setContacts(contacts, now);
+            core.get().setContacts(contacts, now);
             return contacts;
         });
     }
@@ -342,20 +353,20 @@ public final class NodePlane implements ControlPlane {
     /** See {@code LanSearch#searchOn}. Returns immediately. */
     public void searchOn(List<LanAddress> addresses, BiConsumer<NodeId, List<Endpoint>> found) {
         submit(now -> {
-            core.lan().searchOn(addresses, found);
+            core.get().lan().searchOn(addresses, found);
             return addresses;
         });
     }
 
     /** See {@code SourceWatch#take}. */
     public CompletableFuture<List<Endpoint>> takeSources(NodeId member) {
-        return submit(now -> core.sources().take(member));
+        return submit(now -> core.get().sources().take(member));
     }
 
     /** See {@link NodeCore#call}. Returns immediately. */
     public void call(NodeId member, List<Endpoint> candidates) {
         submit(now -> {
-            core.call(member, candidates, now);
+            core.get().call(member, candidates, now);
             return member;
         });
     }
@@ -368,7 +379,7 @@ public final class NodePlane implements ControlPlane {
     @Override
     public void see(DataPath path) {
         submit(now -> {
-            core.see(path, now);
+            core.get().see(path, now);
             return path;
         });
     }
@@ -380,7 +391,7 @@ public final class NodePlane implements ControlPlane {
 
     @Override
     public CompletableFuture<Map<NodeId, TunnelReport>> surveyTunnels() {
-        return submit(now -> core.reachability().survey(core.self(), now));
+        return submit(now -> core.get().reachability().survey(core.get().self(), now));
     }
 
     @Override
@@ -390,7 +401,7 @@ public final class NodePlane implements ControlPlane {
 
     @Override
     public CompletableFuture<String> invite(InviteRequest request) {
-        return submit(now -> core.invite(request, now));
+        return submit(now -> core.get().invite(request, now));
     }
 
     @Override
@@ -435,20 +446,20 @@ public final class NodePlane implements ControlPlane {
             return CompletableFuture.failedFuture(notRunning());
         }
         return submit(now -> {
-                    core.leave(now);
+                    core.get().leave(now);
                     return running;
                 })
                 .thenCompose(EventLoop::gone)
                 .thenApply(unused -> {
                     // The core no longer changes.
-                    awareOfLeave = core.awareOfLeave();
+                    awareOfLeave = core.get().awareOfLeave();
                     return snapshot();
                 });
     }
 
     @Override
     public CompletableFuture<LedgerCopy> ledger() {
-        return submit(now -> core.ledger().copy());
+        return submit(now -> core.get().ledger().copy());
     }
 
     @Override

@@ -18,6 +18,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,7 +28,7 @@ final class Publisher {
 
     private static final Logger LOG = LoggerFactory.getLogger(Publisher.class);
 
-    private final NodeCore core;
+    private final Supplier<NodeCore> core;
     private final AuthorityNotes notes = new AuthorityNotes();
     private final List<Listener> listeners = new ArrayList<>();
     private volatile Snapshot snapshot;
@@ -35,14 +36,14 @@ final class Publisher {
     private volatile Set<NodeId> closedPorts = Set.of();
     private volatile ControlPlaneStatus status;
 
-    Publisher(NodeCore core) {
+    Publisher(Supplier<NodeCore> core) {
         this.core = core;
         this.snapshot = new Snapshot(
                 0,
-                core.self(),
-                core.standing(),
-                core.shownView(),
-                core.reachability().reach());
+                core.get().self(),
+                core.get().standing(),
+                core.get().shownView(),
+                core.get().reachability().reach());
         this.status = currentStatus("", "");
     }
 
@@ -75,8 +76,8 @@ final class Publisher {
      */
     void refreshStatus(String failure, String storeTrouble) {
         status = currentStatus(failure, storeTrouble);
-        tunnelProbes = core.reachability().tunnelProbes();
-        closedPorts = core.reachability().closedPorts();
+        tunnelProbes = core.get().reachability().tunnelProbes();
+        closedPorts = core.get().reachability().closedPorts();
     }
 
     Map<NodeId, TunnelProbe> tunnelProbes() {
@@ -89,9 +90,9 @@ final class Publisher {
 
     /** Notifies the listeners if anything has changed since the last snapshot. */
     synchronized void publish() {
-        View view = core.shownView();
-        Standing standing = core.standing();
-        Reach reach = core.reachability().reach();
+        View view = core.get().shownView();
+        Standing standing = core.get().standing();
+        Reach reach = core.get().reachability().reach();
         boolean sameView = view.equals(snapshot.view()) && standing == snapshot.standing();
         if (sameView && reach.equals(snapshot.reach())) {
             return;
@@ -101,9 +102,12 @@ final class Publisher {
             refreshStatus("", status.storeTrouble());
         }
         List<MembershipEvent> events = ViewDiff.events(
-                snapshot.view(), view, core.ledger()::overruledBy, core.ledger().times()::at);
+                snapshot.view(),
+                view,
+                core.get().ledger()::overruledBy,
+                core.get().ledger().times()::at);
         long version = sameView ? snapshot.version() : snapshot.version() + 1;
-        snapshot = new Snapshot(version, core.self(), standing, view, reach);
+        snapshot = new Snapshot(version, core.get().self(), standing, view, reach);
         for (MembershipEvent event : events) {
             LOG.atInfo()
                     .setMessage(event.kind().word())
@@ -123,15 +127,15 @@ final class Publisher {
     }
 
     private ControlPlaneStatus currentStatus(String failure, String storeTrouble) {
-        notes.refresh(core.ledger(), SystemTime.now().wallMillis());
+        notes.refresh(core.get().ledger(), SystemTime.now().wallMillis());
         return new ControlPlaneStatus(
                 "nodeplane",
-                core.ledger().feeds().entryCount(),
-                HexFormat.of().toHexDigits(core.ledger().digest()),
-                failure.isEmpty() ? core.note() : failure,
+                core.get().ledger().feeds().entryCount(),
+                HexFormat.of().toHexDigits(core.get().ledger().digest()),
+                failure.isEmpty() ? core.get().note() : failure,
                 storeTrouble,
-                Contradictions.forks(core.ledger()),
-                core.counters(),
+                Contradictions.forks(core.get().ledger()),
+                core.get().counters(),
                 notes.conflicts(),
                 notes.limits());
     }

@@ -18,6 +18,8 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -66,19 +68,35 @@ final class StateFolder implements AutoCloseable {
      * @throws ControlPlaneException if another process is using it
      */
     static StateFolder lock(Path folder) {
+        return lock(folder, false);
+    }
+
+    /** @param readOnlyWillDo whether to take a shared lock on a read-only disk, which keeps every writer out */
+    static StateFolder lock(Path folder, boolean readOnlyWillDo) {
         SecretFiles.makeFolder(folder);
         FileChannel channel = null;
         try {
-            channel = FileChannel.open(folder.resolve(LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            FileLock lock = channel.tryLock();
+            Path file = folder.resolve(LOCK_FILE);
+            boolean isReadOnly = false;
+            try {
+                channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            } catch (FileSystemException e) {
+                isReadOnly = readOnlyWillDo && !(e instanceof AccessDeniedException) && Files.exists(file);
+                if (!isReadOnly) {
+                    throw e;
+                }
+                channel = FileChannel.open(file, StandardOpenOption.READ);
+            }
+            FileLock lock = channel.tryLock(0, Long.MAX_VALUE, isReadOnly);
             if (lock == null) {
                 channel.close();
                 throw busy(folder);
             }
-            StateFolder taken = new StateFolder(folder, channel, lock);
-            new DiskReserve(taken.ledgerFile()).releaseWhenScarce();
-            SqliteLibrary.unpackBelow(folder);
-            return taken;
+            // Otherwise the library goes to the system's temporary folder, unless it is installed beside the jar.
+            if (!isReadOnly && folder.toFile().getUsableSpace() >= DiskReserve.BYTES) {
+                SqliteLibrary.unpackBelow(folder);
+            }
+            return new StateFolder(folder, channel, lock);
         } catch (OverlappingFileLockException e) {
             closeQuietly(channel, e);
             throw busy(folder);
@@ -92,6 +110,10 @@ final class StateFolder implements AutoCloseable {
         return new ControlPlaneException(
                 "another weft process is using " + folder
                         + ": only one agent may run on a state folder. Stop the other one, or name another folder with --state.");
+    }
+
+    boolean isReadOnly() {
+        return lock.isShared();
     }
 
     Path path() {

@@ -6,13 +6,13 @@ import dev.weft.controlplane.nodeplane.step.CoreClock;
 import dev.weft.controlplane.nodeplane.step.ThrottledLog;
 import dev.weft.controlplane.time.Moment;
 import dev.weft.controlplane.time.SystemTime;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Runs the parts of an event loop's turn. An unexpected failure, caused by a crafted datagram for example, ends only
- * that part, and is logged with its cause and counted. Only a store failure ends the loop, because nothing may be sent
- * that was not stored.
+ * that part, and is logged with its cause and counted. Only a store whose content is in doubt ends the loop.
  */
 final class StepGuard {
     /** How often parts of steps have failed. */
@@ -23,12 +23,12 @@ final class StepGuard {
 
     private static final Logger LOG = LoggerFactory.getLogger(StepGuard.class);
 
-    private final NodeCore core;
+    private final Supplier<NodeCore> core;
     private final CoreClock clock = new CoreClock();
     private final ThrottledLog throttledLog = new ThrottledLog(clock);
     private long timersAt = Long.MIN_VALUE;
 
-    StepGuard(NodeCore core) {
+    StepGuard(Supplier<NodeCore> core) {
         this.core = core;
     }
 
@@ -53,14 +53,14 @@ final class StepGuard {
     /** Reports a non-fatal failure, logging each kind at most once a minute. */
     void failed(String part, Throwable cause) {
         clock.set(SystemTime.now());
-        core.counters().merge(COUNTER, 1L, Long::sum);
+        core.get().counters().merge(COUNTER, 1L, Long::sum);
         StackTraceElement[] trace = cause.getStackTrace();
         String place = trace.length == 0 ? "" : trace[0].toString();
         if (throttledLog.isDue(part + " " + cause.getClass().getName() + " " + place)) {
             LOG.atError()
                     .setMessage("step.failed")
                     .addKeyValue("part", part)
-                    .addKeyValue("failures", core.counters().get(COUNTER))
+                    .addKeyValue("failures", core.get().counters().get(COUNTER))
                     .setCause(cause)
                     .log();
         }
@@ -69,7 +69,7 @@ final class StepGuard {
     /** When the core wants to be woken. */
     long nextWakeMillis() {
         try {
-            return Math.max(core.nextWakeMillis(), timersAt);
+            return Math.max(core.get().nextWakeMillis(), timersAt);
         } catch (RuntimeException e) {
             failed("timers", e);
             return SystemTime.now().millis() + TIMER_RETRY_MILLIS;
@@ -77,7 +77,7 @@ final class StepGuard {
     }
 
     void wake(Moment now) {
-        if (!survives("timers", () -> core.wake(now))) {
+        if (!survives("timers", () -> core.get().wake(now))) {
             timersAt = now.millis() + TIMER_RETRY_MILLIS;
         }
     }

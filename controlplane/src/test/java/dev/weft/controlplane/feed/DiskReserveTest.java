@@ -40,6 +40,18 @@ class DiskReserveTest {
         assertThat(Files.readAttributes(file, "unix:ino").get("ino")).isEqualTo(before);
     }
 
+    @Test
+    void reserveIsGivenUpPieceByPieceAndMadeWholeAgain() {
+        DiskReserve reserve = new DiskReserve(store);
+        reserve.keep();
+
+        assertThat(reserve.release()).isTrue();
+        assertThat(file).hasSize(DiskReserve.BYTES - DiskReserve.PIECE_BYTES);
+        assertThat(new DiskReserve(store).isHeld()).isFalse();
+        reserve.keep();
+        assertThat(file).hasSize(DiskReserve.BYTES);
+    }
+
     private int compressedBytes() throws IOException {
         ByteArrayOutputStream compressed = new ByteArrayOutputStream();
         try (DeflaterOutputStream stream = new DeflaterOutputStream(compressed)) {

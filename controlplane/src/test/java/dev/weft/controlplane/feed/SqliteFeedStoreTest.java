@@ -340,6 +340,27 @@ class SqliteFeedStoreTest {
         }
     }
 
+    @Test
+    void readingChangesNothingAndSeesTheCommitsInTheLog() throws IOException {
+        List<Entry> entries = entries(1, 6);
+        Path crashed = Files.createDirectory(folder.resolve("crashed #1?"));
+        try (SqliteFeedStore store = open(file)) {
+            store.append(entries, true);
+            for (String name : List.of("ledger.db", "ledger.db-wal")) {
+                Files.copy(folder.resolve(name), crashed.resolve(name));
+            }
+        }
+
+        for (Path each : List.of(file, crashed.resolve("ledger.db"))) {
+            byte[] before = Files.readAllBytes(each);
+            String[] files = each.resolveSibling(".").toFile().list();
+            assertThat(SqliteFeedStore.read(each, NETWORK, Chain.CRYPTO, MAX_ENTRY_BYTES))
+                    .isEqualTo(entries);
+            assertThat(each).hasBinaryContent(before);
+            assertThat(each.resolveSibling(".").toFile().list()).containsExactlyInAnyOrder(files);
+        }
+    }
+
     private Path reserve() {
         return folder.resolve("ledger.db.reserve");
     }

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.LocalFacts;
+import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.FeedStore;
 import dev.weft.controlplane.feed.Pruning;
+import dev.weft.controlplane.feed.StoreException;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.Ipv4Range;
@@ -20,6 +22,7 @@ import dev.weft.controlplane.ledger.event.Event.Genesis;
 import dev.weft.controlplane.nodeplane.core.NodeCore;
 import dev.weft.controlplane.nodeplane.step.CoreConfig;
 import dev.weft.controlplane.nodeplane.step.EveryPart;
+import dev.weft.controlplane.time.Moment;
 import dev.weft.controlplane.time.SystemTime;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -29,6 +32,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -59,6 +63,13 @@ class EventLoopTest {
         }
 
         @Override
+        public void tryWrite() {
+            if (failure.get() instanceof StoreException refused) {
+                throw refused;
+            }
+        }
+
+        @Override
         public String maintain() {
             return "";
         }
@@ -67,7 +78,7 @@ class EventLoopTest {
         public void close() {}
     }
 
-    private record Running(EventLoop loop, NodeCore core, Publisher publisher) implements AutoCloseable {
+    private record Running(EventLoop loop, CurrentCore core, Publisher publisher) implements AutoCloseable {
         @Override
         public void close() {
             loop.stop();
@@ -90,9 +101,13 @@ class EventLoopTest {
                 Ipv4Range.DEFAULT,
                 new byte[Genesis.SALT_BYTES],
                 SystemTime.now().wallMillis());
-        Ledger ledger = new Ledger(NetworkId.of(genesis.wire()), crypto, genesis.author());
-        assertThat(ledger.offer(genesis).isTaken()).isTrue();
-        NodeCore core = new NodeCore(CoreConfig.DEFAULT, crypto, keys, ledger, contacts, random);
+        Supplier<Ledger> stored = () -> {
+            Ledger ledger = new Ledger(NetworkId.of(genesis.wire()), crypto, genesis.author());
+            assertThat(ledger.offer(genesis).isTaken()).isTrue();
+            return ledger;
+        };
+        CurrentCore core =
+                new CurrentCore(new NodeCore(CoreConfig.DEFAULT, crypto, keys, stored.get(), contacts, random), stored);
         Publisher publisher = new Publisher(core);
         EventLoop loop = EventLoop.bind(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), core, new Failing(storeFailure), publisher);
@@ -109,6 +124,36 @@ class EventLoopTest {
     void errorIsReportedAsAFailure() throws Exception {
         try (Running running = start(() -> new OutOfMemoryError("Java heap space"))) {
             assertThat(running.loop.failure().get(5, TimeUnit.SECONDS)).contains("Java heap space");
+        }
+    }
+
+    @Test
+    void whatWasSignedAndNotStoredIsGoneAndNothingMoreIsSigned() throws Exception {
+        try (Running running = start(() -> new StoreException("the disk is full."))) {
+            await(() -> running.publisher.status().storeTrouble().contains("signs nothing"));
+            LocalFacts rotated =
+                    new LocalFacts("one", crypto.agreementPublicKey(keys.control()), List.of(), List.of(), List.of());
+            List<BiConsumer<NodeCore, Moment>> signing = List.of(
+                    NodeCore::leave,
+                    (core, now) -> core.sign(new TrustChange.SignRules("allow all to all port 22", 0, false), now),
+                    (core, now) -> core.announce(rotated, now));
+
+            for (BiConsumer<NodeCore, Moment> command : signing) {
+                assertThatThrownBy(() -> running.loop
+                                .submit(now -> {
+                                    command.accept(running.core.get(), now);
+                                    return now;
+                                })
+                                .get(5, TimeUnit.SECONDS))
+                        .hasMessageContaining("signs nothing until it can store it: the disk is full.");
+            }
+            assertThat(running.loop
+                            .submit(now -> running.core.get().ledger().feeds().entryCount())
+                            .get(5, TimeUnit.SECONDS))
+                    .as("the genesis, without the announcement of the start")
+                    .isEqualTo(1);
+            assertThat(running.loop.failure()).isNotDone();
+            assertThat(running.failures()).isZero();
         }
     }
 

@@ -71,8 +71,8 @@ public final class SteppedPlane implements ControlPlane {
         if (folder.isJoining()) {
             core.awaitFirstSync();
         }
-        governance = new CoreGovernance(core, this::submit, core::awareOfLeave);
-        publisher = new Publisher(core);
+        governance = new CoreGovernance(() -> core, this::submit, core::awareOfLeave);
+        publisher = new Publisher(() -> core);
     }
 
     public void start(LocalFacts facts) {

@@ -115,6 +115,7 @@ public final class Inviter {
     }
 
     private void requireRoom() {
+        intake.requireStore();
         if (!intake.hasRoom()) {
             throw new ControlPlaneException("this node has written too much lately: try again later");
         }

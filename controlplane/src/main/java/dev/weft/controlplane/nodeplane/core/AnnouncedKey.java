@@ -18,6 +18,10 @@ final class AnnouncedKey {
         given = facts;
     }
 
+    Optional<LocalFacts> given() {
+        return Optional.ofNullable(given);
+    }
+
     /** The facts to announce; empty before any were given. */
     Optional<LocalFacts> facts(Optional<PublicKey32> inLedger) {
         LocalFacts facts = given;

@@ -15,6 +15,7 @@ import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.Verdict;
@@ -99,6 +100,7 @@ import org.jspecify.annotations.Nullable;
 public final class NodeCore {
     private final CoreConfig config;
     private final Crypto crypto;
+    private final IdentityKeys keys;
     private final RandomGenerator random;
     private final Ledger ledger;
     private final NodeId self;
@@ -138,6 +140,7 @@ public final class NodeCore {
     private @Nullable Startup startup;
     private boolean isExpelled;
     private List<Endpoint> ownEndpoints = List.of();
+    private @Nullable DataPath path;
 
     /**
      * A node with the entries that its store holds.
@@ -154,6 +157,7 @@ public final class NodeCore {
         this.config = config;
         this.ledger = ledger;
         this.crypto = crypto;
+        this.keys = keys;
         this.random = random;
         this.self = NodeId.of(crypto.signingPublicKey(keys.signing()));
         this.contacts = contacts.stream()
@@ -294,6 +298,45 @@ public final class NodeCore {
         resume();
     }
 
+    /**
+     * Starts the core that takes this one's place when an entry that it has signed cannot be stored. As after a crash,
+     * that entry is gone, and nobody has seen it.
+     *
+     * @param stored what the store holds
+     */
+    public NodeCore successor(Ledger stored, String storeFailure, Moment at) {
+        NodeCore next = new NodeCore(config, crypto, keys, stored, List.copyOf(contacts.values()), random);
+        next.counters().putAll(counters());
+        next.setStoreFailure(storeFailure, at);
+        next.setPassive(activeRole.isPassive(), at);
+        if (!members.isSynced()) {
+            next.awaitFirstSync();
+        }
+        next.start(announcedKey.given().orElseThrow(), at);
+        next.lan.follow(lan);
+        if (path != null) {
+            next.see(path, at);
+        }
+        next.outbox.viewChanged();
+        return next;
+    }
+
+    /**
+     * While nothing can be stored, the node goes on hearing and answering, but signs nothing. So it cannot refute a
+     * suspicion either.
+     *
+     * @param failure empty once all that the node holds is stored again
+     */
+    public void setStoreFailure(String failure, Moment at) {
+        setTime(at);
+        boolean ends = failure.isEmpty() && !intake.canStore();
+        intake.setStoreFailure(failure);
+        if (ends && phase == Phase.RUNNING) {
+            announcer.announce();
+            govern();
+        }
+    }
+
     private void resume() {
         if (standing() == Standing.REVOKED) {
             expel();
@@ -364,6 +407,17 @@ public final class NodeCore {
     /** Announces changed facts. */
     public void announce(LocalFacts localFacts, Moment at) {
         setTime(at);
+        PublicKey32 key = localFacts.wireguardKey();
+        if (announcedKey
+                        .given()
+                        .filter(before -> !before.wireguardKey().equals(key))
+                        .isPresent()
+                && ledger.record(self)
+                        .filter(own -> !key.equals(own.wireguardKey()))
+                        .isPresent()) {
+            // Other facts can wait, but the caller uses a new key at once.
+            intake.requireStore();
+        }
         setFacts(localFacts);
         if (phase == Phase.RUNNING) {
             announcer.announceIfChanged();
@@ -423,6 +477,7 @@ public final class NodeCore {
     /** See {@link Reachability#see}. */
     public void see(DataPath path, Moment at) {
         setTime(at);
+        this.path = path;
         reachability.see(path);
     }
 
@@ -479,7 +534,9 @@ public final class NodeCore {
 
     /** What this node signs without being asked, and plans on another thread; see {@link Planner#replays}. */
     public List<TrustChange> dueChanges() {
-        return phase == Phase.RUNNING && standing() == Snapshot.Standing.MEMBER ? DeparturePlan.due(ledger) : List.of();
+        return phase == Phase.RUNNING && standing() == Snapshot.Standing.MEMBER && intake.canStore()
+                ? DeparturePlan.due(ledger)
+                : List.of();
     }
 
     /** Plans a change other than a leave, and signs it. */
@@ -503,6 +560,7 @@ public final class NodeCore {
     public void leave(Moment at) {
         setTime(at);
         standing.requireRunning(phase == Phase.RUNNING);
+        intake.requireStore();
         phase = Phase.LEAVING;
         intake.publish(new Left());
         detector.stop();
@@ -521,7 +579,9 @@ public final class NodeCore {
     private void republishLeave() {
         phase = Phase.LEAVING;
         sealed.startSession(ownHead() + 1);
-        intake.publish(new Left());
+        if (intake.canStore()) {
+            intake.publish(new Left());
+        }
         detector.stop();
         leaveAnnouncement.begin(clock.millis(), LeaveAnnouncement.LEFT_BEFORE_MILLIS);
     }
@@ -547,9 +607,9 @@ public final class NodeCore {
                 announcer.nextWakeMillis(),
                 cloneEcho.nextWakeMillis(),
                 lan.nextWakeMillis(),
-                sweeper.nextWakeMillis(),
-                retention.nextWakeMillis(),
-                ownTimes.nextWakeMillis());
+                intake.canStore()
+                        ? earliest(sweeper.nextWakeMillis(), retention.nextWakeMillis(), ownTimes.nextWakeMillis())
+                        : Long.MAX_VALUE);
     }
 
     private static long earliest(long... times) {
@@ -590,9 +650,13 @@ public final class NodeCore {
                     () -> announcer.wake(now),
                     () -> cloneEcho.wake(now),
                     () -> lan.wake(now),
-                    () -> retention.wake(now),
-                    () -> ownTimes.wake(now),
-                    () -> sweeper.wake(now));
+                    () -> keepLedger(now));
+        }
+    }
+
+    private void keepLedger(long now) {
+        if (intake.canStore()) {
+            EveryPart.run(() -> retention.wake(now), () -> ownTimes.wake(now), () -> sweeper.wake(now));
         }
     }
 
@@ -641,7 +705,7 @@ public final class NodeCore {
         phase = Phase.RUNNING;
         sealed.startSession(ledger.feeds().headSequence(self) + 1);
         EveryPart.run(
-                announcer::announce,
+                intake.canStore() ? announcer::announce : () -> {},
                 activeRole.isPassive() ? () -> {} : () -> detector.start(clock.millis(), clock.wallMillis()),
                 this::startWork,
                 this::govern);

@@ -111,6 +111,11 @@ public final class LanSearch {
         addresses = now;
     }
 
+    /** Takes over the addresses and the listener of an earlier core's search. */
+    public void follow(LanSearch earlier) {
+        searchOn(earlier.addresses, earlier.listener);
+    }
+
     /** Sets the endpoints for this node's answers. */
     public void announces(LocalFacts facts) {
         ownEndpoints = facts.controlEndpoints();

@@ -1,5 +1,6 @@
 package dev.weft.controlplane.nodeplane.replication;
 
+import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.FeedSet;
@@ -58,6 +59,8 @@ public final class EntryIntake {
     /** The same for {@link Limit#DECISIONS}. */
     private int freePlaces;
 
+    private String storeFailure = "";
+
     /** Tracks missing entries that other entries build on. */
     interface Needs {
         /** The sender's entry builds on entries of {@code author}, up to that number, which the sender holds. */
@@ -111,9 +114,25 @@ public final class EntryIntake {
         return accepted;
     }
 
+    /** @param failure why nothing can be stored, and so nothing may be signed; empty once that has ended */
+    public void setStoreFailure(String failure) {
+        storeFailure = failure;
+    }
+
+    public boolean canStore() {
+        return storeFailure.isEmpty();
+    }
+
+    /** @throws ControlPlaneException while nothing can be stored */
+    public void requireStore() {
+        if (!canStore()) {
+            throw new ControlPlaneException("this machine signs nothing until it can store it: " + storeFailure);
+        }
+    }
+
     /** See {@link OwnFeed#hasRoom}. */
     public boolean hasRoom() {
-        boolean room = ownFeed.hasRoom(clock.wallMillis());
+        boolean room = canStore() && ownFeed.hasRoom(clock.wallMillis());
         if (!room) {
             outbox.count("entries.postponed");
         }
@@ -129,6 +148,10 @@ public final class EntryIntake {
 
     /** Adds what a change of trust needs. Nothing reads the ledger before all of it is there. */
     public void commit(Plan plan) {
+        if (!plan.signed().isEmpty()) {
+            requireStore();
+            outbox.signed();
+        }
         plan.events().forEach(this::append);
         Map<Entry, Verdict> refused = takeFound(plan.signed());
         if (!refused.isEmpty()) {
@@ -169,7 +192,9 @@ public final class EntryIntake {
     }
 
     private Entry write(Event event) {
+        requireStore();
         Entry entry = ownFeed.write(event, clock.wallMillis());
+        outbox.signed();
         outbox.store(entry, true);
         news.addOwn(entry);
         dropForgotten();

@@ -27,6 +27,7 @@ public final class Outbox {
     private List<Step.Send> sends = new ArrayList<>();
     private List<Step.LogEvent> logs = new ArrayList<>();
     private boolean sync;
+    private boolean isSigned;
     private boolean viewChanged;
     private final SortedMap<String, Long> counters = new TreeMap<>();
 
@@ -48,6 +49,11 @@ public final class Outbox {
     public void store(Entry entry, boolean durable) {
         store.add(entry);
         sync |= durable;
+    }
+
+    /** Notes that an entry of this step was signed here. */
+    public void signed() {
+        isSigned = true;
     }
 
     /**
@@ -103,12 +109,13 @@ public final class Outbox {
     }
 
     public Step take() {
-        Step step = new Step(store, List.copyOf(prunings.values()), sync, sends, logs, viewChanged);
+        Step step = new Step(store, List.copyOf(prunings.values()), sync, isSigned, sends, logs, viewChanged);
         store = new ArrayList<>();
         prunings = new LinkedHashMap<>();
         sends = new ArrayList<>();
         logs = new ArrayList<>();
         sync = false;
+        isSigned = false;
         viewChanged = false;
         return step;
     }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param store entries to keep
  * @param prunings the entries that may be dropped
  * @param sync whether the entries must be on disk before anything is sent, because this node wrote one of them
+ * @param isSigned whether one of them was signed here
  * @param sends datagrams
  * @param logs lines to log
  * @param viewChanged whether there is a new view to publish
@@ -22,6 +23,7 @@ public record Step(
         List<Entry> store,
         List<Pruning> prunings,
         boolean sync,
+        boolean isSigned,
         List<Send> sends,
         List<LogEvent> logs,
         boolean viewChanged) {
