@@ -95,7 +95,7 @@ final class ChatJudge {
 
     long awaitSettled(Duration limit) {
         Deadline deadline = Deadline.of(limit);
-        boolean settled = deadline.until(
+        boolean settled = deadline.eventually(
                 () -> areStoresSettled() && disks.keySet().stream().allMatch(this::isSettled));
         assertThat(settled)
                 .as(() -> "the same everywhere, nothing open, within " + limit.toSeconds() + " s: " + disks

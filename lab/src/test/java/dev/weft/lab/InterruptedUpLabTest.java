@@ -112,6 +112,6 @@ class InterruptedUpLabTest {
     }
 
     private static void awaitTrue(String what, java.util.function.BooleanSupplier condition) {
-        assertThat(Deadline.of(LIMIT).until(condition)).as(what).isTrue();
+        assertThat(Deadline.of(LIMIT).eventually(condition)).as(what).isTrue();
     }
 }

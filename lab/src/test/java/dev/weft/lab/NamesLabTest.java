@@ -124,7 +124,7 @@ class NamesLabTest {
     }
 
     private static void awaitTrue(String what, java.util.function.BooleanSupplier condition) {
-        assertThat(Deadline.of(SOON).until(condition))
+        assertThat(Deadline.of(SOON).eventually(condition))
                 .as(() -> what + "; node1 has " + hosts(1) + ", node2 " + hosts(2))
                 .isTrue();
     }

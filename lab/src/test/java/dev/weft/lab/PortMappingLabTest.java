@@ -90,7 +90,7 @@ class PortMappingLabTest {
     }
 
     private void await(BooleanSupplier condition) {
-        assertThat(Deadline.of(LIMIT).until(condition))
+        assertThat(Deadline.of(LIMIT).eventually(condition))
                 .as(() -> lab.state().nodes().stream()
                         .map(node -> "\n== " + node.name() + "\n"
                                 + LogTail.of(folder.node(node.name()).agentLog()))

@@ -82,7 +82,7 @@ class PrometheusLabTest {
 
         lab.end(List.of(3), true);
         Deadline clock = Deadline.of(LabPrometheus.SOON);
-        assertThat(clock.until(
+        assertThat(clock.eventually(
                         () -> prometheus.values("up{node=\"node3\"} == 0").equals(List.of("0"))))
                 .as("the killed one is down")
                 .isTrue();

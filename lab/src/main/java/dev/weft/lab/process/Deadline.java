@@ -12,7 +12,8 @@ import java.util.function.BooleanSupplier;
 /** Waits for a condition until a deadline. This is the lab's only clock. */
 public final class Deadline {
     private static final long POLL_NANOS = Duration.ofMillis(10).toNanos();
-    private static final long MAX_PAUSE_NANOS = Duration.ofMillis(250).toNanos();
+    private static final long MIN_PAUSE_NANOS = Duration.ofMillis(50).toNanos();
+    private static final long MAX_PAUSE_NANOS = Duration.ofMillis(500).toNanos();
 
     private static final DateTimeFormatter TIME_OF_DAY = DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT);
 
@@ -61,9 +62,9 @@ public final class Deadline {
         return true;
     }
 
-    /** A tenth of the wait so far, or as long as the last poll took; it never reaches beyond the deadline. */
+    /** A quarter of the wait so far, or as long as the last poll took; it never reaches beyond the deadline. */
     static long pauseNanos(long waitedNanos, long pollNanos, long leftNanos) {
-        long wanted = Math.max(POLL_NANOS, Math.max(waitedNanos / 10, pollNanos));
+        long wanted = Math.max(MIN_PAUSE_NANOS, Math.max(waitedNanos / 4, pollNanos));
         return Math.min(wanted, Math.min(MAX_PAUSE_NANOS, leftNanos));
     }
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class DeadlineTest {
     @ParameterizedTest
-    @CsvSource({"0, 0, 9000, 10", "1000, 5, 9000, 100", "200, 80, 9000, 80", "60000, 900, 9000, 250", "60000, 0, 7, 7"})
+    @CsvSource({"0, 0, 9000, 50", "1000, 5, 9000, 250", "200, 80, 9000, 80", "60000, 900, 9000, 500", "60000, 0, 7, 7"})
     void pausesGrowWithTheWaitAndEndAtTheDeadline(long waitedMillis, long pollMillis, long leftMillis, long millis) {
         assertThat(Deadline.pauseNanos(nanos(waitedMillis), nanos(pollMillis), nanos(leftMillis)))
                 .isEqualTo(nanos(millis));

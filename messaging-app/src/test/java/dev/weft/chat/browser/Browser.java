@@ -47,6 +47,9 @@ public final class Browser implements AutoCloseable {
             "--disable-background-networking",
             "--disable-component-update",
             "--disable-sync",
+            // Parts of the browser's own window, which are web pages too and take half of its start.
+            "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup,InitialWebUI,"
+                    + "PreloadTopChromeWebUI,SpareRendererForSitePerProcess",
             "--lang=en-GB");
 
     private static final long END_SECONDS = 10;

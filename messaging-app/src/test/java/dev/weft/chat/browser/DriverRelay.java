@@ -2,13 +2,11 @@ package dev.weft.chat.browser;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
+import java.net.HttpURLConnection;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,7 +21,7 @@ final class DriverRelay {
 
     private DriverRelay() {}
 
-    public static void main(String[] arguments) throws IOException, InterruptedException {
+    public static void main(String[] arguments) throws IOException {
         Process driver = new ProcessBuilder("chromedriver", "--port=0")
                 .redirectErrorStream(true)
                 .start();
@@ -51,17 +49,24 @@ final class DriverRelay {
         throw new IOException("chromedriver did not start: " + all);
     }
 
-    private static void relay(int port, PrintStream out) throws IOException, InterruptedException {
-        HttpClient http = HttpClient.newHttpClient();
+    /** HttpClient would take more processor time than the driver does. */
+    private static void relay(int port, PrintStream out) throws IOException {
         BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = in.readLine(); line != null; line = in.readLine()) {
             String[] parts = line.split(" ", 3);
-            HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + parts[1]))
-                    .header("Content-Type", "application/json")
-                    .method(parts[0], parts[2].isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(parts[2]))
-                    .build();
-            var answer = http.send(request, BodyHandlers.ofString());
-            out.println(answer.statusCode() + " " + answer.body().replaceAll("[\\r\\n]", ""));
+            HttpURLConnection http = (HttpURLConnection)
+                    URI.create("http://127.0.0.1:" + port + parts[1]).toURL().openConnection();
+            http.setRequestMethod(parts[0]);
+            if (!parts[2].isEmpty()) {
+                http.setRequestProperty("Content-Type", "application/json");
+                http.setDoOutput(true);
+                http.getOutputStream().write(parts[2].getBytes(StandardCharsets.UTF_8));
+            }
+            int status = http.getResponseCode();
+            try (InputStream answer = status < 400 ? http.getInputStream() : http.getErrorStream()) {
+                String body = new String(answer.readAllBytes(), StandardCharsets.UTF_8);
+                out.println(status + " " + body.replaceAll("[\\r\\n]", ""));
+            }
         }
     }
 }
