@@ -125,9 +125,11 @@ is_packed() { # version
 
 package() { # nothing, or --check: says what Debian's own check finds, and whether a second run makes the same bytes
     local version seconds first check=${1:-}
-    [[ $# -eq 0 || $* == --check ]] || fail "package knows one option, --check"
+    [[ $# -eq 0 || $* == --@(check|prepare) ]] || fail "package knows --check, and --prepare, which only installs the programs for that"
     require_packaging_tools ${check:+lintian:lintian}
-    quick_starts=false build
+    [[ $check != --prepare ]] || return 0
+    require_build_tools
+    is_built || quick_starts=false build # a build would wait for the tests that run in this checkout
     require_manual
     read -r version seconds < <(package_version)
     if [[ -n $check ]] || ! is_packed "$version"; then

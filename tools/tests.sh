@@ -101,7 +101,7 @@ build_for_tests() { # options of Maven
 
 unit_forks() { echo $(($(nproc) < jobs ? $(nproc) : jobs)); }
 
-# The lab has the machine to itself, so that it meets its deadlines on a slow one too. There is no second try.
+# No other test runs beside the lab, so that it meets its deadlines on a slow one too. There is no second try.
 short_passes() { # options of Maven
     # The optimising compiler costs more than it saves in so short a run.
     pass quick "$(unit_forks)" '!lab & !soak & !slow' "" -Dtest.javaOptions=-XX:TieredStopAtLevel=1 "-Dsimulator.seeds=$short_seeds" "$@"
