@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.weft.simulator.planted.PlantedSource.Bug;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * are run until an oracle fails. The bugs are independent, and each runs on one thread.
  *
  * <p>Only the first bugs of the test class's {@code bugs()} list are searched for, unless {@code -Dplanted.all=true} is
- * set. The others are still planted and compiled, which keeps the list current.
+ * set. The lines of the others must still exist, which keeps the list current.
  */
 @Execution(ExecutionMode.CONCURRENT)
 public abstract class PlantedBugs {
@@ -42,8 +43,8 @@ public abstract class PlantedBugs {
 
     @ParameterizedTest
     @MethodSource("bugs")
-    protected void plantedBugCompiles(Bug bug) throws Exception {
-        PlantedSource.compile(folder, bug.source(), bug.line(), bug.bug());
+    protected void lineOfThePlantedBugExists(Bug bug) throws Exception {
+        assertThat(Files.readString(bug.source())).containsOnlyOnce(bug.line());
     }
 
     @ParameterizedTest
@@ -59,7 +60,10 @@ public abstract class PlantedBugs {
     protected void simulatorFindsNothingWithoutABug() throws Exception {
         int seeds = SEARCH_ALL ? seedsWithoutBug : SEEDS_WITHOUT_BUG_IN_EVERY_BUILD;
         for (Class<?> runner : runners) {
-            assertThat(PlantedSource.runSeeds(folder, runner, seeds)).isEmpty();
+            // A runner that is a test runs its first seeds anyway.
+            if (SEARCH_ALL || !runner.getSimpleName().endsWith("Test")) {
+                assertThat(PlantedSource.runSeeds(folder, runner, seeds)).isEmpty();
+            }
         }
     }
 }

@@ -26,7 +26,7 @@ public final class PlantedSource {
      * @param line the text to replace, which must occur exactly once
      * @param bug the replacement
      */
-    public static void compile(Path folder, Path source, String line, String bug) throws IOException {
+    private static void compile(Path folder, Path source, String line, String bug) throws IOException {
         String text = Files.readString(source);
         assertThat(text).as("the source of the planted bug").containsOnlyOnce(line);
         Path changed = folder.resolve("source").resolve(source.getFileName());

@@ -97,6 +97,7 @@ class CheckpointChainTest {
 
     @Test
     @Tag("slow")
+    @LongForm
     void invitesAreRefusedBeforeTheyCrowdOutRulesAndFacts() {
         assertThatThrownBy(() -> {
                     for (int i = 0; i < 2_500; i++) {

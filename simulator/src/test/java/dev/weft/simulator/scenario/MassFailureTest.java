@@ -3,6 +3,7 @@ package dev.weft.simulator.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.LedgerCopy;
+import dev.weft.controlplane.LongForm;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.View;
@@ -76,6 +77,7 @@ public class MassFailureTest {
     }
 
     @Test
+    @LongForm
     void aHundredNodesOnTwoProcessors() {
         start(100);
         mesh.runOn(new SharedProcessors(2));

@@ -425,7 +425,9 @@ final class VirtualMesh {
     private void carryOut(SimulatedNode node, Step step) {
         node.disk.write(step.store(), step.prunings(), step.sync());
         for (Step.Send send : step.sends()) {
-            if (tunnels.isInside(node, send.address().getAddress())) {
+            byte[] address = send.address().getAddress().getAddress();
+            boolean isUnderlay = address[0] == (byte) 198;
+            if (!isUnderlay && tunnels.isInside(node, send.address().getAddress())) {
                 SimulatedNode end = tunnels.leadsTo(node, send.address().getAddress(), nodes, (long) now);
                 if (end != null) {
                     InetSocketAddress seenAt =
@@ -435,8 +437,7 @@ final class VirtualMesh {
                 continue;
             }
             SimulatedNode behind = nats.leadsTo(node, send.address());
-            byte[] address = send.address().getAddress().getAddress();
-            boolean isNode = address[0] == (byte) 198 && nats.isOutside(send.address());
+            boolean isNode = isUnderlay && nats.isOutside(send.address());
             SimulatedNode to =
                     behind != null || !isNode ? behind : nodes.get(((address[2] & 255) << 8) | (address[3] & 255));
             if (to != null
