@@ -13,9 +13,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** After all machines lose power, the first one back has its interface and its peers, though it hears nobody. */
-@WithLab(nodes = 3)
+@WithLab(nodes = 2)
 class AloneLabTest {
-    private static final List<Integer> ALL = List.of(1, 2, 3);
+    private static final List<Integer> ALL = List.of(1, 2);
     private static final Duration SETTLED_LIMIT = Duration.ofSeconds(30);
 
     @FromLab
@@ -29,7 +29,7 @@ class AloneLabTest {
         assertThat(Deadline.of(SETTLED_LIMIT).eventually(() -> mesh.allAlive(ALL) && mesh.sameView(ALL)))
                 .isTrue();
         List<List<String>> addresses = ALL.stream().map(mesh::addresses).toList();
-        List<PublicKey32> others = List.of(mesh.key(2), mesh.key(3));
+        List<PublicKey32> others = List.of(mesh.key(2));
         ALL.forEach(lab::cutPower);
         for (int node : ALL) {
             assertThat(lab.attempt(node, List.of("ip", "link", "show", "wg0")).exitCode())
@@ -53,7 +53,7 @@ class AloneLabTest {
         assertThat(life).contains("plan.applied").contains("event=ready");
         assertThat(life.indexOf("plan.applied")).isLessThan(life.indexOf("event=ready"));
 
-        lab.start(List.of(2, 3));
+        lab.start(List.of(2));
         assertThat(Deadline.of(SETTLED_LIMIT).eventually(() -> mesh.allAlive(ALL) && mesh.sameView(ALL)))
                 .isTrue();
         assertThat(mesh.pingAllPairs(ALL, Duration.ofSeconds(20)))

@@ -17,12 +17,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** node2 cannot be the gateway or the relay that it should be. It stays a member, and nobody is told otherwise. */
+/** node2 cannot be the gateway that it should be. It stays a member, and nobody is told otherwise. */
 @Tag("lab")
 @Timeout(120)
 class BrokenFeatureLabTest {
     private static final List<Integer> MEMBERS = List.of(1, 2);
-    private static final String NFT = "\"$(readlink -f \"$(command -v nft)\")\"";
 
     @AutoClose
     private static LivingNetwork network;
@@ -72,23 +71,6 @@ class BrokenFeatureLabTest {
             assertThat(key).as("a damaged key is never replaced").hasContent("damaged");
         } finally {
             Files.writeString(key, intact);
-        }
-    }
-
-    @Test
-    void relayWithAFailingNftBecomesReady() throws IOException {
-        Reboot.withoutAgent(network, sites, 2);
-        Files.writeString(network.folder(2).config().resolve("weft.toml"), "relay = true\n");
-        sites.sh(2, """
-                printf '#!/bin/sh\\necho "Error: Could not process rule: Operation not supported" >&2; exit 1\\n' >/etc/failing
-                chmod +x /etc/failing; mount --bind /etc/failing\s""" + NFT);
-        try {
-            network.start(2);
-
-            assertReadyDespite("relay-failed");
-        } finally {
-            sites.sh(2, "umount --lazy " + NFT);
-            network.configure(2);
         }
     }
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.lab.network.Faults;
 import dev.weft.lab.process.Deadline;
+import dev.weft.lab.process.LabTool;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,7 +19,10 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @WithLab(nodes = 3, start = TestLab.Start.CHATS)
 @Timeout(540)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ChatFailuresLabTest {
     private static final int REPEATS = Integer.getInteger("lab.chatRepeats", 1);
     private static final long SEED = Long.getLong("lab.chatSeed", new SplittableRandom().nextInt(1_000_000));
@@ -316,5 +322,41 @@ class ChatFailuresLabTest {
                         i % 5 == 4 ? 0 : receiver, "%s: burst %d from node%d".formatted(mark, i, sender)))
                 .toList();
         return CompletableFuture.runAsync(() -> judge.take(posts.post(sender, texts)));
+    }
+
+    @Test
+    void chatRunsWithoutPrivilegesAndItsCommandInAnyLocale() throws IOException {
+        long pid = ChatVictim.of(lab, 1).process().pid();
+        assertThat(Files.readAllLines(Path.of("/proc/" + pid + "/status")))
+                .anyMatch(line -> line.startsWith("Uid:\t" + Chats.USER + "\t"))
+                .anyMatch(line -> line.matches("CapEff:\\s+0+"));
+
+        // In the locale of a cron job; the bytes are those of an e with two dots.
+        String inC = "export LC_ALL=C; weft-chat send \"$(printf 'Zo\\303\\253')\" && weft-chat log --limit 1";
+        assertThat(shell(1, inC).output()).contains("Zo\u00eb");
+        // Longer than what is printed at once.
+        assertThat(shell(1, "weft-chat completion bash").output().strip()).endsWith("weft-chat.bash");
+        judge.awaitSettled();
+    }
+
+    /** The tests in one process have an imitation of the agent. This one ends the conversation. */
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void theRealAgentTellsTheChatOfARevocationAndOfRules() {
+        String decisions = "weft revoke node3 && echo 'allow all to all port 22' | weft rules apply -";
+        assertThat(shell(1, decisions).exitCode()).isZero();
+
+        Eventually.holds(() -> assertThat(posts.status(3).toString()).contains("removed from the network"));
+        assertThat(shell(3, "weft-chat send 'in vain'").errors()).contains("this machine was removed from the network");
+        assertThat(shell(1, "weft-chat dm node3 'in vain'").errors())
+                .contains("nothing can be delivered to node3", "removed");
+        Eventually.holdsWithin(
+                SOON.multipliedBy(3),
+                () -> assertThat(posts.get(1, "/v1/status?rules=true").toString())
+                        .contains("rules block the connection to node2"));
+    }
+
+    private static LabTool.Outcome shell(int node, String line) {
+        return lab.attempt(node, List.of("sh", "-c", line));
     }
 }

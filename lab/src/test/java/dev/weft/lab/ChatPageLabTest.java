@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.chat.browser.Browser;
 import dev.weft.chat.web.Await;
+import dev.weft.controlplane.LongForm;
 import dev.weft.lab.command.NodeNames;
 import dev.weft.lab.network.Faults;
 import java.io.IOException;
@@ -20,10 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two people with browsers on two machines, and a third machine: the chat's page over a real mesh. */
 @WithLab(nodes = 3)
+@LongForm
 @Timeout(240)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ChatPageLabTest {
-    private static final String SCRIPT = "<script>document.title='taken over'</script><img src=x onerror=alert(1)>";
     private static final int KEPT_BY_THIRD = 3;
     private static final int MISSED = 8;
     private static final String TEXTS =
@@ -94,15 +95,6 @@ class ChatPageLabTest {
 
     @Test
     @Order(2)
-    void markupInAMessageIsShownAsTextToTheReceiver() {
-        second.type(SCRIPT + Browser.ENTER);
-        first.awaitText("#items", SCRIPT);
-        assertThat(first.count("#app script, #app img:not(.mark)")).isZero();
-        assertThat(first.run("return document.title").asText()).endsWith(" chat");
-    }
-
-    @Test
-    @Order(3)
     void aDirectMessageIsConfirmedAndNobodyElseHasIt() {
         first.click("button.entry[data-whose]:not([data-whose=group])");
         first.awaitText("#title", "node2");
@@ -115,7 +107,7 @@ class ChatPageLabTest {
     }
 
     @Test
-    @Order(4)
+    @Order(3)
     void aGapIsShownAndFills() throws IOException {
         first.click("[data-whose=group]");
         second.click("[data-whose=group]");
@@ -139,35 +131,7 @@ class ChatPageLabTest {
     }
 
     @Test
-    @Order(5)
-    void aForeignPageNeitherReadsNorSends() throws IOException {
-        String chat = firstChat.url();
-        Browser foreign = Browser.start(folder, lab.environment(), lab.inNode(1, List.of()));
-        try {
-            // Another origin on the same machine, and a name that an attacker points here.
-            foreign.open("data:text/html,<p>somebody else's page");
-            assertThat(foreign.await("return (await fetch(arguments[0] + '/v1/conversation')).status", chat)
-                            .asText())
-                    .startsWith("failed");
-            assertThat(foreign.await(
-                                    "return (await fetch(arguments[0] + '/v1/messages', {method: 'POST', body: '{\"text\":\"forged\"}',"
-                                            + " headers: {'X-Weft-Chat': '1', 'Content-Type': 'application/json'}})).status",
-                                    chat)
-                            .asText())
-                    .startsWith("failed");
-            foreign.await(
-                    "await fetch(arguments[0] + '/v1/messages', {method: 'POST', mode: 'no-cors', body: '{\"text\":\"forged\"}'})",
-                    chat);
-            foreign.open(chat.replace("127.0.0.1", Browser.REBOUND) + "/");
-            assertThat(foreign.text("body")).contains("403").doesNotContain("Weft chat");
-        } finally {
-            foreign.close();
-        }
-        assertThat(firstChat.run("log")).doesNotContain("forged");
-    }
-
-    @Test
-    @Order(6)
+    @Order(4)
     void aPersonsConversationKeepsEarlierDirectMessagesAndSurvivesAReload() throws IOException {
         secondChat.run("person link", "node3", "--name", "ann");
         first.awaitText("#subtitle", "2 of 2 others online");

@@ -14,15 +14,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** A machine is started from a copy of a member's state, while that member runs. */
-@WithLab(nodes = 6, start = TestLab.Start.HOSTS)
+@WithLab(nodes = 3, start = TestLab.Start.HOSTS)
 class CopiedDiskLabTest {
     private static final Duration LIMIT = Duration.ofSeconds(90);
-    private static final Duration REPORT_LIMIT = Duration.ofSeconds(50);
 
     @FromLab
     private static Lab lab;
@@ -30,16 +28,27 @@ class CopiedDiskLabTest {
     @FromLab
     private static Mesh mesh;
 
+    /** The copy fetches the original's entries before it writes, so no fork gives it away. */
     @Test
-    void clonesAreReportedEverywhereAndOneCommandSeparatesThem() {
+    void clonesAreReportedEverywhereAndOneCommandSeparatesThem() throws IOException {
         foundAndCopy(1, 2, 3);
-        lab.start(List.of(2, 3));
+        // A disk holds the name too, so the two differ only in their addresses.
+        Path settings = lab.folder().node("node3").config().resolve("weft.toml");
+        Files.writeString(settings, "name = \"node2\"\n");
+        lab.start(List.of(2));
+        assertThat(Deadline.of(LIMIT).eventually(() -> mesh.allAlive(List.of(1, 2)) && mesh.pings(1, 2)))
+                .isTrue();
+
+        lab.start(List.of(3));
 
         for (int node : List.of(2, 3)) {
             awaitWarning(node, "another machine runs with the keys of this one");
             assertThat(warnings(node)).contains("weft join --new-identity").doesNotContain("firewall");
+            assertThat(status(node).findings()).noneMatch(finding -> finding.has(Code.BEHIND_NAT));
+            assertThat(status(node).node().observedEndpoints()).isEmpty();
         }
         awaitWarning(1, "two machines run with the keys of node");
+        Files.delete(settings);
 
         LabTool.Outcome joined = lab.attempt(
                 3, List.of("weft", "join", "--new-identity", lab.agents().invite(lab.node(1), 1)));
@@ -52,33 +61,6 @@ class CopiedDiskLabTest {
                         .eventually(() -> mesh.allAlive(List.of(1, 2, 3)) && mesh.pings(3, 2) && mesh.pings(1, 2)))
                 .as(() -> warnings(1) + warnings(2) + warnings(3))
                 .isTrue();
-    }
-
-    /** The copy fetches the original's entries before it writes, so no fork results. */
-    @Test
-    void copyThatStartsLaterIsReportedAndNoNatIsBlamed() throws IOException {
-        foundAndCopy(4, 5, 6);
-        for (int node : List.of(5, 6)) {
-            // A disk holds the name too, so the two differ only in their addresses.
-            Files.writeString(lab.folder().node("node" + node).config().resolve("weft.toml"), "name = \"node5\"\n");
-        }
-        lab.start(List.of(5));
-        assertThat(Deadline.of(LIMIT).eventually(() -> mesh.allAlive(List.of(4, 5)) && mesh.pings(4, 5)))
-                .isTrue();
-        lab.start(List.of(6));
-
-        BooleanSupplier isReported = () -> has(4, Code.MEMBER_CLONED) && has(5, Code.CLONED) && has(6, Code.CLONED);
-        assertThat(Deadline.of(REPORT_LIMIT).eventually(isReported))
-                .as(() -> "not reported: "
-                        + List.of(
-                                status(4).findings(),
-                                status(5).findings(),
-                                status(6).findings()))
-                .isTrue();
-        for (int node : List.of(5, 6)) {
-            assertThat(has(node, Code.BEHIND_NAT)).isFalse();
-            assertThat(status(node).node().observedEndpoints()).isEmpty();
-        }
     }
 
     /** Starts a network of two, stops the original, and copies its state. */
@@ -95,12 +77,6 @@ class CopiedDiskLabTest {
 
     private StatusJson status(int node) {
         return lab.agents().status(lab.node(node)).orElseThrow();
-    }
-
-    private boolean has(int node, Code code) {
-        return lab.agents().status(lab.node(node)).stream()
-                .flatMap(status -> status.findings().stream())
-                .anyMatch(finding -> finding.has(code));
     }
 
     private Path state(int node) {

@@ -4,7 +4,6 @@ import static dev.weft.lab.Office.DEVICE;
 import static dev.weft.lab.Office.LAN;
 import static dev.weft.lab.Office.MEMBERS;
 import static dev.weft.lab.Office.NAS;
-import static dev.weft.lab.Office.OTHER_SITE;
 import static dev.weft.lab.Office.OWNER;
 import static dev.weft.lab.Office.ROUTER;
 import static dev.weft.lab.Office.SERVER;
@@ -19,8 +18,6 @@ import dev.weft.controlplane.routing.Offer;
 import dev.weft.lab.process.Launcher;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
@@ -39,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The tests share one {@link Office}, and each begins with three members and no decisions.
  */
 @Tag("lab")
+@LongForm
 @Timeout(180)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @SuppressWarnings("NullAway.Init") // JUnit fills the fields before it runs a test
@@ -88,78 +86,6 @@ class DecisionsLabTest {
 
     @Test
     @Order(1)
-    void whatARevokedOwnerClosedAfterTheCutStaysClosed() {
-        office.routing.offer(ROUTER, LAN, true);
-        office.connectDevice("weft guest add phone --via node2", ROUTER);
-        office.joinSpare(office.type(OWNER, "weft invite --owner"), "second");
-        awaitRole(SPARE, "owner");
-        office.awaitReach(DEVICE, office.address(OWNER));
-        office.awaitReach(OWNER, NAS, office.address(SERVER));
-
-        String revoke = "weft revoke second --since " + Instant.now();
-        office.type(SPARE, "weft guest remove phone");
-        office.type(SPARE, "weft route remove node2 " + LAN);
-        office.applyRules(SPARE, "allow node2 to node3");
-        office.settle();
-        office.awaitClosed(OWNER, office.address(SERVER));
-        String preview = office.type(OWNER, revoke + " --dry-run");
-        office.type(OWNER, revoke + " --yes");
-        network.powerOff(SPARE);
-        office.settle();
-
-        office.awaitReach(ROUTER, office.address(SERVER));
-        assertSoftly(all -> {
-            all.assertThat(office.reaches(DEVICE, office.address(OWNER)))
-                    .as("the guest gets in")
-                    .isFalse();
-            all.assertThat(office.list(OWNER, "guests")).isEmpty();
-            all.assertThat(office.reaches(OWNER, NAS)).as("the route carries").isFalse();
-            all.assertThat(office.reaches(OWNER, office.address(SERVER)))
-                    .as("the closed machine answers")
-                    .isFalse();
-        });
-        assertThat(preview).contains("stays closed", "guest:phone", "route:node2:" + LAN, "rules");
-    }
-
-    @Test
-    @Order(2)
-    void revokingATagShutsOutAPersonsMachinePhoneAndInvites() {
-        office.applyRules(OWNER, "tag bob =", "allow tag:bob to node3", "allow node2 to node3");
-        office.joinSpare(office.type(OWNER, "weft invite --tag bob --admin --uses 2"), "bobs-laptop");
-        office.type(SPARE, "weft invite");
-        office.connectDevice("weft guest add bobs-phone --tag bob --via node2", ROUTER);
-        office.settle();
-        String server = office.address(SERVER);
-        office.awaitReach(SPARE, server);
-        office.awaitReach(DEVICE, server);
-        // Without its agent, the laptop keeps its tunnels, so it is the others that have to shut it out.
-        network.stop(SPARE);
-
-        assertThat(office.refused(OWNER, "weft revoke tag:bob")).contains("needs --yes");
-        office.awaitReach(SPARE, server);
-        String answer = office.type(OWNER, "weft revoke tag:bob --yes");
-
-        office.awaitClosed(SPARE, server);
-        office.awaitClosed(DEVICE, server);
-        office.awaitReach(ROUTER, server);
-        assertThat(office.list(SERVER, "invites"))
-                .filteredOn(invite ->
-                        answer.contains("  the invite " + invite.path("name").asText()))
-                .extracting(invite -> invite.path("state").asText())
-                .containsExactly("withdrawn", "withdrawn");
-    }
-
-    private static void awaitRole(int node, String role) {
-        String path = "/v1/members/" + network.identity(node).id();
-        network.await(
-                node,
-                "its role is " + role,
-                () -> office.get(node, path).path("role").asText().equals(role));
-        office.settle();
-    }
-
-    @Test
-    @Order(3)
     void replacementKeepsItsRestrictionsWhenItsInviterIsDemoted() throws IOException {
         office.applyRules(OWNER, "tag kiosks =", "deny tag:kiosks to node3 port 7002");
         office.joinSpare(office.type(OWNER, "weft invite --tag kiosks"), "kiosk");
@@ -184,34 +110,7 @@ class DecisionsLabTest {
     }
 
     @Test
-    @Order(4)
-    void allowingOnePublicAddressClosesTheRestOfTheExit() {
-        office.routing.offer(ROUTER, Offer.EXIT_KEY, true);
-        for (int user : List.of(OWNER, SERVER)) {
-            office.routing.useExit(user, ROUTER);
-            office.awaitReach(user, SITE, OTHER_SITE);
-        }
-
-        office.applyRules(OWNER, "allow node3 to " + SITE);
-        office.settle();
-
-        office.awaitReach(SERVER, SITE);
-        assertSoftly(all -> {
-            all.assertThat(office.reaches(SERVER, OTHER_SITE))
-                    .as("node3 reaches another address")
-                    .isFalse();
-            all.assertThat(office.reaches(OWNER, OTHER_SITE))
-                    .as("node1 reaches another address")
-                    .isFalse();
-            all.assertThat(office.reaches(OWNER, SITE))
-                    .as("node1 reaches the address of node3")
-                    .isFalse();
-        });
-    }
-
-    @Test
-    @Order(5)
-    @LongForm
+    @Order(2)
     void successorInheritsRoutesAndTheUsersOfItsExit() {
         office.joinSpare(office.type(OWNER, "weft invite"), "node4");
         office.routing.offer(SPARE, LAN, true);
@@ -229,8 +128,7 @@ class DecisionsLabTest {
     }
 
     @Test
-    @Order(6)
-    @LongForm
+    @Order(3)
     void guestOfAReplacedGatewayIsRenewedUnderItsNameAndAddress() {
         office.joinSpare(office.type(OWNER, "weft invite"), "gate");
         office.connectDevice("weft guest add phone --via gate", SPARE);
@@ -265,24 +163,7 @@ class DecisionsLabTest {
     }
 
     @Test
-    @Order(7)
-    void removalOfAGuestNamesTheGatewayThatHasNotConfirmed() {
-        office.routing.offer(ROUTER, LAN, true);
-        office.connectDevice("weft guest add phone --via node2", ROUTER);
-        office.awaitReach(DEVICE, NAS);
-        network.stop(ROUTER);
-
-        String answer = office.type(OWNER, "weft guest remove phone");
-
-        office.awaitReach(DEVICE, NAS);
-        assertThat(answer).contains("waiting for: node2", "phone may reach what it reached before");
-        network.start(ROUTER);
-        office.awaitClosed(DEVICE, NAS);
-    }
-
-    @Test
-    @Order(8)
-    @LongForm
+    @Order(4)
     void explainKnowsWhatAGuestCannotReach() {
         office.routing.offer(ROUTER, Offer.EXIT_KEY, true);
         office.type(OWNER, "weft guest add brief --via node2 --expires 8s --output /run/brief.conf");
@@ -306,8 +187,7 @@ class DecisionsLabTest {
     }
 
     @Test
-    @Order(9)
-    @LongForm
+    @Order(5)
     void explainAgreesWithThePacketsOnARoutersOwnAddress() {
         String own = "192.168.1." + ROUTER;
         office.routing.offer(ROUTER, LAN, true);

@@ -2,6 +2,7 @@ package dev.weft.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.controlplane.LongForm;
 import dev.weft.lab.network.Uplink;
 import dev.weft.lab.process.Deadline;
 import java.io.IOException;
@@ -83,6 +84,7 @@ class HomeRouterLabTest {
     }
 
     @Test
+    @LongForm
     void aSecondNatIsNamed() throws IOException {
         routerOf(Uplink.DOUBLE).restart(ALL_PROTOCOLS);
         network.install(HOME, 1, false);

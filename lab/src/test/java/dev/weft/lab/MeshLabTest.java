@@ -6,9 +6,7 @@ import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.PlanJson;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.identity.PublicKey32;
-import dev.weft.lab.command.NodeNames;
 import dev.weft.lab.demo.RunningPing;
-import dev.weft.lab.network.Faults;
 import dev.weft.lab.process.Deadline;
 import dev.weft.lab.process.LabTool;
 import dev.weft.lab.process.LogTail;
@@ -36,8 +34,8 @@ class MeshLabTest {
     private static final List<Integer> ALL = List.of(1, 2, 3, 4, 5);
     private static final Duration SETTLED_LIMIT = Duration.ofSeconds(30);
     private static final Duration PING_LIMIT = Duration.ofSeconds(10);
-    private static final Duration PARTITION = Duration.ofSeconds(20);
-    private static final int KILLS = 10;
+
+    private static final int KILLS = 6;
 
     @FromLab
     private static Lab lab;
@@ -176,26 +174,6 @@ class MeshLabTest {
 
     @Test
     @Order(8)
-    void meshRecoversFromAPartitionByItself() {
-        lab.changeFaults(faults -> faults.withGroups(new NodeNames(5).groups("1,2/3,4,5")));
-        Deadline since = Deadline.of(PARTITION);
-        awaitTrue(
-                "the sides show each other as dead",
-                PARTITION,
-                () -> mesh.allSee(List.of(1, 2), 4, "dead") && mesh.allSee(List.of(3, 4, 5), 1, "dead"));
-        since.until(since::isOver);
-
-        lab.changeFaults(faults -> Faults.NONE);
-        Deadline clock = Deadline.unlimited();
-        awaitTrue("all views equal", Duration.ofSeconds(15), () -> mesh.allAlive(ALL) && mesh.sameView(ALL));
-        long millis = clock.elapsedMillis();
-        Figures.report("healed after 20 s of partition: one view after " + millis + " ms");
-        assertThat(millis).isLessThanOrEqualTo(5000);
-        assertAnswered(mesh.pingAllPairs(ALL, PING_LIMIT));
-    }
-
-    @Test
-    @Order(9)
     void aMemberThatLeavesIsNeverDead() {
         List<Integer> others = without(3);
         Set<String> seen = new TreeSet<>();

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Real nodes behind real NATs. */
 @Tag("lab")
+@Tag("timing") // an agent that stalls for half a second is suspected
 class NatLabTest {
     private static final Duration DIRECT_LIMIT = Duration.ofMinutes(1);
     /** WireGuard itself gives up a session after three minutes. */
@@ -36,8 +37,7 @@ class NatLabTest {
     }
 
     @Test
-    @Tag("timing") // an agent that stalls for half a second is suspected
-    void peersBehindEndpointIndependentNatsConnectDirectly() {
+    void peersBehindEndpointIndependentNatsConnectDirectlyAndFollowAMove() {
         NatLab lab = up("nat", Kind.ENDPOINT_INDEPENDENT, "");
         lab.joinAndPing(BEHIND_A, OPEN, "public and NAT");
         lab.joinAndPing(BEHIND_B, BEHIND_A, "NAT and NAT, endpoint-independent");
@@ -55,40 +55,23 @@ class NatLabTest {
                 .as("only where needed")
                 .isZero();
         assertNobodyWasAccused(lab);
-    }
+        assertThat(Deadline.of(SETTLED_LIMIT).eventually(() -> bothProbed(lab))).isTrue();
 
-    @Test
-    void relayIsDroppedOnceADirectPathWorks() {
-        NatLab lab = up("direct", Kind.ENDPOINT_INDEPENDENT, "relay = true\n");
-        lab.block();
-        lab.joinAndPing(BEHIND_A, OPEN, "public and NAT");
-        lab.joinAndPing(BEHIND_B, BEHIND_A, "NAT and NAT, the direct way blocked");
-        assertThat(Deadline.of(SETTLED_LIMIT).eventually(() -> bothShow(lab, "relayed")))
-                .as(() -> "both show the relay: " + lab.tunnel(BEHIND_A, BEHIND_B) + ", "
-                        + lab.tunnel(BEHIND_B, BEHIND_A) + lab.story())
-                .isTrue();
+        lab.moveBehindAnotherNat();
 
-        RunningPing ping = RunningPing.start(lab.lab, BEHIND_B, lab.address(BEHIND_A));
-        lab.unblock();
-        Deadline clock = Deadline.of(DIRECT_LIMIT);
-        assertThat(clock.until(() -> bothShow(lab, "up")))
-                .as(() -> "a direct way is found, and the relay given up" + lab.story())
+        Deadline clock = Deadline.of(BROKEN_LIMIT);
+        assertThat(clock.until(() -> lab.pings(BEHIND_B, BEHIND_A)))
+                .as(() -> "it is followed" + lab.story())
                 .isTrue();
-        long direct = clock.elapsedMillis();
-        // The two ends leave the relay one after the other, and what is under way between them then is lost.
-        assertThat(Deadline.of(MOVED_LIMIT).eventually(() -> lab.pings(BEHIND_B, BEHIND_A)))
-                .as(() -> "the direct way carries" + lab.story())
-                .isTrue();
-        RunningPing.Result result = ping.stop();
         Figures.report(
-                "relayed to direct %d ms after the way was free; of %d pings a tenth of a second apart %d were lost"
-                        .formatted(direct, result.answered() + result.lost(), result.lost()));
-        assertThat(result.lost()).isLessThan(50);
+                "moved behind another NAT: pings from behind a NAT go on after %d ms".formatted(clock.elapsedMillis()));
+        assertThat(lab.mesh.session(BEHIND_B, BEHIND_A).endpoint().orElseThrow())
+                .hasToString(NatLab.WAN_A + ":43820");
+        settled(lab);
     }
 
     @Test
-    @Tag("timing") // an agent that stalls for half a second is suspected
-    void brokenDirectPathFailsOverToTheRelayBeforeTheSessionEnds() {
+    void brokenDirectPathFailsOverToTheRelayAndBack() {
         NatLab lab = up("broken", Kind.ENDPOINT_INDEPENDENT, "relay = true\n");
         lab.joinAndPing(BEHIND_A, OPEN, "public and NAT");
         lab.joinAndPing(BEHIND_B, BEHIND_A, "NAT and NAT, endpoint-independent");
@@ -105,30 +88,19 @@ class NatLabTest {
                 .isTrue();
         assertNobodyWasAccused(lab);
 
+        RunningPing ping = RunningPing.start(lab.lab, BEHIND_B, lab.address(BEHIND_A));
         lab.unblock();
         assertThat(Deadline.of(DIRECT_LIMIT).eventually(() -> bothShow(lab, "up")))
-                .as(() -> "and the direct way is found again" + lab.story())
+                .as(() -> "the direct way is found again, and the relay given up" + lab.story())
                 .isTrue();
-    }
-
-    @Test
-    void peerMovingBehindAnotherNatIsFollowedBeforeTheSessionEnds() {
-        NatLab lab = up("moved", Kind.ENDPOINT_INDEPENDENT, "");
-        lab.joinAndPing(BEHIND_A, OPEN, "public and NAT");
-        lab.joinAndPing(BEHIND_B, BEHIND_A, "NAT and NAT, endpoint-independent");
-        assertThat(Deadline.of(SETTLED_LIMIT).eventually(() -> bothShow(lab, "up") && bothProbed(lab)))
+        // The two ends leave the relay one after the other, and what is under way between them then is lost.
+        assertThat(Deadline.of(MOVED_LIMIT).eventually(() -> lab.pings(BEHIND_B, BEHIND_A)))
+                .as(() -> "the direct way carries" + lab.story())
                 .isTrue();
-
-        lab.moveBehindAnotherNat();
-        Deadline clock = Deadline.of(BROKEN_LIMIT);
-        assertThat(clock.until(() -> lab.pings(BEHIND_B, BEHIND_A)))
-                .as(() -> "it is followed" + lab.story())
-                .isTrue();
-        Figures.report(
-                "moved behind another NAT: pings from behind a NAT go on after %d ms".formatted(clock.elapsedMillis()));
-        assertThat(lab.mesh.session(BEHIND_B, BEHIND_A).endpoint().orElseThrow())
-                .hasToString(NatLab.WAN_A + ":43820");
-        settled(lab);
+        RunningPing.Result result = ping.stop();
+        Figures.report("relayed to direct: of %d pings a tenth of a second apart %d were lost"
+                .formatted(result.answered() + result.lost(), result.lost()));
+        assertThat(result.lost()).isLessThan(50);
     }
 
     /** Only a tunnel that has answered a probe can prove dead. */

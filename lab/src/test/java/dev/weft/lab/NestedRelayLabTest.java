@@ -14,10 +14,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/**
- * Relaying between ends behind symmetric NATs, with settings and versions that differ from {@link RelayedPairLabTest}.
- */
+/** Relaying between ends behind symmetric NATs, beside version 0.2, which nests no tunnels. */
 @Tag("lab")
+@LongForm
 @Timeout(240)
 class NestedRelayLabTest {
     private static final String RELAY = "relay = true\n";
@@ -29,18 +28,6 @@ class NestedRelayLabTest {
     private final RelayWatch watch = new RelayWatch(nat);
 
     @Test
-    void interfacesTooSmallForANestedPacketStillCarryTraffic() throws IOException {
-        nat.found(RELAY + "mtu = 1280\n");
-        nat.join(BEHIND_A, "mtu = 1280\n");
-        nat.join(BEHIND_B, "mtu = 1280\n");
-        nat.await("the pair is relayed", () -> nat.pings(BEHIND_A, BEHIND_B));
-
-        nat.transfer(BEHIND_A, BEHIND_B, nat.address(BEHIND_B), BYTES / 10);
-        nat.transfer(BEHIND_B, BEHIND_A, nat.address(BEHIND_A), BYTES / 10);
-    }
-
-    @Test
-    @LongForm
     void version02PeerIsRelayedReadably() throws IOException {
         connectWithVersion02On(BEHIND_B);
 
@@ -55,7 +42,6 @@ class NestedRelayLabTest {
     }
 
     @Test
-    @LongForm
     void aRelayOfVersion02RelaysReadably() throws IOException {
         connectWithVersion02On(OPEN);
 
@@ -68,7 +54,6 @@ class NestedRelayLabTest {
     }
 
     @Test
-    @LongForm
     void aRelayThatCouldReadIsRefusedWhereTheSettingsSaySo() {
         useVersion02On(OPEN);
         nat.found(RELAY);

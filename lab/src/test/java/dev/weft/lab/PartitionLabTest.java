@@ -69,6 +69,7 @@ class PartitionLabTest {
             }
         }
         assertThat(healed.stream().sorted().toList().get(healed.size() / 2)).isLessThanOrEqualTo(MAX_MEDIAN_MILLIS);
+        assertThat(mesh.pingPairsOf(1, ALL, LIMIT)).allMatch(Mesh.Ping::answered);
     }
 
     private static List<Integer> otherSide(List<Integer> side) {

@@ -19,12 +19,12 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The control plane of a whole mesh is exchanged, again and again, while traffic runs between all its nodes. */
-@WithLab(nodes = 5, start = TestLab.Start.COORDINATOR)
+@WithLab(nodes = 3, start = TestLab.Start.COORDINATOR)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PlaneSwapLabTest {
-    private static final List<Integer> ALL = List.of(1, 2, 3, 4, 5);
+    private static final List<Integer> ALL = List.of(1, 2, 3);
     private static final List<Integer> CHATTING = List.of(1, 2);
-    private static final int ABSENT = 5;
+    private static final int ABSENT = 3;
     private static final Duration LIMIT = Duration.ofSeconds(40);
 
     @TempDir

@@ -6,7 +6,9 @@ import static dev.weft.lab.NatLab.OPEN;
 import static dev.weft.lab.NatLab.SECOND_OPEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.controlplane.LongForm;
 import dev.weft.lab.process.Deadline;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.function.IntConsumer;
 import org.junit.jupiter.api.AutoClose;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 class RelayChangeLabTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final long REPLACED_MILLIS = 10_000;
+    private static final long BYTES = 1_000_000;
     private static final String RELAY = "relay = true\n";
 
     @AutoClose
@@ -33,6 +36,7 @@ class RelayChangeLabTest {
 
     @Test
     @Tag("timing")
+    @LongForm
     void aRelayThatVanishesIsReplaced() {
         replace("vanished", relay -> {
             nat.run(relay, "ip", "link", "set", "eth0", "down");
@@ -40,16 +44,19 @@ class RelayChangeLabTest {
     }
 
     @Test
-    void aRelayThatNeverForwardedIsLeftForOneThatComesLater() {
+    void aLaterRelayReplacesOneThatNeverForwardedAndCarriesForInterfacesTooSmallForANestedPacket() throws IOException {
+        String small = "mtu = 1280\n";
         nat.dropForwarded(OPEN);
-        nat.found(RELAY);
-        nat.join(BEHIND_A, "");
-        nat.join(BEHIND_B, "");
+        nat.found(RELAY + small);
+        nat.join(BEHIND_A, small);
+        nat.join(BEHIND_B, small);
         nat.await("the relay is blamed", () -> nat.weft(BEHIND_A, "status").contains("through the relay node1"));
 
-        nat.join(SECOND_OPEN, RELAY);
+        nat.join(SECOND_OPEN, RELAY + small);
 
         nat.await("the second relay carries", () -> nat.pings(BEHIND_A, BEHIND_B) && relay() == SECOND_OPEN);
+        nat.transfer(BEHIND_A, BEHIND_B, nat.address(BEHIND_B), BYTES);
+        nat.transfer(BEHIND_B, BEHIND_A, nat.address(BEHIND_A), BYTES);
     }
 
     private void replace(String what, IntConsumer failure) {

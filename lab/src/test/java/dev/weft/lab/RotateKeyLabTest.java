@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** One of three changes its WireGuard key: under traffic, and killed at any moment of it. */
 @WithLab(nodes = 3)
+@Tag("timing") // on a busy machine, every kill would come before the request
 class RotateKeyLabTest {
     private static final List<Integer> ALL = List.of(1, 2, 3);
     private static final Duration SETTLED_LIMIT = Duration.ofSeconds(30);
@@ -49,7 +50,6 @@ class RotateKeyLabTest {
     }
 
     @Test
-    @Tag("timing")
     void rotationRestartsOnlyTheRotatingMembersTunnels() throws IOException {
         List<String> addresses = mesh.addresses(1);
         long handshake = mesh.session(2, 3).latestHandshakeSeconds();
@@ -92,7 +92,6 @@ class RotateKeyLabTest {
     }
 
     @Test
-    @Tag("timing") // on a busy machine, every kill would come before the request
     void agentKilledDuringRotationReturnsWithOneKeyEverywhere() {
         int changed = 0;
         for (int afterMillis : KILLED_AFTER_MILLIS) {

@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 import dev.weft.agent.http.json.RoutesJson;
+import dev.weft.agent.rules.RulesJson;
+import dev.weft.agent.rules.RulesRequestJson;
+import dev.weft.controlplane.routing.Offer;
 import dev.weft.lab.demo.RunningPing;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -258,5 +262,30 @@ class RoutePathsLabTest {
         assertAll(
                 () -> assertPage(1, "192.168.1.3", "node3 sees 192.168.1.2"),
                 () -> assertPage(PRINTER, "192.168.1.3", "node3 sees 192.168.1.2"));
+    }
+
+    @Test
+    void allowingOnePublicAddressClosesTheRestOfTheExit() {
+        String site = "203.0.113.9";
+        String otherSite = "203.0.113.10";
+        sites.address(PROVIDER, "lo", site + "/32", otherSite + "/32");
+        routing.offer(2, Offer.EXIT_KEY, true);
+        try {
+            for (int user : List.of(1, 3)) {
+                routing.useExit(user, 2);
+                assertPage(user, site, "provider sees 198.18.0.2");
+                assertPage(user, otherSite, "provider sees 198.18.0.2");
+            }
+
+            network.weft(1, "rules", "apply", network.file("allow node3 to " + site));
+            network.settle(MEMBERS);
+
+            assertPage(3, site, "provider sees 198.18.0.2");
+            assertThat(List.of(sites.fetch(3, otherSite), sites.fetch(1, otherSite), sites.fetch(1, site)))
+                    .containsOnly("");
+        } finally {
+            network.agent(1).post("/v1/rules", new RulesRequestJson("", null, null), RulesJson.class);
+            List.of(1, 3).forEach(user -> network.agent(user).post("/v1/exit", Map.of(), RoutesJson.class));
+        }
     }
 }

@@ -149,10 +149,9 @@ class RoutesLabTest {
 
         // Site to site: the hosts see each other's addresses, and either may begin.
         network.weft(2, "route", "add", "192.168.2.0/24", "--site-to-site");
-        network.weft(4, "route", "add", "192.168.4.0/24", "--site-to-site");
-        network.settle(List.of(1, 2, 4));
+        network.settle(List.of(1, 2));
         network.weft(1, "route", "approve", "node2", "192.168.2.0/24");
-        network.weft(1, "route", "approve", "node4", "192.168.4.0/24");
+        new LabRouting(network).offer(4, "192.168.4.0/24", false);
         sites.sh(NAS, "ip route add 192.168.4.0/24 via 192.168.2.2");
         sites.sh(PRINTER, "ip route add 192.168.2.0/24 via 192.168.4.4");
         sites.awaitPage(NAS, "192.168.4.20", "printer sees 192.168.2.20");
@@ -208,9 +207,7 @@ class RoutesLabTest {
     }
 
     private static void failsOver(LivingNetwork network, Sites sites) throws IOException {
-        network.weft(3, "route", "add", "192.168.1.0/24");
-        network.settle(List.of(1, 2, 3));
-        network.weft(1, "route", "approve", "node3", "192.168.1.0/24");
+        new LabRouting(network).offer(3, "192.168.1.0/24", true);
         network.settle(List.of(1, 2, 3));
         sites.awaitConverged(2);
 

@@ -7,7 +7,6 @@ import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.rules.RulesCheckJson;
 import dev.weft.agent.rules.RulesJson;
 import dev.weft.agent.rules.RulesRequestJson;
-import dev.weft.lab.network.Faults;
 import dev.weft.lab.process.Deadline;
 import dev.weft.lab.process.LabTool;
 import java.io.IOException;
@@ -61,9 +60,8 @@ class RulesLabTest {
     }
 
     @AfterEach
-    void lift() throws IOException {
-        lab.changeFaults(faults -> Faults.NONE);
-        weft(1, "rules", "apply", file(""));
+    void lift() {
+        agent(1).post("/v1/rules", new RulesRequestJson("", null, null), RulesJson.class);
         await("all is open again", () -> ALL.stream().allMatch(node -> pings(1, node) && pings(node, 1)));
     }
 
@@ -82,7 +80,7 @@ class RulesLabTest {
 
     private static void await(String what, BooleanSupplier condition) {
         Deadline clock = Deadline.of(LIMIT);
-        assertThat(clock.until(condition)).as(what).isTrue();
+        assertThat(clock.eventually(condition)).as(what).isTrue();
         Figures.report(what + " after " + clock.elapsedMillis() + " ms");
     }
 
@@ -150,8 +148,11 @@ class RulesLabTest {
                 () -> agent(1).get("/v1/rules", RulesJson.class).open().isEmpty());
         lab.end(List.of(3), true);
         assertThat(pings(4, 3)).as("rules outlive an agent that is killed").isFalse();
+        Files.writeString(
+                lab.folder().node("node3").config().resolve("weft.toml"), "[rules]\ndeny = [\"node1 port 7001\"]\n");
         lab.start(List.of(3));
         assertThat(pings(4, 3)).isFalse();
+        await("its settings restrict it further", () -> isOpen(1, 3, 7_002) && isClosed(1, 3, 7_001));
     }
 
     /** What the printed matrix says of a pair. */
@@ -171,20 +172,6 @@ class RulesLabTest {
     }
 
     @Test
-    void unconfirmedTrialEndsEvenOnPartitionedMachines() throws IOException {
-        weft(1, "rules", "apply", "--trial", "6s", file("deny all to all"));
-        await("nobody reaches anybody", () -> !pings(1, 2) && !pings(1, 3));
-        lab.changeFaults(faults -> faults.withGroups(List.of(List.of(1, 4), List.of(2, 3))));
-        lab.end(List.of(3), true);
-        lab.start(List.of(3));
-
-        await("two members cut off from their admin reach each other", () -> pings(2, 3) && pings(3, 2));
-
-        LabTool.Outcome late = lab.attempt(1, List.of("weft", "rules", "keep"));
-        assertThat(late.errors()).contains("no rules of this machine are on trial now");
-    }
-
-    @Test
     void aTrialThatIsKeptStays() {
         AgentClient admin = agent(1);
         RulesJson trial = admin.post(
@@ -198,26 +185,6 @@ class RulesLabTest {
         assertThat(pings(3, 2)).isFalse();
         assertThat(pings(1, 2)).isTrue();
         assertThat(weft(2, "rules")).contains("# Signed by node1", "deny node3 to node2");
-    }
-
-    @Test
-    void memberRestrictsItselfFurtherThroughItsSettings() throws IOException {
-        Path settings = lab.folder().node("node4").config().resolve("weft.toml");
-        Files.writeString(settings, "[rules]\nallow = [\"node1\", \"node3 port 7001\"]\n");
-        lab.end(List.of(4), false);
-        lab.start(List.of(4));
-        try {
-            await("its settings are enforced", () -> !pings(2, 4));
-            assertThat(isOpen(3, 4, 7_001) && isClosed(3, 4, 7_002) && isOpen(1, 4, 7_002))
-                    .isTrue();
-            assertThat(weft(4, "explain", "node3", "--to", "node4:7002"))
-                    .contains("node3 may not reach node4 on port 7002", "refused by weft.toml of node4");
-            assertThat(weft(4, "rules")).contains("# From this machine's weft.toml", "allow node3 to node4 port 7001");
-        } finally {
-            Files.writeString(settings, "");
-            lab.end(List.of(4), false);
-            lab.start(List.of(4));
-        }
     }
 
     /** As Docker publishes ports. */

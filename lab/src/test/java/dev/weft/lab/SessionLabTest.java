@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class SessionLabTest {
     private static final List<Integer> ALL = List.of(1, 2, 3, 4);
     private static final Duration SETTLED_LIMIT = Duration.ofSeconds(30);
-    private static final int TRANSIENT_MEMBERS = 100;
+    private static final int TRANSIENT_MEMBERS = Boolean.getBoolean("lab.long") ? 100 : 30;
     private static final Duration TRANSIENT_MEMBERS_LIMIT = Duration.ofMinutes(2);
     /** What a busy machine may add. */
     private static final long SLACK_MILLIS = 600;

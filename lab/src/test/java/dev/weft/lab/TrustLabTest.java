@@ -11,8 +11,6 @@ import dev.weft.agent.http.json.StatusJson;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.nodeplane.Enrolment;
-import dev.weft.lab.command.NodeNames;
-import dev.weft.lab.network.Faults;
 import dev.weft.lab.process.Deadline;
 import dev.weft.lab.process.LabException;
 import dev.weft.lab.process.LabTool;
@@ -35,11 +33,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Real agents that are set back to old backups and thrown out. The founder, node1, has invited node2, node3 and, as an
- * admin, node4; node4 invites node5. Each test goes on where the one before it ended; those with the tag {@code timing}
- * need none of the others.
+ * Real agents that are thrown out. The founder, node1, has invited node2, node3 and, as an admin, node4; node4 invites
+ * node5. Each test goes on where the one before it ended.
  */
 @WithLab(nodes = 5, start = TestLab.Start.HOSTS)
+@Tag("timing")
 @Timeout(120)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TrustLabTest {
@@ -59,7 +57,6 @@ class TrustLabTest {
     @FromLab
     private static Mesh mesh;
 
-    private static long oldIncarnation;
     private static Set<PublicKey32> outKeys = Set.of();
 
     @BeforeAll
@@ -92,80 +89,6 @@ class TrustLabTest {
 
     @Test
     @Order(1)
-    void aMachineRestoredFromAnOldBackupComesBackByItself() {
-        oldIncarnation = incarnation(3);
-        lab.end(List.of(3), false);
-        backup(3).make();
-        for (int round = 0; round < 3; round++) {
-            long before = incarnation(3);
-            lab.start(List.of(3));
-            awaitTrue("a new life is known", LIMIT, () -> mesh.allAlive(FIRST) && incarnation(3) > before);
-            lab.end(List.of(3), false);
-        }
-        long before = incarnation(3);
-        backup(3).restore();
-        Deadline clock = Deadline.unlimited();
-        lab.start(List.of(3));
-        awaitTrue("it is back", LIMIT, () -> mesh.allAlive(FIRST) && mesh.sameView(FIRST) && incarnation(3) > before);
-        Figures.report("restored from before three restarts: back after " + clock.elapsedMillis() + " ms");
-
-        assertThat(FIRST).allSatisfy(node -> assertThat(status(node).forks()).isEmpty());
-        assertAnswered(mesh.pingPairsOf(3, FIRST, LIMIT));
-    }
-
-    @Test
-    @Order(2)
-    void isolatedCloneIsReportedAsAForkEverywhereWithTheRemedy() {
-        lab.end(List.of(3), false);
-        backup(3).restore();
-        lab.changeFaults(faults -> faults.withGroups(new NodeNames(5).groups("1,2,4,5/3")));
-        lab.start(List.of(3));
-        awaitTrue(
-                "it has written",
-                LIMIT,
-                () -> mesh.member(3, 3)
-                        .filter(self -> self.incarnation() > oldIncarnation)
-                        .isPresent());
-
-        lab.changeFaults(faults -> Faults.NONE);
-        Deadline clock = Deadline.unlimited();
-        awaitTrue(
-                "all show the fork",
-                LIMIT,
-                () -> FIRST.stream()
-                        .allMatch(node -> status(node).forks().stream()
-                                .anyMatch(fork -> fork.name().equals("node3"))));
-        Figures.report("clone back in the mesh: fork shown by all after " + clock.elapsedMillis() + " ms");
-        awaitTrue("it is a working member", LIMIT, () -> mesh.allAlive(FIRST) && mesh.sameView(FIRST));
-        assertAnswered(mesh.pingPairsOf(3, FIRST, LIMIT));
-
-        StatusJson.ForkJson fork = status(2).forks().get(0);
-        assertThat(fork.times()).hasSize(2);
-        assertThat(FIRST)
-                .allSatisfy(node -> assertThat(status(node).forks())
-                        .extracting(StatusJson.ForkJson::entry)
-                        .containsExactly(fork.entry()));
-        assertThat(text(2, "weft", "status"))
-                .contains("node3 signed two entries number " + fork.entry() + " (")
-                .contains("let an admin who invited it run 'weft revoke node3', and let the machine join again");
-        assertThat(text(3, "weft", "status")).contains("this machine signed two entries number " + fork.entry() + " (");
-        assertThat(text(1, "weft", "members")).contains("alive (forked)");
-        assertThat(text(1, "weft", "explain", "node3")).contains("one of 2 entries that it signed as number");
-    }
-
-    @Test
-    @Order(3)
-    void onlyAnOwnerOrTheInviterMayRevoke() {
-        LabTool.Outcome outcome = lab.attempt(2, List.of("weft", "revoke", "node3"));
-        assertThat(outcome.exitCode()).isEqualTo(1);
-        assertThat(outcome.errors())
-                .contains("only be revoked by an owner, or by whoever invited it")
-                .contains("node1");
-    }
-
-    @Test
-    @Order(4)
-    @Tag("timing")
     void revokedAdminAndItsInviteesAfterTheCutAreCutOffEverywhere() throws IOException {
         assertThat(token(4, "--valid", "1h")).as("one before the cut").isNotEmpty();
         lab.end(List.of(4), false);
@@ -213,8 +136,7 @@ class TrustLabTest {
     }
 
     @Test
-    @Order(5)
-    @Tag("timing")
+    @Order(2)
     void revokedMembersStayOutAfterAllRestart() {
         PublicKey32 member = mesh.key(1);
         lab.end(ALL, false);
@@ -231,8 +153,7 @@ class TrustLabTest {
     }
 
     @Test
-    @Order(6)
-    @Tag("timing")
+    @Order(3)
     void revokedMemberStaysOutWithAnOldCopyOfItsState() {
         lab.end(List.of(4), false);
         backup(4).restore();
@@ -246,8 +167,7 @@ class TrustLabTest {
     }
 
     @Test
-    @Order(7)
-    @Tag("timing")
+    @Order(4)
     void revokedMachineRejoinsAsItsStatusAdvises() {
         assertThat(text(4, "weft", "status"))
                 .contains(

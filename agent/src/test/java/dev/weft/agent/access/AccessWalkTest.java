@@ -2,6 +2,7 @@ package dev.weft.agent.access;
 
 import static org.assertj.core.api.Assertions.fail;
 
+import dev.weft.agent.os.InMemory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ class AccessWalkTest {
 
     private final Path folder;
 
-    AccessWalkTest(@TempDir Path folder) {
+    AccessWalkTest(@TempDir(factory = InMemory.class) Path folder) {
         this.folder = folder;
     }
 

@@ -6,6 +6,7 @@ import static dev.weft.agent.access.PacketCases.WEB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.access.Machines.Printed;
+import dev.weft.agent.os.InMemory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -25,7 +26,7 @@ class LastingRemovalsTest {
     @AutoClose
     final Network network;
 
-    LastingRemovalsTest(@TempDir Path folder) {
+    LastingRemovalsTest(@TempDir(factory = InMemory.class) Path folder) {
         network = new Network(OneProcess.machines(folder, 1));
     }
 

@@ -7,6 +7,7 @@ import static dev.weft.agent.access.PacketCases.WEB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.access.Machines.Printed;
+import dev.weft.agent.os.InMemory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -27,7 +28,7 @@ class RegainedAccessTest {
     @AutoClose
     final Network network;
 
-    RegainedAccessTest(@TempDir Path folder) {
+    RegainedAccessTest(@TempDir(factory = InMemory.class) Path folder) {
         network = new Network(OneProcess.machines(folder, 1));
     }
 

@@ -2,6 +2,7 @@ package dev.weft.agent.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.os.InMemory;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -26,7 +27,8 @@ class ShortWalksTest {
             an old file names a namesake | anna: revoke @bob --yes; anna: invite > m1; join m1 as bob; \
             anna: rules apply --yes +tag family =; anna: job
             """)
-    void nobodyGainsAccessUnlessAnOwnerWasShownIt(String story, String steps, @TempDir Path folder) {
+    void nobodyGainsAccessUnlessAnOwnerWasShownIt(
+            String story, String steps, @TempDir(factory = InMemory.class) Path folder) {
         try (Network network = new Network(OneProcess.machines(folder, 1))) {
             Walk walk = new Walk(network);
 
@@ -41,7 +43,8 @@ class ShortWalksTest {
 
     /** "Where the laws end" says so. It also shows that the walk notices a gain. */
     @Test
-    void guestThatShedsATagWhileAnotherOwnerRestrictsItEscapesTheRestriction(@TempDir Path folder) {
+    void guestThatShedsATagWhileAnotherOwnerRestrictsItEscapesTheRestriction(
+            @TempDir(factory = InMemory.class) Path folder) {
         try (Network network = new Network(OneProcess.machines(folder, 1))) {
             Walk walk = new Walk(network);
 

@@ -2,6 +2,7 @@ package dev.weft.agent.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.os.InMemory;
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.testing.FakeKernel;
 import dev.weft.agent.testing.KernelText;
@@ -40,10 +41,10 @@ class ConvergenceTest {
             "guests",
             "addr");
 
-    @TempDir
+    @TempDir(factory = InMemory.class)
     private Path folder;
 
-    @TempDir
+    @TempDir(factory = InMemory.class)
     private Path otherFolder;
 
     @Test

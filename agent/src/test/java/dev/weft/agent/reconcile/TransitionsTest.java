@@ -2,6 +2,7 @@ package dev.weft.agent.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.os.InMemory;
 import dev.weft.agent.testing.FakeKernel;
 import dev.weft.agent.testing.KernelText;
 import java.io.IOException;
@@ -38,7 +39,7 @@ class TransitionsTest {
             "renamed", EnumSet.of(Role.RENAMED),
             "down", EnumSet.of(Role.DOWN)));
 
-    @TempDir
+    @TempDir(factory = InMemory.class)
     private Path folder;
 
     static Stream<String> setups() {

@@ -3,6 +3,7 @@ package dev.weft.chat.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weft.chat.TestDaemon;
 import dev.weft.chat.cli.command.DaemonFile;
 import dev.weft.chat.conversation.Scope;
 import dev.weft.chat.web.Await;
@@ -12,6 +13,7 @@ import dev.weft.chat.web.WebServer;
 import java.io.ByteArrayInputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -73,6 +75,21 @@ class CommandsTest extends CommandRunning {
         assertThat(done("explain", id).output())
                 .containsSubsequence("written", "sent to beta", "delivered to beta")
                 .doesNotContain("connection");
+    }
+
+    @Test
+    void messageForAChatThatIsInstalledAnewExpiresAndTheNextOneArrives() throws Exception {
+        beta.close();
+        Await.until("it is seen", () -> run("status").output().contains("0 of 1 others"));
+        String lost = done("dm", "beta", "for the disk that is lost").output().strip();
+
+        beta = TestDaemon.on(beta.machine, Files.createDirectory(folder.resolve("new-disk")));
+
+        Await.until("it expires", () -> run("log", "--json").output().contains("reinstalled and has another key"));
+        assertThat(done("explain", "--verbose", lost).output()).contains("member-replaced: beta", "expired: replaced");
+        alpha.awaitConnection(beta);
+        done("dm", "beta", "for the new one");
+        beta.awaitTexts("for the new one");
     }
 
     @Test
