@@ -96,7 +96,7 @@ public final class Doctor {
             checks.add(Check.found(
                             FirewallChecks.FORWARDING,
                             Code.FORWARDING_BLOCKED,
-                            finding.evidence().replace(Finding.REPAIRABLE, "")
+                            finding.evidence()
                                     + ", by a rule that this command cannot make out; look for rising counters in 'nft list ruleset' and"
                                     + " 'iptables-legacy-save -c'. The next packet that passes ends this finding")
                     .mendedBy(Remedy.PERSON));

@@ -283,17 +283,13 @@ public enum Code {
             Symptom.ROUTES,
             Severity.WARNING,
             "This machine is a router, an exit, a gateway or a relay, but Docker, ufw, firewalld or another packet filter drops packets that it should pass. The agent notices when the first ones are dropped, and 'weft doctor' reads it from the firewall's rules.",
-<<<<<<< HEAD
-            "Run 'sudo weft doctor --fix', which changes ufw, firewalld or Docker's user chain. For other firewalls it prints the rules, which you add to their saved configuration. Weft's own tables still limit where packets go.",
-            Remedies.REPAIR),
-=======
-            "Run 'sudo weft doctor --fix', which changes ufw, firewalld or Docker. For other firewalls it prints the rules, which you add to their saved configuration. Weft's own tables still limit where packets go."),
+            "Run 'sudo weft doctor --fix', which changes ufw, firewalld or Docker. For other firewalls it prints the rules, which you add to their saved configuration. Weft's own tables still limit where packets go.",
+ Remedies.REPAIR),
     HOSTS_STRANDED(
             Symptom.ROUTES,
             Severity.WARNING,
             "This machine uses an exit, and is the gateway of a LAN or of virtual machines. Its firewall passes or translates their packets only for its uplink, so the exit does not carry them.",
             "On this machine, run 'sudo weft route add RANGE --site-to-site', and have an owner approve it. That also connects those hosts with the members, as far as the rules allow. Or let the firewall masquerade them on the mesh interface too."),
->>>>>>> host
     IPV6_NOT_FORWARDED(
             Symptom.ROUTES,
             Severity.WARNING,
@@ -505,7 +501,7 @@ public enum Code {
             Severity.WARNING,
             "The disk of the state folder is nearly full, full or read-only. An agent that cannot store entries still"
                     + " enforces what it hears, but forgets it when it ends, and signs nothing.",
-            "Free some space on that disk. If it is read-only, repair it and restart the agent."),
+            "Free some space on that disk. If it is read-only, repair it and run 'weft restart'."),
     CLOCK_WRONG(
             Symptom.MACHINE,
             Severity.WARNING,

@@ -1,5 +1,7 @@
 package dev.weft.agent.finding;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.program.command.Remedy;
 import org.jspecify.annotations.Nullable;
@@ -15,15 +17,17 @@ import org.jspecify.annotations.Nullable;
  */
 public record Finding(
         Code code, @Nullable NodeId member, @Nullable String name, String evidence, Remedy remedy) {
-    /** Ends the evidence of a fault that a command repairs. */
-    public static final String REPAIRABLE = "; 'sudo weft doctor --fix' shows the change and makes it";
-
     /** With the remedy that all findings of its kind have. */
     public Finding(Code code, @Nullable NodeId member, @Nullable String name, String evidence) {
         this(code, member, name, evidence, code.remedy());
     }
 
-    /** For a remedy that has to name a member, a range or a file. */
+    /** The evidence and the commands in one text, for where a finding is only mentioned. */
+public String withRemedy() {
+ return Stream.concat(Stream.of(evidence), remedy.lines(true).stream()).collect(Collectors.joining(". "));
+}
+
+/** For a remedy that has to name a member, a range or a file. */
     public Finding mendedBy(Remedy own) {
         return new Finding(code, member, name, evidence, own);
     }

@@ -1,5 +1,6 @@
 package dev.weft.agent.os;
 
+import java.util.Locale;
 import com.sun.jna.NativeLong;
 import java.io.Closeable;
 import java.io.EOFException;
@@ -125,7 +126,7 @@ public final class ClientSocket implements Closeable {
                     case LibC.ECONNREFUSED -> "the port is closed";
                     case LibC.ENOKEY -> "no tunnel leads there";
                     case ENETUNREACH, EHOSTUNREACH -> "the address cannot be reached";
-                    default -> "system error " + error;
+                    default -> LibC.strerror(error).toLowerCase(Locale.ROOT);
                 });
     }
 

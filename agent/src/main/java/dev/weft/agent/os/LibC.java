@@ -59,7 +59,9 @@ public final class LibC {
 
     static native NativeLong write(int descriptor, byte[] data, NativeLong length);
 
-    static native int eventfd(int value, int flags);
+    static native String strerror(int error);
+
+ static native int eventfd(int value, int flags);
 
     /** @param descriptors each a {@code struct pollfd}: fd, events, revents */
     public static native int poll(byte[] descriptors, NativeLong count, int timeoutMillis);

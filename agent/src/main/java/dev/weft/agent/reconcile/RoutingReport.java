@@ -1,5 +1,6 @@
 package dev.weft.agent.reconcile;
 
+import dev.weft.program.command.Remedy;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.kernel.ActualInterface;
@@ -146,12 +147,11 @@ final class RoutingReport {
         }
         for (IpPrefix lan : stranded) {
             findings.add(Code.HOSTS_STRANDED.found("the hosts in " + Ranges.text(lan)
-                    + " have no internet while their gateway, this machine, uses an exit; to let them share it, run"
-                    + " here: sudo weft route add " + Ranges.text(lan) + " --site-to-site"));
+                    + " have no internet while their gateway, this machine, uses an exit").mendedBy(Remedy.here("To let them share it", "weft route add " + Ranges.text(lan) + " --site-to-site")));
         }
         if (!dropped.isEmpty()) {
             findings.add(Code.FORWARDING_BLOCKED.found(
-                    "a firewall on this machine drops " + describeDropped() + Finding.REPAIRABLE));
+                    "a firewall on this machine drops " + describeDropped() ));
         }
         if (layout.topology().forwards()) {
             findings.addAll(forwardsIpv6() ? ofAdvertisements(deafInterfaces.get()) : ofMissingIpv6());
@@ -165,11 +165,11 @@ final class RoutingReport {
         topology.ownRoutes().stream()
                 .filter(route -> !route.lan().isIpv4())
                 .forEach(route -> findings.add(Code.IPV6_NOT_FORWARDED.found("this machine routes " + route.key()
-                        + ", but its kernel forwards no IPv6" + Finding.REPAIRABLE)));
+                        + ", but its kernel forwards no IPv6" )));
         if (topology.isExit() || !topology.ownGuests().isEmpty()) {
             findings.add(Code.IPV4_ONLY.found("this machine's kernel forwards no IPv6, so "
                     + (topology.isExit() ? "the users of its exit" : "its guests") + " have IPv4 only"
-                    + Finding.REPAIRABLE));
+                    ));
         }
         return findings;
     }
@@ -181,7 +181,7 @@ final class RoutingReport {
                         "since this machine forwards IPv6, it ignores router advertisements on "
                                 + String.join(" and ", deaf)
                                 + ", and loses its IPv6 default route; it needs accept_ra=2"
-                                + Finding.REPAIRABLE));
+                                ));
     }
 
     private String describeDropped() {

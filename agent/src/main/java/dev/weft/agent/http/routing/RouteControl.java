@@ -41,7 +41,7 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
                 .map(route -> json(route, snapshot))
                 .toList();
         List<String> notes = new ArrayList<>(
-                machine.findings().stream().map(Finding::evidence).toList());
+                machine.findings().stream().map(Finding::withRemedy).toList());
         OfferedRoute.in(view).stream()
                 .filter(route -> route.isApproved() && !route.router().equals(snapshot.self()))
                 .flatMap(route -> faultOf(route, view).stream())
