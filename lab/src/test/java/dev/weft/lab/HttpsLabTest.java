@@ -129,8 +129,7 @@ class HttpsLabTest {
 
     private void withOwnDomain() {
         type(LAPTOP, "weft domain set");
-        assertThat(block("sudo systemctl restart")).isEqualTo("sudo systemctl restart weft@weft\n");
-        lab.network.configure(LAPTOP, block("acceptDomains"), "name = \"laptop\"");
+        type(LAPTOP, "sudo weft dns accept");
         save(SERVER, CADDYFILE, block("{\n    servers"));
         type(SERVER, "sudo apt install lego");
         save(SERVER, JOB, block("#!/bin/sh").replace("YOUR-SECRET", HttpsLab.DNS_SECRET));

@@ -47,6 +47,7 @@ import dev.weft.controlplane.naming.DnsServers;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.replication.CloneEvidence;
 import dev.weft.controlplane.routing.Gateway;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

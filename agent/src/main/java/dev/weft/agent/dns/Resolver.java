@@ -37,7 +37,10 @@ final class Resolver {
     private static Optional<Responder.Reply> reply(Asker asker, byte[] query, boolean isTcp) {
         Directory directory = asker.directory();
         return Responder.reply(
-                query, directory.zoneFor(asker.address()), name -> directory.others().handling(asker.address(), name), isTcp);
+                query,
+                directory.zoneFor(asker.address()),
+                name -> directory.others().handling(asker.address(), name),
+                isTcp);
     }
 
     /** Only once, and only to a name that the zone or the servers of a single domain answer for. */

@@ -2,7 +2,6 @@ package dev.weft.agent.doctor;
 
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.finding.Code;
-import dev.weft.agent.finding.Finding;
 import dev.weft.agent.firewall.Duties;
 import dev.weft.agent.firewall.Firewalls;
 import dev.weft.agent.firewall.Needs;

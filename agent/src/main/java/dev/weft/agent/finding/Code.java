@@ -284,7 +284,7 @@ public enum Code {
             Severity.WARNING,
             "This machine is a router, an exit, a gateway or a relay, but Docker, ufw, firewalld or another packet filter drops packets that it should pass. The agent notices when the first ones are dropped, and 'weft doctor' reads it from the firewall's rules.",
             "Run 'sudo weft doctor --fix', which changes ufw, firewalld or Docker. For other firewalls it prints the rules, which you add to their saved configuration. Weft's own tables still limit where packets go.",
- Remedies.REPAIR),
+            Remedies.REPAIR),
     HOSTS_STRANDED(
             Symptom.ROUTES,
             Severity.WARNING,

@@ -1,9 +1,9 @@
 package dev.weft.agent.finding;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.program.command.Remedy;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,11 +23,11 @@ public record Finding(
     }
 
     /** The evidence and the commands in one text, for where a finding is only mentioned. */
-public String withRemedy() {
- return Stream.concat(Stream.of(evidence), remedy.lines(true).stream()).collect(Collectors.joining(". "));
-}
+    public String withRemedy() {
+        return Stream.concat(Stream.of(evidence), remedy.lines(true).stream()).collect(Collectors.joining(". "));
+    }
 
-/** For a remedy that has to name a member, a range or a file. */
+    /** For a remedy that has to name a member, a range or a file. */
     public Finding mendedBy(Remedy own) {
         return new Finding(code, member, name, evidence, own);
     }

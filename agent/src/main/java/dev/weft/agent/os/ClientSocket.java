@@ -1,6 +1,5 @@
 package dev.weft.agent.os;
 
-import java.util.Locale;
 import com.sun.jna.NativeLong;
 import java.io.Closeable;
 import java.io.EOFException;
@@ -10,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.Locale;
 
 /**
  * A connected socket that never blocks; {@link SocketWatch} waits for it. It is not one of Java's, because those cannot

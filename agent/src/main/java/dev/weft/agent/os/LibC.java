@@ -61,7 +61,7 @@ public final class LibC {
 
     static native String strerror(int error);
 
- static native int eventfd(int value, int flags);
+    static native int eventfd(int value, int flags);
 
     /** @param descriptors each a {@code struct pollfd}: fd, events, revents */
     public static native int poll(byte[] descriptors, NativeLong count, int timeoutMillis);

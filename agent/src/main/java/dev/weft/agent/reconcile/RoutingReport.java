@@ -1,6 +1,5 @@
 package dev.weft.agent.reconcile;
 
-import dev.weft.program.command.Remedy;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.kernel.ActualInterface;
@@ -17,6 +16,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.routing.Gateway;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.Ranges;
+import dev.weft.program.command.Remedy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -146,12 +146,14 @@ final class RoutingReport {
                                                     + " guests, and leaves no room ahead of it; give it a priority above 26000 ('ip rule' shows it)")));
         }
         for (IpPrefix lan : stranded) {
-            findings.add(Code.HOSTS_STRANDED.found("the hosts in " + Ranges.text(lan)
-                    + " have no internet while their gateway, this machine, uses an exit").mendedBy(Remedy.here("To let them share it", "weft route add " + Ranges.text(lan) + " --site-to-site")));
+            findings.add(Code.HOSTS_STRANDED
+                    .found("the hosts in " + Ranges.text(lan)
+                            + " have no internet while their gateway, this machine, uses an exit")
+                    .mendedBy(Remedy.here(
+                            "To let them share it", "weft route add " + Ranges.text(lan) + " --site-to-site")));
         }
         if (!dropped.isEmpty()) {
-            findings.add(Code.FORWARDING_BLOCKED.found(
-                    "a firewall on this machine drops " + describeDropped() ));
+            findings.add(Code.FORWARDING_BLOCKED.found("a firewall on this machine drops " + describeDropped()));
         }
         if (layout.topology().forwards()) {
             findings.addAll(forwardsIpv6() ? ofAdvertisements(deafInterfaces.get()) : ofMissingIpv6());
@@ -164,12 +166,11 @@ final class RoutingReport {
         List<Finding> findings = new ArrayList<>();
         topology.ownRoutes().stream()
                 .filter(route -> !route.lan().isIpv4())
-                .forEach(route -> findings.add(Code.IPV6_NOT_FORWARDED.found("this machine routes " + route.key()
-                        + ", but its kernel forwards no IPv6" )));
+                .forEach(route -> findings.add(Code.IPV6_NOT_FORWARDED.found(
+                        "this machine routes " + route.key() + ", but its kernel forwards no IPv6")));
         if (topology.isExit() || !topology.ownGuests().isEmpty()) {
             findings.add(Code.IPV4_ONLY.found("this machine's kernel forwards no IPv6, so "
-                    + (topology.isExit() ? "the users of its exit" : "its guests") + " have IPv4 only"
-                    ));
+                    + (topology.isExit() ? "the users of its exit" : "its guests") + " have IPv4 only"));
         }
         return findings;
     }
@@ -180,8 +181,7 @@ final class RoutingReport {
                 : List.of(Code.ADVERTISEMENTS_IGNORED.found(
                         "since this machine forwards IPv6, it ignores router advertisements on "
                                 + String.join(" and ", deaf)
-                                + ", and loses its IPv6 default route; it needs accept_ra=2"
-                                ));
+                                + ", and loses its IPv6 default route; it needs accept_ra=2"));
     }
 
     private String describeDropped() {

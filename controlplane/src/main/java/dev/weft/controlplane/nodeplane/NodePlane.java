@@ -401,7 +401,7 @@ public final class NodePlane implements ControlPlane {
     @Override
     public void reportGuests(Supplier<Map<PublicKey32, GuestContact>> contacts) {
         submit(now -> {
-            core.reachability().guests().answerFrom(contacts);
+            core.get().reachability().guests().answerFrom(contacts);
             return contacts;
         });
     }
@@ -412,7 +412,7 @@ public final class NodePlane implements ControlPlane {
     }
 
     private CompletableFuture<Map<PublicKey32, GuestContact>> surveyGuests(boolean mayAsk) {
-        return submit(now -> core.reachability().surveyGuests(mayAsk, now))
+        return submit(now -> core.get().reachability().surveyGuests(mayAsk, now))
                 .thenCompose(known -> known.isAwaited()
                         ? new CompletableFuture<Boolean>()
                                 .completeOnTimeout(false, GUESTS_POLL_MILLIS, TimeUnit.MILLISECONDS)

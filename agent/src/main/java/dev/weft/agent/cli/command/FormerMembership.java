@@ -20,6 +20,7 @@ import dev.weft.controlplane.nodeplane.Enrolment;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.NodePlaneConfig;
 import dev.weft.program.command.CliException;
+import dev.weft.program.command.Remedy;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -42,15 +43,16 @@ public final class FormerMembership {
             return Optional.empty();
         }
         Optional<StatusJson> running = ask(paths);
-        if (running.isPresent() && !running.get().node().standing().equals("revoked")) {
+        if (running.isPresent() && stage(paths) != Stage.OVER) {
             StatusJson.NetworkJson network = running.get().network();
-            throw new CliException("this machine is already "
-                    + (network.name().isEmpty()
-                            ? "joining network " + network.id()
-                            : "in network " + network.name() + " (" + network.id() + ")")
-                    + ". To leave it for good: weft leave");
+            throw new CliException(
+                    "this machine is already "
+                            + (network.name().isEmpty()
+                                    ? "joining network " + network.id()
+                                    : "in network " + network.name() + " (" + network.id() + ")"),
+                    Remedy.here("To leave it for good", "weft leave"));
         }
-        // A revoked agent keeps running, only to report why it is idle.
+        // An agent keeps running when it hears that its membership is over, only to report why it is idle.
         if (running.isPresent()) {
             end(paths, service);
             return Optional.of(move(state));

@@ -104,8 +104,10 @@ record DeviceLinks(Doorkeeper keeper, RoutingMachine machine, RulesControl rules
                     rules.explain(path.device().id().toString(), now.self().toString(), port, Protocol.TCP);
             AccessJson.ReasonJson reason = access.decidedBy();
             boolean isInSettings = reason != null && reason.entry().isEmpty();
-            throw new Problem(409, "the rules keep " + path.device().name() + " from TCP port " + port
-                            + " of this machine; " + (isInSettings ? "" : "with 'sudo weft rules edit', ") + access.wayOut());
+            throw new Problem(
+                    409,
+                    "the rules keep " + path.device().name() + " from TCP port " + port + " of this machine; "
+                            + (isInSettings ? "" : "with 'sudo weft rules edit', ") + access.wayOut());
         }
     }
 

@@ -316,6 +316,7 @@ public final class NodeCore {
         }
         next.start(announcedKey.given().orElseThrow(), at);
         next.lan.follow(lan);
+        next.reachability().guests().follow(reachability().guests());
         if (path != null) {
             next.see(path, at);
         }

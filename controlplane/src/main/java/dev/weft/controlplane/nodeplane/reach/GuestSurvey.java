@@ -56,6 +56,11 @@ public final class GuestSurvey {
         own = contacts;
     }
 
+    /** Takes over the source of the survey in the core that this one's replaces. */
+    public void follow(GuestSurvey former) {
+        own = former.own;
+    }
+
     /** Returns the recent answers, and requests new ones if it may. */
     Known poll(boolean mayAsk, long now) {
         List<Guest> guests = guestsToAskAbout();
