@@ -1,5 +1,6 @@
 package dev.weft.agent.daemon;
 
+import dev.weft.agent.os.Abandoned;
 import dev.weft.agent.announcement.FactsSource;
 import dev.weft.agent.announcement.SlowStart;
 import dev.weft.agent.config.AgentConfig;
@@ -103,6 +104,7 @@ public final class AgentLauncher {
                 return;
             }
             settings.beginAgain();
+ Abandoned.closeNow();
         }
     }
 

@@ -157,8 +157,11 @@ final class Routes {
 
     private void restart(Context context) throws IOException {
         RequestBody.read(context, EmptyBodyJson.class, AgentServer.MAX_BODY_BYTES);
-        try {
-            agent.settings().prepareRestart();
+if (snapshot().standing() == Snapshot.Standing.LEFT) {
+ throw new Problem(409, "this machine has left its network, so its agent would not start again");
+}
+try {
+agent.settings().prepareRestart();
         } catch (ConfigException e) {
             throw new Problem(409, String.valueOf(e.getMessage()));
         }

@@ -243,9 +243,8 @@ class RemediesTest {
     @Test
     void everyCommandIsTriedSomewhere() throws IOException {
         Set<Code> untried = EnumSet.of(
-                // They need another program to fail, another version, or the machine's clock.
-                Code.AGENT_OUTDATED,
-                Code.PLANE_STALE,
+                // They need another program to fail, another version, a public address, or the machine's clock.
+                Code.AGENT_OUTDATED, Code.PLANE_STALE, Code.RELAYS_BY_DEFAULT,
                 Code.RESOLVER_UNREGISTERED,
                 Code.KNOWN_HOSTS_FAILED,
                 Code.CLOCK_WRONG,

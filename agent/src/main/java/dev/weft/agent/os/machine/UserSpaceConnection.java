@@ -1,5 +1,7 @@
 package dev.weft.agent.os.machine;
 
+import java.lang.ref.Cleaner;
+import dev.weft.agent.os.Abandoned;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
@@ -18,6 +20,7 @@ final class UserSpaceConnection implements Closeable {
     private final SocketChannel channel;
     private final Selector selector;
     private final SelectionKey key;
+ private final Cleaner.Cleanable closing;
 
     UserSpaceConnection(Path socket) throws IOException {
         this.socket = socket;
@@ -28,9 +31,20 @@ final class UserSpaceConnection implements Closeable {
             key = channel.register(selector, SelectionKey.OP_READ);
         } catch (IOException e) {
             channel.close();
-            throw e;
-        }
-    }
+throw e;
+}
+closing = Abandoned.closeWith(this, closing(channel, selector));
+}
+
+private static Runnable closing(SocketChannel channel, Selector selector) {
+ return () -> {
+  try (channel) {
+   selector.close();
+  } catch (IOException e) {
+   // The descriptors are released all the same.
+  }
+ };
+}
 
     boolean leadsTo(Path other) {
         return socket.equals(other);
@@ -70,8 +84,6 @@ final class UserSpaceConnection implements Closeable {
 
     @Override
     public void close() throws IOException {
-        try (channel) {
-            selector.close();
-        }
+closing.clean();
     }
 }

@@ -1,5 +1,6 @@
 package dev.weft.agent.os.netlink;
 
+import dev.weft.agent.os.Abandoned;
 import com.sun.jna.Memory;
 import com.sun.jna.NativeLong;
 import dev.weft.agent.os.LibC;
@@ -41,7 +42,7 @@ final class NetlinkSocket implements AutoCloseable {
 
     private NetlinkSocket(int descriptor) {
         this.descriptor = descriptor;
-        closing = ABANDONED.register(this, () -> LibC.close(descriptor));
+        closing = Abandoned.closeWith(this, () -> LibC.close(descriptor));
     }
 
     /** The socket buffer overflowed and messages were lost. */
