@@ -29,9 +29,6 @@ final class NetlinkSocket implements AutoCloseable {
     /** The kernel puts at most 32 KiB into one datagram. */
     private static final int MAX_DATAGRAM_BYTES = 1 << 16;
 
-    /** Those who ask the kernel keep their socket for as long as they exist, which ends when the agent starts again. */
-    private static final Cleaner ABANDONED = Cleaner.create();
-
     private final int descriptor;
     /** Off-heap, because JNA would copy a whole array in and out for every datagram. */
     private final Memory datagram = new Memory(MAX_DATAGRAM_BYTES);
