@@ -94,6 +94,9 @@ class BystandersLabTest {
             typeRemedies(lab);
             compare(lab, bystanders, "exit's user, after the remedies", List.of());
         }
+        // The machine's own packets leave by the same bridge as those that are exempt.
+        lab.sites.refused(
+                SUBJECT, "curl --silent --noproxy '*' --max-time 1 --interface 198.18.0.2 " + Bystanders.SITE);
         cells.assertThat(lab.sites.sh(INTERNET, "nft list counter inet bystanders beside"))
                 .as("packets beside the exit")
                 .contains("packets 0 ");
