@@ -48,12 +48,17 @@ final class Attempt {
             endMillis = Math.max(endMillis, nowMillis + turn.waitMillis() / 2);
             return Step.OPEN_STREAM;
         }
-        return nowMillis >= endMillis || isRejected() ? Step.GIVE_UP : Step.WAIT;
+        return nowMillis >= deadlineMillis() || isRejected() ? Step.GIVE_UP : Step.WAIT;
     }
 
     /** When the next step is due, unless something arrives. */
     long dueMillis(boolean hasRoomForStream) {
-        return Math.min(Math.min(datagramMillis, endMillis), hasRoomForStream ? streamMillis : NEVER);
+        return Math.min(Math.min(datagramMillis, deadlineMillis()), hasRoomForStream ? streamMillis : NEVER);
+    }
+
+    /** A server that was never asked, for lack of room for a connection, is not silent. */
+    private long deadlineMillis() {
+        return datagrams > 0 || streamMillis == NEVER ? endMillis : NEVER;
     }
 
     void failed(boolean byTcp, String reason) {

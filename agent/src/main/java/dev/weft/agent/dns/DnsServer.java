@@ -15,7 +15,6 @@ import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -174,7 +173,8 @@ final class DnsServer implements AutoCloseable {
         for (int i = 0;
                 i < MAX_DATAGRAMS_IN_A_ROW && udp.receive(buffer.clear()) instanceof InetSocketAddress client;
                 i++) {
-            byte[] query = Arrays.copyOf(buffer.array(), buffer.position());
+            byte[] query = new byte[buffer.position()];
+            buffer.flip().get(query);
             pass(query, client.getAddress(), false, response -> response.ifPresent(bytes -> send(udp, bytes, client)));
         }
     }

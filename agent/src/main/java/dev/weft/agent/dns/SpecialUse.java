@@ -11,6 +11,7 @@ import java.util.stream.Stream;
  * The domains that a forwarder answers itself. Others that the RFCs reserve, such as {@code test}, {@code local},
  * {@code home.arpa} and the private reverse zones, are passed on, because a LAN's own server may hold them.
  */
+@SuppressWarnings("ImmutableEnumChecker") // a record and an unmodifiable list
 enum SpecialUse {
     /** RFC 6761. A server must not be able to send a client's traffic for itself elsewhere. */
     LOCALHOST("localhost", true, "127.0.0.1", "::1"),
@@ -24,7 +25,6 @@ enum SpecialUse {
     final DomainName domain;
     final boolean exists;
 
-    @SuppressWarnings("ImmutableEnumChecker") // an unmodifiable list
     final List<InetAddress> addresses;
 
     SpecialUse(String domain, boolean exists, String... addresses) {

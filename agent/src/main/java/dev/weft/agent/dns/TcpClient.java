@@ -16,6 +16,9 @@ final class TcpClient {
     /** For the whole of the next query, so that sending it byte by byte does not gain time. */
     static final int IDLE_MILLIS = 5_000;
 
+    /** Also ends a connection whose query is never answered. */
+    static final int MAX_WAIT_MILLIS = 30_000;
+
     /** A client that leaves more unread loses its connection. */
     static final int SEND_BUFFER_BYTES = 128 * 1_024;
 
@@ -77,7 +80,7 @@ final class TcpClient {
 
     /** Closes it if it has been idle for too long. */
     synchronized boolean isOver() {
-        if (openQueries == 0 && clock.monotonicMillis() - idleSinceMillis >= IDLE_MILLIS) {
+        if (clock.monotonicMillis() - idleSinceMillis >= (openQueries == 0 ? IDLE_MILLIS : MAX_WAIT_MILLIS)) {
             close();
         }
         return !channel.isOpen();

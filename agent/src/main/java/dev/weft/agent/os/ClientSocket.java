@@ -9,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.Locale;
 
 /**
  * A connected socket that never blocks; {@link SocketWatch} waits for it. It is not one of Java's, because those cannot
@@ -19,8 +20,7 @@ public final class ClientSocket implements Closeable {
     private static final int SOL_SOCKET = 1;
     private static final int SO_BINDTOIFINDEX = 62;
     private static final int EAGAIN = 11;
-    private static final int EHOSTUNREACH = 113;
-    private static final int ENETUNREACH = 101;
+
     private static final int EINPROGRESS = 115;
     private static final int SOCKADDR_IN6_BYTES = 28;
     private static final int SCOPE_OFFSET = 24;
@@ -124,8 +124,7 @@ public final class ClientSocket implements Closeable {
                 switch (error) {
                     case LibC.ECONNREFUSED -> "the port is closed";
                     case LibC.ENOKEY -> "no tunnel leads there";
-                    case ENETUNREACH, EHOSTUNREACH -> "the address cannot be reached";
-                    default -> "system error " + error;
+                    default -> LibC.strerror(error).toLowerCase(Locale.ROOT);
                 });
     }
 

@@ -4,6 +4,7 @@ import com.sun.jna.NativeLong;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.BitSet;
 import java.util.List;
 
@@ -27,7 +28,8 @@ public final class SocketWatch implements Closeable {
 
     /** The positions of the sockets that are ready or have failed. May return early, with none. */
     public BitSet await(List<ClientSocket> sockets, int millis) throws IOException {
-        ByteBuffer polled = ClientSocket.struct((sockets.size() + 1) * POLLFD_BYTES);
+        ByteBuffer polled = ByteBuffer.allocate((sockets.size() + 1) * POLLFD_BYTES);
+        polled.order(ByteOrder.nativeOrder());
         for (ClientSocket socket : sockets) {
             int event = socket.awaitsFirstMessage() ? POLLOUT : LibC.POLLIN;
             polled.putInt(socket.descriptor).putShort((short) event).putShort((short) 0);

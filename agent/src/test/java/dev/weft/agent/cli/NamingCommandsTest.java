@@ -3,12 +3,14 @@ package dev.weft.agent.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weft.agent.dns.ServerTrial;
 import dev.weft.agent.hosts.HostNames;
 import dev.weft.agent.http.AgentServer;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.MadeUpMesh;
 import dev.weft.agent.testing.SampleLedger;
 import dev.weft.agent.testing.Samples;
+import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.TrustChange;
@@ -22,6 +24,7 @@ import dev.weft.controlplane.routing.Ranges;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +60,26 @@ class NamingCommandsTest {
         assertThat(run.exitCode()).as("%s: %s", line, run.out()).isNotZero();
         assertThat(mesh.copy().entries()).hasSize(entries);
         return run.err().replaceAll("\\s+", " ");
+    }
+
+    @Test
+    void addedServersAreTriedAndEachOutcomeHasItsSentence() {
+        agent.trials = Stream.of(ServerTrial.Outcome.values())
+                .map(outcome -> new ServerTrial(Endpoint.parseAddress("192.0.2.53"), outcome, "timed out", true))
+                .toList();
+
+        assertThat(print("dns add . nas"))
+                .contains(
+                        "may still ignore the others",
+                        "53 for TCP",
+                        "53 for UDP",
+                        "refuses",
+                        "a failure",
+                        "does not answer this machine (timed out)");
+        assertThat(print("dns add . old --dry-run")).doesNotContain("192.0.2.53");
+        CommandRun json = CommandRun.in(folder, "dns", "add", ".", "old", "--json");
+        assertThat(json.out()).startsWith("{").doesNotContain("Warning");
+        assertThat(json.err()).contains("dns.listeningMode ALL");
     }
 
     @Test

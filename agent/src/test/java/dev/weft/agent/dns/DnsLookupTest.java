@@ -124,6 +124,14 @@ class DnsLookupTest {
     }
 
     @Test
+    void serverThatWasNotAskedIsNotGivenUp() {
+        Attempt attempt = new Attempt(USUAL.get(0), true, 0, Turn.WAIT_MILLIS);
+
+        assertThat(List.of(attempt.next(9_000, false), attempt.next(9_000, true), attempt.next(10_000, true)))
+                .containsExactly(Attempt.Step.WAIT, Attempt.Step.OPEN_STREAM, Attempt.Step.GIVE_UP);
+    }
+
+    @Test
     void stallOfThisMachineDoesNotCountAgainstTheServer() {
         Attempt attempt = new Attempt(USUAL.get(0), false, 0, Turn.WAIT_MILLIS);
         attempt.next(0, true);

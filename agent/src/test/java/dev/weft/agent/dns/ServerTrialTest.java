@@ -1,7 +1,9 @@
 package dev.weft.agent.dns;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import dev.weft.agent.os.ClientSocket;
 import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.naming.DomainName;
@@ -10,11 +12,13 @@ import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +27,16 @@ import org.xbill.DNS.Rcode;
 @Timeout(60)
 class ServerTrialTest {
     private static final InetAddress ADDRESS = Endpoint.parseAddress("127.0.53.53");
+
+    @Test
+    void errorOfTheSystemIsGivenInWords() {
+        // The kernel refuses this without sending anything: the address lacks its interface.
+        InetSocketAddress unscoped = new InetSocketAddress(Endpoint.parseAddress("fe80::1"), 53);
+
+        assertThatIOException()
+                .isThrownBy(() -> ClientSocket.ordinary(unscoped, false))
+                .withMessageMatching("\\D+");
+    }
 
     @ParameterizedTest
     @CsvSource({

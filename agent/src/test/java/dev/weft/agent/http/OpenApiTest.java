@@ -3,6 +3,7 @@ package dev.weft.agent.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weft.agent.dns.ServerTrial;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.http.connection.ListenAddresses;
@@ -135,6 +136,8 @@ class OpenApiTest {
                 + mesh.view().ipv6Range().addressOf(mesh.id(2)).getHostAddress();
         check("GET", "/v1/whois", whois, http.get(whois));
         checkSession();
+        agent.trials =
+                List.of(new ServerTrial(InetAddress.getLoopbackAddress(), ServerTrial.Outcome.ANSWERS, "", true));
         call(decisions(), called);
         called.addAll(List.of("POST /v1/console/links", "POST /v1/console/session", "GET /v1/events"));
         checkEvents();
@@ -396,6 +399,7 @@ class OpenApiTest {
                 "NameRequest",
                 "DomainRequest",
                 "DnsRequest",
+                "DnsTrialRequest",
                 "RendezvousRequest",
                 "RouteChoiceRequest",
                 "RouteRequest",

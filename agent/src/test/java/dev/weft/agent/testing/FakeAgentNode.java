@@ -3,6 +3,7 @@ package dev.weft.agent.testing;
 import dev.weft.agent.cli.CommandText;
 import dev.weft.agent.config.PublicEndpoint;
 import dev.weft.agent.diagnosis.Diagnosis;
+import dev.weft.agent.dns.ServerTrial;
 import dev.weft.agent.endpoint.ManualSource;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
@@ -28,6 +29,7 @@ import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.invite.Rendezvous;
 import dev.weft.controlplane.invite.RendezvousTicket;
 import dev.weft.controlplane.metrics.MetricsText;
+import dev.weft.controlplane.naming.DnsServers;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +42,7 @@ import org.jspecify.annotations.Nullable;
 /** An agent without a WireGuard interface that records the commands it receives. */
 public final class FakeAgentNode implements AgentNode {
     public final FakeControlPlane controlPlane = new FakeControlPlane();
+    public volatile List<ServerTrial> trials = List.of();
     public final FakeRouting routing = new FakeRouting();
     public final FakePlanes planes = new FakePlanes();
     public final CountDownLatch stopped = new CountDownLatch(1);
@@ -141,6 +144,11 @@ public final class FakeAgentNode implements AgentNode {
     @Override
     public ManualSource.Outcome locate(Member member, PublicEndpoint where) {
         return new ManualSource.Outcome(member.controlEndpoints(), member.controlEndpoints());
+    }
+
+    @Override
+    public List<ServerTrial> tryServers(DnsServers servers) {
+        return trials;
     }
 
     @Override
