@@ -101,11 +101,12 @@ final class ResolverBench extends BenchCommand {
 
     private void measure(Lab lab) {
         String provider = String.valueOf(lab.node(SERVER).address());
-        shell(lab, SERVER, "weft init --network lab");
+        run(lab, SERVER, "weft", "init", "--network", "lab");
         lab.start(List.of(SERVER));
-        shell(lab, CLIENT, "weft join " + lab.agents().invite(lab.node(SERVER), 1));
-        shell(lab, CLIENT, "echo 'acceptDomains = [\".\"]' >/etc/weft/weft.toml");
-        shell(lab, CLIENT, "rm -f /etc/resolv.conf; echo nameserver " + provider + " >/etc/resolv.conf");
+        run(lab, CLIENT, "weft", "join", lab.agents().invite(lab.node(SERVER), 1));
+        write(lab, "/etc/weft/weft.toml", "acceptDomains = [\".\"]\n");
+        run(lab, CLIENT, "rm", "-f", "/etc/resolv.conf");
+        write(lab, "/etc/resolv.conf", "nameserver " + provider + "\n");
         lab.start(List.of(CLIENT));
         Mesh mesh = new Mesh(lab);
         String filter = mesh.addresses(SERVER).get(0);
@@ -117,7 +118,7 @@ final class ResolverBench extends BenchCommand {
         try (LoadProcess server = LoadProcess.start(lab, SERVER, FilterServer.class, filter, provider);
                 LoadProcess client = LoadProcess.start(lab, CLIENT, DnsLoad.class)) {
             server.ask("ready");
-            shell(lab, SERVER, "weft dns add . node1");
+            run(lab, SERVER, "weft", "dns", "add", ".", "node1");
             LabTool.background(
                     lab.inNode(
                             CLIENT,
@@ -132,7 +133,9 @@ final class ResolverBench extends BenchCommand {
                                     "--server=" + filter)),
                     lab.environment(),
                     lab.folder().path().resolve("dnsmasq.log"));
-            await("both forwarders listen", () -> shell(lab, CLIENT, "ss -Hlun").matches("(?s)(?=.*:53 ).*:61053 .*"));
+            await(
+                    "both forwarders listen",
+                    () -> run(lab, CLIENT, "ss", "-Hlun").matches("(?s)(?=.*:53 ).*:61053 .*"));
             Load one = new Load("", "", FilterServer.FAST, 1, 1, 0);
             await(
                     "the agent uses the filter",
@@ -192,10 +195,14 @@ final class ResolverBench extends BenchCommand {
         return client.ask(way.address(), way.port(), load.kind(), load.count(), load.window(), load.gapMicros());
     }
 
-    private static String shell(Lab lab, int node, String script) {
-        LabTool.Outcome outcome = lab.attempt(node, List.of("sh", "-ec", script));
+    private static void write(Lab lab, String path, String text) {
+        LabTool.run(lab.inNode(CLIENT, List.of("tee", path)), text);
+    }
+
+    private static String run(Lab lab, int node, String... command) {
+        LabTool.Outcome outcome = lab.attempt(node, List.of(command));
         if (outcome.exitCode() != 0) {
-            throw new LabException("a command on node" + node + " failed: " + outcome.errors());
+            throw new LabException(command[0] + " failed on node" + node + ": " + outcome.errors());
         }
         return outcome.output();
     }

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -67,6 +68,7 @@ public final class FilterServer {
 
     /** Arguments: the filter's address and the provider's. Says "ok" to each line, and ends with its input. */
     public static void main(String[] arguments) throws IOException {
+        Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
         new FilterServer(arguments[0], FILTERED);
         new FilterServer(arguments[1], UNFILTERED);
         for (int read = System.in.read(); read >= 0; read = System.in.read()) {
