@@ -85,7 +85,7 @@ class MovedExitLabTest {
                     ip saddr != 192.168.5.2 accept
                     ip daddr { 192.168.5.1, 224.0.0.0/4 } accept
                     udp sport { 51820, 51821 } accept
-                    ip daddr 198.18.0.4 udp dport 53 accept
+                    ip daddr 198.18.0.4 meta l4proto { tcp, udp } th dport 53 accept
                     ip daddr { 198.18.0.1, 198.18.0.101 } tcp dport 443 accept
                     meta l4proto { tcp, udp } th dport 51825 accept
                     counter name leaked
