@@ -1,6 +1,5 @@
 package dev.weft.agent.daemon;
 
-import dev.weft.agent.os.Abandoned;
 import dev.weft.agent.announcement.FactsSource;
 import dev.weft.agent.announcement.SlowStart;
 import dev.weft.agent.config.AgentConfig;
@@ -27,6 +26,7 @@ import dev.weft.agent.instance.FolderOwner;
 import dev.weft.agent.kernel.InterfaceConfig;
 import dev.weft.agent.metrics.DiskMetrics;
 import dev.weft.agent.nat.NatTraversal;
+import dev.weft.agent.os.Abandoned;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.PortHolder;
@@ -104,7 +104,7 @@ public final class AgentLauncher {
                 return;
             }
             settings.beginAgain();
- Abandoned.closeNow();
+            Abandoned.closeNow();
         }
     }
 

@@ -3,8 +3,8 @@ package dev.weft.agent.os;
 import java.lang.ref.Cleaner;
 
 /**
- * Closes the connections to the kernel and to wireguard-go of an agent that has started again. They are opened on demand
- * by many parts, which keep them for as long as they exist.
+ * Closes the connections to the kernel and to wireguard-go of an agent that has started again. They are opened on
+ * demand by many parts, which keep them for as long as they exist.
  */
 public final class Abandoned {
     private static final Cleaner CLEANER = Cleaner.create();

@@ -20,8 +20,7 @@ public final class ClientSocket implements Closeable {
     private static final int SOL_SOCKET = 1;
     private static final int SO_BINDTOIFINDEX = 62;
     private static final int EAGAIN = 11;
-    private static final int EHOSTUNREACH = 113;
-    private static final int ENETUNREACH = 101;
+
     private static final int EINPROGRESS = 115;
     private static final int SOCKADDR_IN6_BYTES = 28;
     private static final int SCOPE_OFFSET = 24;
@@ -125,7 +124,6 @@ public final class ClientSocket implements Closeable {
                 switch (error) {
                     case LibC.ECONNREFUSED -> "the port is closed";
                     case LibC.ENOKEY -> "no tunnel leads there";
-                    case ENETUNREACH, EHOSTUNREACH -> "the address cannot be reached";
                     default -> LibC.strerror(error).toLowerCase(Locale.ROOT);
                 });
     }

@@ -6,6 +6,7 @@ import dev.weft.agent.config.PublicEndpoint;
 import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.daemon.RunningSettings;
 import dev.weft.agent.diagnosis.Diagnosis;
+import dev.weft.agent.dns.ServerTrial;
 import dev.weft.agent.endpoint.ManualSource;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
@@ -32,6 +33,7 @@ import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.invite.Rendezvous;
 import dev.weft.controlplane.invite.RendezvousTicket;
 import dev.weft.controlplane.metrics.MetricsText;
+import dev.weft.controlplane.naming.DnsServers;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +50,7 @@ public final class FakeAgentNode implements AgentNode {
     public volatile SettingsControl settings = new RunningSettings(
             new AgentPaths(NOWHERE, NOWHERE, NOWHERE), AgentConfigReader.read(NOWHERE, "node1"), () -> "node1");
     public final FakeControlPlane controlPlane = new FakeControlPlane();
+    public volatile List<ServerTrial> trials = List.of();
     public final FakeRouting routing = new FakeRouting();
     public final FakePlanes planes = new FakePlanes();
     public final CountDownLatch stopped = new CountDownLatch(1);
@@ -160,6 +163,11 @@ public final class FakeAgentNode implements AgentNode {
     @Override
     public ManualSource.Outcome locate(Member member, PublicEndpoint where) {
         return new ManualSource.Outcome(member.controlEndpoints(), member.controlEndpoints());
+    }
+
+    @Override
+    public List<ServerTrial> tryServers(DnsServers servers) {
+        return trials;
     }
 
     @Override

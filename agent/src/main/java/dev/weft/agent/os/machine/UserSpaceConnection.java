@@ -1,10 +1,10 @@
 package dev.weft.agent.os.machine;
 
-import java.lang.ref.Cleaner;
 import dev.weft.agent.os.Abandoned;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
+import java.lang.ref.Cleaner;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
@@ -20,7 +20,7 @@ final class UserSpaceConnection implements Closeable {
     private final SocketChannel channel;
     private final Selector selector;
     private final SelectionKey key;
- private final Cleaner.Cleanable closing;
+    private final Cleaner.Cleanable closing;
 
     UserSpaceConnection(Path socket) throws IOException {
         this.socket = socket;
@@ -31,20 +31,20 @@ final class UserSpaceConnection implements Closeable {
             key = channel.register(selector, SelectionKey.OP_READ);
         } catch (IOException e) {
             channel.close();
-throw e;
-}
-closing = Abandoned.closeWith(this, closing(channel, selector));
-}
+            throw e;
+        }
+        closing = Abandoned.closeWith(this, closing(channel, selector));
+    }
 
-private static Runnable closing(SocketChannel channel, Selector selector) {
- return () -> {
-  try (channel) {
-   selector.close();
-  } catch (IOException e) {
-   // The descriptors are released all the same.
-  }
- };
-}
+    private static Runnable closing(SocketChannel channel, Selector selector) {
+        return () -> {
+            try (channel) {
+                selector.close();
+            } catch (IOException e) {
+                // The descriptors are released all the same.
+            }
+        };
+    }
 
     boolean leadsTo(Path other) {
         return socket.equals(other);
@@ -84,6 +84,6 @@ private static Runnable closing(SocketChannel channel, Selector selector) {
 
     @Override
     public void close() throws IOException {
-closing.clean();
+        closing.clean();
     }
 }

@@ -1,8 +1,8 @@
 package dev.weft.agent.os.netlink;
 
-import dev.weft.agent.os.Abandoned;
 import com.sun.jna.Memory;
 import com.sun.jna.NativeLong;
+import dev.weft.agent.os.Abandoned;
 import dev.weft.agent.os.LibC;
 import dev.weft.agent.os.MachineException;
 import java.lang.ref.Cleaner;
