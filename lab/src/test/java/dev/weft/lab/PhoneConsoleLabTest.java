@@ -174,9 +174,10 @@ class PhoneConsoleLabTest {
         Browser browser = console.browser;
         browser.run(SHORTEN_TRIALS);
         startTrial(console, "deny phone to home", "phone loses");
+        sites.awaitClosed(PHONE, "home.weft");
         browser.awaitText("#sheet", "This device is cut off");
-        assertThat(sites.fetch(PHONE, "home.weft")).isEmpty();
         picture(console, "cut-off");
+        browser.awaitText("#freshness", "the machine does not answer");
         sites.awaitPage(PHONE, "home.weft", "home");
         browser.awaitText("#sheet", "The trial has lapsed");
         picture(console, "lapsed");

@@ -280,6 +280,7 @@ class TeamConsoleLabTest {
 
     private void askForPhone(String name, String tags) {
         ann.press("Add a phone");
+        ann.click("#sheet [name=name]");
         ann.browser.type(name);
         ann.click("#sheet [name=tags]");
         ann.browser.type(tags + Browser.ENTER);

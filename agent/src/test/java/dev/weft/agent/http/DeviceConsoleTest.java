@@ -342,6 +342,16 @@ class DeviceConsoleTest {
     }
 
     @Test
+    void deviceCannotKeepTheRulesThatLockItOut() throws IOException {
+        String session = open(link("node2"));
+        mesh.applyRules("deny node2 to node1");
+        publish();
+
+        TestHttp.problem(ask(laptop, "POST /v1/rules/keep", session, ""), 403, "the rules keep this device");
+        assertThat(sessions()).hasSize(1);
+    }
+
+    @Test
     void repliesMustGoToTheDevicesKey() throws IOException {
         String session = open(link("node2"));
 

@@ -3,6 +3,7 @@ package dev.weft.agent.http.console;
 import dev.weft.agent.http.connection.AccessCheck;
 import dev.weft.agent.http.routing.RoutingMachine;
 import dev.weft.agent.routing.Caller;
+import dev.weft.agent.rules.RulesControl;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.program.http.Problem;
@@ -10,10 +11,12 @@ import dev.weft.program.http.TokenAccess;
 import io.javalin.http.Context;
 import java.net.InetAddress;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** Decides which requests at the TCP ports belong to a session, and what a session may do. */
-record Admission(Doorkeeper keeper, RoutingMachine machine) implements AccessCheck.Sessions {
+record Admission(Doorkeeper keeper, RoutingMachine machine, Supplier<RulesControl> rules)
+        implements AccessCheck.Sessions {
     static final String SESSION = "/v1/console/session";
     static final String ENDED = "the link was used, has expired or is for another machine, or the session has ended;"
             + " 'sudo weft page --admin' prints a new link";
@@ -67,6 +70,10 @@ record Admission(Doorkeeper keeper, RoutingMachine machine) implements AccessChe
         guard(context, path.isPresent()).checkToken(context);
         Pass pass = found.orElseThrow();
         prove(pass, path.orElseThrow());
+        // The kernel follows a moment later, in which a device could keep the very rules that lock it out.
+        if (!path.get().isOpenUnder(rules.get().rulebook(now), keeper.ports.consolePort())) {
+            throw new Problem(403, "the rules keep this device from this page");
+        }
         if (!matches(READS, context) && !(pass.terms().isAdmin() && matches(CHANGES, context))) {
             throw new Problem(
                     403,

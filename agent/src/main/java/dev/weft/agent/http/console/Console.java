@@ -69,7 +69,7 @@ public final class Console {
         this.controlPlane = controlPlane;
         this.machine = machine;
         this.rules = rules;
-        this.admission = new Admission(keeper, machine);
+        this.admission = new Admission(keeper, machine, rules);
         this.origins =
                 new Origins(this::lastEntry, stateFile.apply(Origins.FILE).orElse(null));
     }

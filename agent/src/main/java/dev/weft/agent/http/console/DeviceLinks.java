@@ -99,13 +99,15 @@ record DeviceLinks(Doorkeeper keeper, RoutingMachine machine, RulesControl rules
 
     private void requireOpenRules(DevicePath path, int port) {
         Snapshot now = path.snapshot();
-        if (!rules.rulebook(now).into(now.self()).from(path.device().id()).contains(Protocol.TCP, port)) {
+        if (!path.isOpenUnder(rules.rulebook(now), port)) {
             AccessJson access =
                     rules.explain(path.device().id().toString(), now.self().toString(), port, Protocol.TCP);
             AccessJson.ReasonJson reason = access.decidedBy();
             boolean isInSettings = reason != null && reason.entry().isEmpty();
-            throw new Problem(409, "the rules keep " + path.device().name() + " from TCP port " + port
-                            + " of this machine; " + (isInSettings ? "" : "with 'sudo weft rules edit', ") + access.wayOut());
+            throw new Problem(
+                    409,
+                    "the rules keep " + path.device().name() + " from TCP port " + port + " of this machine; "
+                            + (isInSettings ? "" : "with 'sudo weft rules edit', ") + access.wayOut());
         }
     }
 

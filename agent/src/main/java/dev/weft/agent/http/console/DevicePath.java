@@ -11,6 +11,8 @@ import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.GuestState;
 import dev.weft.controlplane.routing.LostAddresses;
 import dev.weft.controlplane.rules.MemberNames;
+import dev.weft.controlplane.rules.Protocol;
+import dev.weft.controlplane.rules.Rulebook;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.List;
@@ -53,6 +55,10 @@ record DevicePath(Snapshot snapshot, Device device, Member hop, InetAddress own,
     private static InetAddress addressOf(Member member, boolean isIpv4) {
         InetAddress ipv4 = member.meshIp4();
         return isIpv4 && ipv4 != null ? ipv4 : member.meshIp6();
+    }
+
+    boolean isOpenUnder(Rulebook rulebook, int port) {
+        return rulebook.into(snapshot.self()).from(device.id()).contains(Protocol.TCP, port);
     }
 
     boolean isOwnGuest() {

@@ -119,7 +119,7 @@ follow({
     say(byId('freshness'), `Out of date: ${error.message}.${since}`);
     if (!past.view) showNoVerdict();
     if (error.status === 401) resume();
-    else if (error.cause) noteSilence();
+    else if (error.cause || error.status === 403) noteSilence();
   },
 });
 

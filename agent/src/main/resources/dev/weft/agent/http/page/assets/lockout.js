@@ -7,7 +7,7 @@ import * as words from './words.js';
 
 /**
  * @typedef {{rules: {text: string, trialSecondsLeft: number}[]}} Rules
- * @typedef {{until: number, before: ?string, wasSeen?: boolean, wasCut?: boolean}} Trial
+ * @typedef {{until: number, before: ?string,  wasCut?: boolean}} Trial
  */
 
 const KEY = 'weft-trial';
@@ -61,7 +61,7 @@ export function noteRules({ rules }) {
   if (notice?.isShown) notice.close();
   const secondsLeft = Math.max(0, ...rules.map(({ trialSecondsLeft }) => trialSecondsLeft));
   if (secondsLeft > 0) {
-    keep({ until: Date.now() + secondsLeft * 1_000, before: trial?.before ?? permanent, wasSeen: true });
+    keep({ until: Date.now() + secondsLeft * 1_000, before: trial?.before ?? permanent });
     return;
   }
   permanent = JSON.stringify(rules.map(({ text }) => text));
@@ -81,10 +81,11 @@ export function noteRules({ rules }) {
       ),
     );
   }
-  if (trial !== null && (trial.wasCut || trial.wasSeen || Date.now() > trial.until)) keep(null);
+  // The earlier rules prove nothing: that answer may have been on its way when the trial began.
+  if (trial !== null && (trial.wasCut || trial.before !== permanent || Date.now() > trial.until)) keep(null);
 }
 
-/** The machine does not answer. */
+/** The machine does not answer, or refuses this device. */
 export function noteSilence() {
   if (trial === null || Date.now() > trial.until || notice?.isShown) return;
   // Once it was closed, the notice returns only in place of a step that is waiting for the machine.
