@@ -1,7 +1,7 @@
 package dev.weft.agent.http.console;
 
 import dev.weft.agent.routing.Caller;
-import dev.weft.agent.wireguard.RelayPorts;
+import dev.weft.agent.routing.ReadableRelay;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
@@ -74,10 +74,7 @@ record DevicePath(Snapshot snapshot, Device device, Member hop, InetAddress own,
     List<Member> strangers(Optional<PublicKey32> peer) {
         View view = snapshot.view();
         Stream<Member> gateway = Stream.of(hop).filter(member -> device.asGuest() != null);
-        Stream<Member> relay = Stream.ofNullable(snapshot.reach().relays().get(hop.id()))
-                .filter(id -> !RelayPorts.canNest(view, snapshot.self(), hop.id(), id))
-                .flatMap(id -> view.member(id).stream());
-        return Stream.of(gateway, relay, relayWith(peer).stream())
+        return Stream.of(gateway, ReadableRelay.to(hop.id(), snapshot).stream(), relayWith(peer).stream())
                 .flatMap(members -> members)
                 .filter(member -> !view.owners().contains(member.id()))
                 .filter(member -> !device.trusted().contains(member.id()))

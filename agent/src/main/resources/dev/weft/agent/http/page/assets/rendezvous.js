@@ -53,10 +53,10 @@ function section(state) {
     heading(
       'Rendezvous',
       "Lets members behind NATs find each other through BitTorrent's DHT.",
-      ...buttons,
       locked('owner', 'Switch'),
     ),
     paragraph(state.on ? `It is on. Members look for ${names}.` : 'It is off.', state.on ? '' : 'empty'),
+    el('div', 'actions', ...buttons),
     ...notes([
       ...(state.suggested ? ['no member announces a public address, so members in different places may need it'] : []),
       ...(state.on && state.tooOld ? [`these members are too old to take part: ${state.tooOld}`] : []),

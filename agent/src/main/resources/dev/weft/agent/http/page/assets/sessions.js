@@ -28,9 +28,8 @@ export function otherSessions(own, end) {
     const { sessions } = await (await session.request('GET', '/v1/console/sessions')).json();
     const others = sessions.filter(({ id }) => id !== own);
     box.replaceChildren(
-      others.length === 0
-        ? paragraph('There is no other session.', 'soft')
-        : table(['Other sessions', 'Access', 'Ends', ''], others.map(row)),
+      paragraph(others.length === 0 ? 'There is no other session.' : 'Other sessions and unused links:', 'soft'),
+      others.length === 0 ? '' : table(['Device', 'Access', 'Ends', ''], others.map(row)),
     );
   }
   draw().catch(fail);
