@@ -99,7 +99,7 @@ record DeviceLinks(Doorkeeper keeper, RoutingMachine machine, RulesControl rules
 
     private void requireOpenRules(DevicePath path, int port) {
         Snapshot now = path.snapshot();
-        if (!rules.rulebook(now).into(now.self()).from(path.device().id()).contains(Protocol.TCP, port)) {
+        if (!path.isOpenUnder(rules.rulebook(now), port)) {
             AccessJson access =
                     rules.explain(path.device().id().toString(), now.self().toString(), port, Protocol.TCP);
             AccessJson.ReasonJson reason = access.decidedBy();

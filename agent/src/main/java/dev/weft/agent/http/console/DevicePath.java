@@ -1,7 +1,7 @@
 package dev.weft.agent.http.console;
 
 import dev.weft.agent.routing.Caller;
-import dev.weft.agent.wireguard.RelayPorts;
+import dev.weft.agent.routing.ReadableRelay;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
@@ -11,6 +11,8 @@ import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.GuestState;
 import dev.weft.controlplane.routing.LostAddresses;
 import dev.weft.controlplane.rules.MemberNames;
+import dev.weft.controlplane.rules.Protocol;
+import dev.weft.controlplane.rules.Rulebook;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.List;
@@ -55,6 +57,10 @@ record DevicePath(Snapshot snapshot, Device device, Member hop, InetAddress own,
         return isIpv4 && ipv4 != null ? ipv4 : member.meshIp6();
     }
 
+    boolean isOpenUnder(Rulebook rulebook, int port) {
+        return rulebook.into(snapshot.self()).from(device.id()).contains(Protocol.TCP, port);
+    }
+
     boolean isOwnGuest() {
         return hop.id().equals(snapshot.self());
     }
@@ -68,10 +74,7 @@ record DevicePath(Snapshot snapshot, Device device, Member hop, InetAddress own,
     List<Member> strangers(Optional<PublicKey32> peer) {
         View view = snapshot.view();
         Stream<Member> gateway = Stream.of(hop).filter(member -> device.asGuest() != null);
-        Stream<Member> relay = Stream.ofNullable(snapshot.reach().relays().get(hop.id()))
-                .filter(id -> !RelayPorts.canNest(view, snapshot.self(), hop.id(), id))
-                .flatMap(id -> view.member(id).stream());
-        return Stream.of(gateway, relay, relayWith(peer).stream())
+        return Stream.of(gateway, ReadableRelay.to(hop.id(), snapshot).stream(), relayWith(peer).stream())
                 .flatMap(members -> members)
                 .filter(member -> !view.owners().contains(member.id()))
                 .filter(member -> !device.trusted().contains(member.id()))
