@@ -24,7 +24,7 @@ class FirstCommandsTest {
     private final AgentClient client;
 
     @AutoClose
-    private final AgentServer server;
+    final AgentServer server;
 
     FirstCommandsTest(@TempDir Path folder) {
         this.folder = folder;

@@ -2,6 +2,7 @@ package dev.weft.agent.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.hosts.AcceptedDomains;
 import dev.weft.agent.hosts.NamedHost;
 import dev.weft.agent.reconcile.tunnel.StandingWish;
 import dev.weft.agent.routing.ForwardingFaults;
@@ -72,6 +73,11 @@ class FactSentencesTest {
                     ".",
                     new DnsServers(DomainName.ROOT, List.of(new DnsServers.OnMember(NAS))),
                     "set the list of DNS servers for everything to nas"),
+            new Sample(
+                    "accepted",
+                    AcceptedDomains.KEY,
+                    new AcceptedDomains(Set.of("2e")),
+                    "reported which of the network's domains it has accepted"),
             new Sample("ssh-host-key", "ssh-ed25519", "AAAA", "published its SSH host key"),
             new Sample(
                     "forwarding",

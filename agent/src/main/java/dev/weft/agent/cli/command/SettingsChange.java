@@ -92,9 +92,9 @@ public final class SettingsChange {
         List<SettingsFault> former = before.faults();
         List<SettingsFault> faults = after.faults();
         Optional<SettingsFault> caused = faults.stream()
-                .filter(fault -> fault.key() != null && keys.contains(fault.key())
-                        || former.stream().noneMatch(old -> old.cause().equals(fault.cause()))
-                                && former.size() <= faults.size())
+                .filter(fault -> (fault.key() != null && keys.contains(fault.key()))
+                        || (former.stream().noneMatch(old -> old.cause().equals(fault.cause()))
+                                && former.size() <= faults.size()))
                 .findFirst();
         if (caused.isPresent()) {
             throw new ParameterException(command.commandLine(), caused.get().withoutPlace());

@@ -23,8 +23,7 @@ import picocli.CommandLine.Parameters;
 /** Shows and changes the settings. */
 @Command(
         name = "config",
-        description =
-                "Show or change this machine's settings, such as its name, short names, public address and relay.",
+        description = "Show or change this machine's settings, such as its name, short names and public address.",
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
             ConfigCommand.Get.class,

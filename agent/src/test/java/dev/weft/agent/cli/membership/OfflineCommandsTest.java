@@ -109,7 +109,7 @@ class OfflineCommandsTest {
         assertThat(run.out()).isEmpty();
         assertThat(run.err())
                 .contains("not in a network yet", " init\n", " join\n")
-                .hasLineCount(1);
+                .hasLineCount(3);
     }
 
     @Test
@@ -121,7 +121,7 @@ class OfflineCommandsTest {
         assertThat(run.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(run.err())
                 .contains("no agent listens on", "To start the agent, run here: ", "weft agent")
-                .hasLineCount(1);
+                .hasLineCount(2);
     }
 
     @ParameterizedTest

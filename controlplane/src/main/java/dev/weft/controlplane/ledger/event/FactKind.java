@@ -62,6 +62,7 @@ public enum FactKind {
     GATEWAY(Gateway.TOPIC.name(), false, EntryTopic.PHONES),
     PORT_MAPPING("port-mapping", false, EntryTopic.PHONES),
     SEALED_KEY(SealedKey.TOPIC.name(), false, EntryTopic.BOOKKEEPING),
+    ACCEPTED("accepted", false, EntryTopic.NAMES),
     TUNNELS("tunnels", false, EntryTopic.BOOKKEEPING),
     RESIDENTS(Resident.TOPIC.name(), false, EntryTopic.BOOKKEEPING),
     UNKNOWN("", false, EntryTopic.BOOKKEEPING);
@@ -167,6 +168,7 @@ public enum FactKind {
         return this == GATEWAY
                 || this == PORT_MAPPING
                 || this == SEALED_KEY
+                || this == ACCEPTED
                 || this == TUNNELS
                 || this == BAN
                 || this == RESIDENTS;

@@ -79,6 +79,7 @@ public final class FactText {
                         ? "reported that its router does not forward the port for guests"
                         : "reported that its router forwards " + Endpoint.parse(outer) + " for guests";
             }
+            case ACCEPTED -> "reported which of the network's domains it has accepted";
             case SEALED_KEY -> "stored an encrypted copy of its key for guests";
             case TUNNELS -> {
                 String with = Topic.required(fact.fields(), "with");
@@ -107,6 +108,7 @@ public final class FactText {
             case STRANDED_GUESTS -> "withdrew its report of a lost key for guests";
             case GATEWAY -> "stopped receiving guests";
             case PORT_MAPPING -> "withdrew its report about the port for guests";
+            case ACCEPTED -> "reported that it accepts none of the network's domains";
             case SEALED_KEY -> "removed the encrypted copy of its key for guests";
             case TUNNELS -> "stopped asking for standing tunnels";
             case RESIDENTS -> "withdrew a report of members that its routes lead to";

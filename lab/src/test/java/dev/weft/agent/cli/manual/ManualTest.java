@@ -86,7 +86,7 @@ class ManualTest {
                 .lines()
                 .toList();
         assertThat(bash.waitFor(10, TimeUnit.SECONDS)).isTrue();
-        assertThat(words).containsExactly("members", "zsh", "send", "search", "--with");
+        assertThat(words).containsExactly("members", "zsh", "setup", "send", "search", "--with");
     }
 
     /** Asked in a real fish by ./run container. */
