@@ -64,7 +64,7 @@ public interface ControlPlane extends AutoCloseable {
     default void reportGuests(Supplier<Map<PublicKey32, GuestContact>> contacts) {}
 
     /**
-     * Asks the other gateways about their guests, and waits up to a second for those that have not answered lately.
+     * Asks the other gateways about their guests, and waits up to a second for their answers.
      *
      * @return by the guest's key; empty unless this node is an owner
      */

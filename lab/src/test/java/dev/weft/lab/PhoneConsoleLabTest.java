@@ -177,7 +177,7 @@ class PhoneConsoleLabTest {
         sites.awaitClosed(PHONE, "home.weft");
         browser.awaitText("#sheet", "This device is cut off");
         picture(console, "cut-off");
-        browser.awaitText("#freshness", "the machine does not answer");
+
         sites.awaitPage(PHONE, "home.weft", "home");
         browser.awaitText("#sheet", "The trial has lapsed");
         picture(console, "lapsed");

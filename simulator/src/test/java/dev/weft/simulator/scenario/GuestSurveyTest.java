@@ -74,6 +74,8 @@ class GuestSurveyTest {
         addGuests(1);
         survey(owner);
         assertThat(survey(owner).contacts()).hasSize(1);
+        mesh.run(GuestSurvey.ASK_AGAIN_MILLIS);
+        assertThat(survey(owner).isAwaited()).as("a newer answer").isTrue();
 
         mesh.breakLink(owner, gateway);
         mesh.run(GuestSurvey.KEPT_MILLIS);

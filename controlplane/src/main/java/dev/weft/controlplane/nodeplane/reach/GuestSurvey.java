@@ -28,7 +28,7 @@ public final class GuestSurvey {
     /** The least time between two requests to one gateway, and for how long its answer is awaited. */
     public static final long ASK_AGAIN_MILLIS = 1_000;
 
-    /** For how long an answer is shown. */
+    /** For how long an answer stands in for newer ones that get lost. */
     public static final long KEPT_MILLIS = 10_000;
 
     private final NodeId self;
@@ -40,7 +40,7 @@ public final class GuestSurvey {
 
     private record Answer(GuestContact contact, long receivedAt) {}
 
-    /** @param isAwaited whether a missing answer may still come */
+    /** @param isAwaited whether the answer to the latest request may still come */
     public record Known(Map<PublicKey32, GuestContact> contacts, boolean isAwaited) {
         static final Known NOTHING = new Known(Map.of(), false);
     }
@@ -71,10 +71,13 @@ public final class GuestSurvey {
         }
         Map<PublicKey32, GuestContact> contacts = new HashMap<>();
         answers.forEach((key, answer) -> contacts.put(key, answer.contact()));
-        return new Known(
-                contacts,
-                guests.stream()
-                        .anyMatch(guest -> !answers.containsKey(guest.key()) && wasJustAsked(guest.gateway(), now)));
+        return new Known(contacts, guests.stream().anyMatch(guest -> isAwaited(guest, now)));
+    }
+
+    private boolean isAwaited(Guest guest, long now) {
+        Answer answer = answers.get(guest.key());
+        return wasJustAsked(guest.gateway(), now)
+                && (answer == null || answer.receivedAt() < askedAt.getOrDefault(guest.gateway(), now));
     }
 
     private boolean wasJustAsked(NodeId gateway, long now) {
