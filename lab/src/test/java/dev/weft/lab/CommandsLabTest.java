@@ -71,7 +71,7 @@ class CommandsLabTest {
         assertThat(asked.exitCode()).isEqualTo(1);
         assertThat(asked.errors())
                 .containsPattern("left network office \\([a-z2-7]{26}\\) for good at 20[0-9T:-]+Z")
-                .contains("use a new invite: weft join");
+                .containsSubsequence("For a new token", "weft invite", "weft join");
     }
 
     @Test

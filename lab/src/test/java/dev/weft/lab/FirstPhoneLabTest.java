@@ -86,6 +86,35 @@ class FirstPhoneLabTest {
                                 == 0);
     }
 
+    /** The kernel has not tracked this connection, and takes the server, which speaks first, for its initiator. */
+    @Test
+    void firstRulesCutAConnectionThatIsOlder() throws IOException {
+        Sites sites = family.sites;
+        family.connect(PHONE, family.addGuest("early"));
+        family.awaitPing(PHONE, "home.weft");
+        sites.start(HOME, "perl", "-MIO::Socket::INET", "-e", """
+                my $c = IO::Socket::INET->new(Listen => 1, LocalPort => 7000)->accept;
+                open STDOUT, '>', '/run/heard'; $| = 1; print scalar <$c>;
+                select undef, undef, undef, 0.1 until -e '/run/denied';
+                print $c "go on\\n"; print scalar <$c>;
+                """);
+        sites.start(PHONE, "perl", "-MIO::Socket::INET", "-e", """
+                my $c; sleep 1 until $c = IO::Socket::INET->new('home.weft:7000');
+                print $c "before\\n"; <$c>; print $c "after\\n"; sleep 60;
+                """);
+        family.network.await(HOME, "home hears the phone", () -> heard().contains("before"));
+
+        family.network.weft(HOME, "rules", "apply", family.network.file("allow all to all", "deny early to home"));
+        sites.refused(PHONE, "ping -c1 -W1 home.weft");
+        sites.sh(HOME, "touch /run/denied; sleep 2");
+
+        assertThat(heard()).isEqualTo("before\n");
+    }
+
+    private static String heard() {
+        return family.sites.sh(HOME, "touch /run/heard; cat /run/heard");
+    }
+
     @Test
     void ownerSeesWhichPhoneIsConnected() {
         String configuration = family.addGuest("used");

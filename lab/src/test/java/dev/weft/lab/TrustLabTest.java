@@ -125,7 +125,7 @@ class TrustLabTest {
             assertThat(Files.readString(lab.folder().node("node" + node).agentLog()))
                     .contains("node.revoked");
             assertThat(text(node, "weft", "status"))
-                    .contains("this node was revoked by node1")
+                    .contains("this machine was revoked by node1")
                     .contains("weft join");
         }
         assertThat(mesh.allSee(STAYING, 4, "revoked")).isTrue();
@@ -163,17 +163,13 @@ class TrustLabTest {
         assertThat(dropped()).isGreaterThan(droppedBefore);
         awaitTrue("it has been told", LIMIT, () -> isOut(4));
         awaitTrue("its own wg0 has no peers", CUT_OFF_LIMIT, () -> mesh.peers(4).isEmpty());
-        assertThat(text(4, "weft", "status")).contains("this node was revoked by");
+        assertThat(text(4, "weft", "status")).contains("this machine was revoked by");
     }
 
     @Test
     @Order(4)
     void revokedMachineRejoinsAsItsStatusAdvises() {
-        assertThat(text(4, "weft", "status"))
-                .contains(
-                        "To come back: 'weft down', move its state folder away, and join with a new invite: weft join");
-        assertThat(text(4, "weft", "down")).contains("Took wg0 away");
-        backup(4).clear();
+        assertThat(text(4, "weft", "status")).containsSubsequence("weft invite", "weft join");
         assertThat(text(4, "weft", "join", token(1))).contains("Ready to join");
         lab.start(List.of(4));
         awaitTrue(

@@ -19,6 +19,7 @@ import dev.weft.controlplane.rules.Rulebook;
 import dev.weft.controlplane.rules.RulesInForce;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The access rules that bind this machine at this moment. */
 public final class AccessControl {
@@ -87,8 +88,9 @@ public final class AccessControl {
      */
     String elements(DesiredState desired, ActualKernel actual) {
         Footprint names = desired.routing().names();
-        List<IpPrefix> mesh = desired.routing().topology().mesh();
-        UntrackedSockets untracked = actual.of(names.meshInterface()).peers().isEmpty()
+        List<IpPrefix> mesh = desired.routing().topology().devices();
+        UntrackedSockets untracked = Stream.of(names.meshInterface(), names.guestInterface())
+                        .allMatch(name -> actual.of(name).peers().isEmpty())
                 ? UntrackedSockets.NONE
                 : UntrackedSockets.of(
                         machine.filterTables().listing(names.accessTable()),

@@ -65,6 +65,11 @@ public record Topology(
         return new Topology(self, mesh, guestRanges, routes, guests, found);
     }
 
+    /** The ranges of members and of guests. */
+    public List<IpPrefix> devices() {
+        return Stream.concat(mesh.stream(), guestRanges.stream()).toList();
+    }
+
     /** None if it is no member. */
     public static List<InetAddress> meshAddresses(View view, NodeId member) {
         return view.member(member).stream()

@@ -12,7 +12,7 @@ final class NetworkWatch implements AutoCloseable {
     private static final int POLL_MILLIS = 10_000;
 
     private final NetlinkSocket socket;
-    private final Consumer<NetworkChange> listener;
+    private volatile Consumer<NetworkChange> listener;
     private volatile boolean closed;
 
     private NetworkWatch(NetlinkSocket socket, Consumer<NetworkChange> listener) {
@@ -58,5 +58,7 @@ final class NetworkWatch implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        // The thread would keep the whole agent alive, and with it all that is closed when abandoned.
+        listener = change -> {};
     }
 }

@@ -165,10 +165,7 @@ final class TableText {
                     rules.add(NftText.family(range.getKey()) + " saddr " + range.getKey() + " goto "
                             + ports(ports, ports.isAll() ? null : closing));
                 });
-        rules.addAll(NftText.byFamily(
-                "%s saddr != %s goto " + ports(PortSet.NONE, closing),
-                Stream.concat(topology.mesh().stream(), topology.guestRanges().stream())
-                        .toList()));
+        rules.addAll(NftText.byFamily("%s saddr != %s goto " + ports(PortSet.NONE, closing), topology.devices()));
         return String.join("\n    ", rules) + "\n    ";
     }
 
