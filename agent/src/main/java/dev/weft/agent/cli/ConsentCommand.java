@@ -41,6 +41,16 @@ abstract class ConsentCommand extends WeftCommand {
         if (domains.isEmpty()) {
             throw new CliException("the network offers no domain and no DNS servers, so nothing was changed");
         }
+        // A word such as 'all' or 'yes' is a valid top-level domain.
+        for (DomainName domain : domains) {
+            if (!domain.isRoot()
+                    && !domain.text().contains(".")
+                    && !Consent.offered(this).contains(domain)) {
+                throw new CliException(
+                        "the network offers no domain '" + domain.text() + "', so nothing was changed",
+                        Remedy.here("For all that it offers", "weft dns " + (accepts ? "accept" : "decline")));
+            }
+        }
         new SettingsChange(this).print(Consent.record(this, domains, accepts), json);
         AgentConfig config = config();
         DomainConsent consent = new DomainConsent(config.acceptDomains(), config.declineDomains());

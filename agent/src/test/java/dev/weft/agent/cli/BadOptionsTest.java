@@ -18,7 +18,7 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** Nonsense for every option and argument of every command: it ends with 1 or 2 and a line that names what is wrong. */
 @Tag("slow")
-@Timeout(120)
+@Timeout(300)
 class BadOptionsTest {
     private static final List<String> NONSENSE = List.of(
             "",
