@@ -117,7 +117,7 @@ class BystandersLabTest {
     private static void typeRemedies(HostLab lab) {
         lab.network.await(SUBJECT, "two networks are named", () -> stranded(lab).size() == 2);
         List<String> remedies = stranded(lab).stream()
-                .map(text -> text.substring(text.indexOf("weft route add")))
+                .map(finding -> finding.commands().get(0).command())
                 .toList();
         assertThat(remedies)
                 .containsExactlyInAnyOrder(
@@ -127,10 +127,9 @@ class BystandersLabTest {
         lab.network.settle(List.of(OWNER, SUBJECT));
     }
 
-    private static List<String> stranded(HostLab lab) {
+    private static List<FindingJson> stranded(HostLab lab) {
         return lab.network.status(SUBJECT).findings().stream()
                 .filter(finding -> finding.code().equals(Code.HOSTS_STRANDED.word()))
-                .map(FindingJson::evidence)
                 .toList();
     }
 

@@ -103,7 +103,7 @@ class ExitLabTest {
             network.await(
                     1,
                     "status says how to get out",
-                    () -> network.weft(1, "status").contains("does not answer; 'weft exit off'"));
+                    () -> network.weft(1, "status").matches("(?s).*does not answer[^\n]*\n[^\n]*weft exit off\n.*"));
             network.lab.end(List.of(1), true);
             assertNothingGetsOut(sites, "without the agent");
             sites.sh(1, "ip link delete wg0");

@@ -144,7 +144,7 @@ class ResolverLabTest {
         run(1, example("weft name add photos").replace("server", "node2") + example("weft domain set"));
 
         await("the alias", () -> attempt(1, ssh.formatted("photos.weft")).exitCode() == 0);
-        String consent = "acceptDomains = [\"home.example.org\"]";
+        String consent = "weft dns accept home.example.org";
         await(
                 "the remedy",
                 () -> output(1, "weft status").replaceAll("\\s+", " ").contains(consent));
@@ -153,10 +153,7 @@ class ResolverLabTest {
                 "health",
                 () -> attempt(1, "curl -sf http://127.0.0.1:51822/readyz").exitCode() == 0);
 
-        Files.writeString(
-                lab.folder().node("node1").config().resolve("weft.toml"), consent + "\nshortNames = [\"photos\"]\n");
-        lab.end(List.of(1), false);
-        lab.start(List.of(1));
+        run(1, consent + " && weft config add shortNames photos");
         for (String name : List.of("node2.home.example.org", "Photos.Home.example.org")) {
             await(name, () -> attempt(1, ssh.formatted(name)).exitCode() == 0);
         }

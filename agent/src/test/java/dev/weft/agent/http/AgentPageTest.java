@@ -182,7 +182,7 @@ class AgentPageTest extends PageInBrowser {
         browser.awaitText("#headline", "1 problem found");
         assertThat(browser.text("#views")).doesNotContain("Problems");
         browser.click("#notices summary");
-        assertThat(browser.text("#notices")).contains("5 KiB are left [disk-full]", Code.DISK_FULL.advice());
+        assertThat(browser.text("#notices")).contains("5 KiB are left [disk-full]", "Free some space on that disk.");
         assertThat(browser.run("return document.querySelector('#notices details a').href")
                         .asText())
                 .endsWith("/manual/4-troubleshoot/troubleshooting.html#disk-full");
