@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -40,6 +41,16 @@ final class AgentLogs {
             found.add(Integer.parseInt(matcher.group(1)));
         }
         return found;
+    }
+
+    /** When any node last logged a change of a member. */
+    Instant lastChange() {
+        Pattern change = Pattern.compile("ts=(\\S+) .* event=member-");
+        return nodes.stream()
+                .flatMap(node -> change.matcher(newText(node)).results())
+                .map(line -> Instant.parse(line.group(1)))
+                .max(Instant::compareTo)
+                .orElseThrow();
     }
 
     /** Returns the text that the node has logged since {@link #from}. */

@@ -6,6 +6,7 @@ import dev.weft.lab.command.NodeNames;
 import dev.weft.lab.network.Faults;
 import dev.weft.lab.process.Deadline;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -28,7 +29,7 @@ class PartitionLabTest {
             IntStream.rangeClosed(1, 10).boxed().toList();
     private static final String SIDES = "1,2,3,4,5/6,7,8,9,10";
     private static final Duration PARTITION = Duration.ofSeconds(Integer.getInteger("lab.partitionSeconds", 12));
-    private static final int ROUNDS = Integer.getInteger("lab.partitionRounds", 3);
+    private static final int ROUNDS = Integer.getInteger("lab.partitionRounds", 5);
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final long MAX_MEDIAN_MILLIS = 3_000;
 
@@ -54,11 +55,12 @@ class PartitionLabTest {
             partition.until(partition::isOver);
             lab.changeFaults(faults -> Faults.NONE);
             // From here on packets get through: counting begins before the first of them.
-            Deadline clock = Deadline.unlimited();
+            Instant linked = Deadline.now();
             awaitTrue("one view again", PartitionLabTest::isOneView);
-            healed.add(clock.elapsedMillis());
+            // Asking ten busy agents notices it late, by up to a pause and a round of questions.
+            healed.add(Duration.between(linked, logs.lastChange()).toMillis());
             Figures.report("5/5 partition of " + PARTITION.toSeconds() + " s: each side dead to the other after "
-                    + apart + " ms; one view " + clock.elapsedMillis() + " ms after the heal");
+                    + apart + " ms; one view " + healed.get(round) + " ms after the heal");
 
             for (List<Integer> side : GROUPS) {
                 for (int node : side) {
