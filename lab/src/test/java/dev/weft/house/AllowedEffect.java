@@ -14,7 +14,6 @@ record AllowedEffect(Effect effect, String type, String reason) {
             allow(Effect.CLOCK, "agent.os.ProcessRunner", "ends programs that hang"),
             allow(Effect.PROCESS, "agent.os.ProcessExec", "lets a program take this process over"),
             allow(Effect.CLOCK, "agent.os.Clock", "the time that the reconciler is given"),
-            allow(Effect.CLOCK, "agent.reconcile.PathMover", "waits for a peer's answer on another path"),
             allow(Effect.NATIVE, "agent.os.LibC", "the calls that Java does not offer"),
             allow(Effect.NATIVE, "controlplane.identity.NativeLibraries", "binds the C library"),
             allow(Effect.SOCKET, "agent.os.machine.DatagramNudger", "one datagram into a tunnel"),

@@ -3,6 +3,7 @@ package dev.weft.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.http.json.MemberJson;
+import dev.weft.controlplane.LongForm;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.lab.demo.RunningPing;
 import dev.weft.lab.process.Deadline;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.TestMethodOrder;
  * away for longer than a WireGuard session lasts: {@code -Dlab.absenceSeconds=300}.
  */
 @WithLab(nodes = 4)
+@LongForm
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class AgentDownLabTest {
     private static final List<Integer> ALL = List.of(1, 2, 3, 4);
@@ -83,12 +86,16 @@ class AgentDownLabTest {
     @Order(3)
     void aMachineWithoutPowerIsGivenUpSoonAndReachedAtOnceWhenItIsBack() {
         PublicKey32 key = mesh.key(3);
+        List<RunningPing> needs = Stream.of(1, 2)
+                .map(node -> RunningPing.start(lab, node, address(3), PING_EVERY_MILLIS))
+                .toList();
         lab.cutPower(3);
         Deadline clock = Deadline.of(LIMIT);
         boolean isGivenUp = clock.until(() -> List.of(1, 2).stream()
                 .allMatch(node -> Objects.requireNonNull(mesh.peers(node).get(key))
                         .allowedIps()
                         .isEmpty()));
+        needs.forEach(RunningPing::stop);
         assertThat(isGivenUp).as("nothing is sent to it any more").isTrue();
         Figures.report("power cut: its peer has no addresses on all others after " + clock.elapsedMillis() + " ms");
         assertThat(clock.elapsedMillis()).isLessThanOrEqualTo(MAX_SILENT_MILLIS);

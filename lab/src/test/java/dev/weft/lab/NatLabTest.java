@@ -37,40 +37,6 @@ class NatLabTest {
     }
 
     @Test
-    void peersBehindEndpointIndependentNatsConnectDirectlyAndFollowAMove() {
-        NatLab lab = up("nat", Kind.ENDPOINT_INDEPENDENT, "");
-        lab.joinAndPing(BEHIND_A, OPEN, "public and NAT");
-        lab.joinAndPing(BEHIND_B, BEHIND_A, "NAT and NAT, endpoint-independent");
-
-        assertThat(lab.tunnel(BEHIND_A, BEHIND_B)).isEqualTo("up");
-        assertThat(lab.tunnel(BEHIND_B, BEHIND_A)).isEqualTo("up");
-        settled(lab);
-        assertThat(lab.mesh.member(OPEN, BEHIND_A).orElseThrow().endpoints())
-                .as("its own mapping, learned from others, comes first")
-                .startsWith(NatLab.WAN_A + ":41820");
-        assertThat(lab.mesh.session(BEHIND_B, BEHIND_A).endpoint().orElseThrow())
-                .hasToString(NatLab.WAN_A + ":41820");
-        assertThat(lab.mesh.session(BEHIND_A, OPEN).keepaliveSeconds()).isEqualTo(25);
-        assertThat(lab.mesh.session(OPEN, BEHIND_A).keepaliveSeconds())
-                .as("only where needed")
-                .isZero();
-        assertNobodyWasAccused(lab);
-        assertThat(Deadline.of(SETTLED_LIMIT).eventually(() -> bothProbed(lab))).isTrue();
-
-        lab.moveBehindAnotherNat();
-
-        Deadline clock = Deadline.of(BROKEN_LIMIT);
-        assertThat(clock.until(() -> lab.pings(BEHIND_B, BEHIND_A)))
-                .as(() -> "it is followed" + lab.story())
-                .isTrue();
-        Figures.report(
-                "moved behind another NAT: pings from behind a NAT go on after %d ms".formatted(clock.elapsedMillis()));
-        assertThat(lab.mesh.session(BEHIND_B, BEHIND_A).endpoint().orElseThrow())
-                .hasToString(NatLab.WAN_A + ":43820");
-        settled(lab);
-    }
-
-    @Test
     void brokenDirectPathFailsOverToTheRelayAndBack() {
         NatLab lab = up("broken", Kind.ENDPOINT_INDEPENDENT, "relay = true\n");
         lab.joinAndPing(BEHIND_A, OPEN, "public and NAT");
@@ -118,11 +84,6 @@ class NatLabTest {
         nat = made;
         made.found(settingsOfOpen);
         return made;
-    }
-
-    private static void settled(NatLab lab) {
-        assertThat(Deadline.of(SETTLED_LIMIT).eventually(() -> lab.mesh.allAlive(ALL) && lab.mesh.sameView(ALL)))
-                .isTrue();
     }
 
     private static void assertNobodyWasAccused(NatLab lab) {

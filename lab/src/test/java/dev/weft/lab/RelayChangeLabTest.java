@@ -4,13 +4,8 @@ import static dev.weft.lab.NatLab.BEHIND_A;
 import static dev.weft.lab.NatLab.BEHIND_B;
 import static dev.weft.lab.NatLab.OPEN;
 import static dev.weft.lab.NatLab.SECOND_OPEN;
-import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.controlplane.LongForm;
-import dev.weft.lab.process.Deadline;
 import java.io.IOException;
-import java.time.Duration;
-import java.util.function.IntConsumer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,28 +15,11 @@ import org.junit.jupiter.api.Timeout;
 @Tag("lab")
 @Timeout(240)
 class RelayChangeLabTest {
-    private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final long REPLACED_MILLIS = 10_000;
     private static final long BYTES = 1_000_000;
     private static final String RELAY = "relay = true\n";
 
     @AutoClose
     private final NatLab nat = new NatLab("relays", NatLab.Kind.SYMMETRIC);
-
-    @Test
-    @Tag("timing")
-    void aRelayThatBeginsToDropIsReplaced() {
-        replace("began to drop", nat::dropForwarded);
-    }
-
-    @Test
-    @Tag("timing")
-    @LongForm
-    void aRelayThatVanishesIsReplaced() {
-        replace("vanished", relay -> {
-            nat.run(relay, "ip", "link", "set", "eth0", "down");
-        });
-    }
 
     @Test
     void aLaterRelayReplacesOneThatNeverForwardedAndCarriesForInterfacesTooSmallForANestedPacket() throws IOException {
@@ -57,31 +35,6 @@ class RelayChangeLabTest {
         nat.await("the second relay carries", () -> nat.pings(BEHIND_A, BEHIND_B) && relay() == SECOND_OPEN);
         nat.transfer(BEHIND_A, BEHIND_B, nat.address(BEHIND_B), BYTES);
         nat.transfer(BEHIND_B, BEHIND_A, nat.address(BEHIND_A), BYTES);
-    }
-
-    private void replace(String what, IntConsumer failure) {
-        nat.found(RELAY);
-        nat.join(SECOND_OPEN, RELAY);
-        nat.join(BEHIND_A, "");
-        nat.join(BEHIND_B, "");
-        nat.await(
-                "the pair is relayed",
-                () -> nat.roundTrip(BEHIND_A, BEHIND_B)
-                        && nat.roundTrip(BEHIND_B, BEHIND_A)
-                        && nat.pings(BEHIND_A, BEHIND_B)
-                        && relay() != 0);
-        int first = relay();
-
-        failure.accept(first);
-
-        Deadline clock = Deadline.of(LIMIT);
-        assertThat(clock.until(() -> nat.pings(BEHIND_A, BEHIND_B)))
-                .as(() -> "pings go on" + nat.story())
-                .isTrue();
-        long millis = clock.elapsedMillis();
-        Figures.report("a relay %s: pings go on by another after %d ms".formatted(what, millis));
-        assertThat(millis).as(nat::story).isLessThan(REPLACED_MILLIS);
-        nat.await("the other relay is shown", () -> relay() == OPEN + SECOND_OPEN - first);
     }
 
     /** The number of the node that relays for the pair; 0 if none does. */

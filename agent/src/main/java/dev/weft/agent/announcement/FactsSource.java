@@ -204,7 +204,7 @@ public final class FactsSource {
      *
      * @param reach where others see this machine; announced unless it is one of the machine's own addresses
      */
-    LocalFacts facts(List<InetAddress> localAddresses, Reach reach, List<Service> services) {
+    public LocalFacts facts(List<InetAddress> localAddresses, Reach reach, List<Service> services) {
         Inbound inbound = inbound(localAddresses, reach);
         for (int optional = OPTIONAL.size(); ; optional--) {
             // A relay that nobody asked for takes no room from the user's services.

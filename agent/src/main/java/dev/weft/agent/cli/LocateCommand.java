@@ -72,6 +72,7 @@ final class LocateCommand extends WeftCommand {
         }
         return ". Check the address, and that its agent runs."
                 + (where.port() == 0 ? "" : " PORT is WireGuard's, so the agent was called at the next one.")
-                + " If it is behind a firewall or a NAT, run 'weft locate' there with this machine's address.";
+                + " If it is behind a firewall or a NAT, run 'weft locate' there with this machine's address."
+                + " If it was replaced or reinstalled since this machine last heard of it, only a token has its new key: give one from 'sudo weft invite' to 'sudo weft join' here.";
     }
 }

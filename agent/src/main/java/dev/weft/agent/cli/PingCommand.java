@@ -192,6 +192,7 @@ final class PingCommand extends WeftCommand {
             fields.print(
                     "in vain", result.triedInVain().stream().map(Table.Cell::of).toList());
         }
+        result.tunnel().account().forEach(out()::println);
     }
 
     private static void printAnswers(FieldPrinter fields, List<Double> times, String ifNone) {

@@ -10,7 +10,7 @@ import dev.weft.agent.diagnosis.LoopWatch;
 import dev.weft.agent.diagnosis.RouteWatch;
 import dev.weft.agent.dns.NameService;
 import dev.weft.agent.dns.ServerTrial;
-import dev.weft.agent.endpoint.EndpointHints;
+import dev.weft.agent.endpoint.EndpointSources;
 import dev.weft.agent.endpoint.ManualSource;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
@@ -37,7 +37,6 @@ import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneStatus;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.Member;
-import dev.weft.controlplane.MeshSize;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
@@ -75,7 +74,6 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
 
     static final int ADDRESSES_SETTLE_MILLIS = 300;
     static final int NAMES_SETTLE_MILLIS = 200;
-    static final int LARGE_MESH_REST_MILLIS = 5_000;
     static final int INTERFACE_POLL_MILLIS = 200;
 
     private static final Logger LOG = LoggerFactory.getLogger(AgentDaemon.class);
@@ -105,7 +103,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
             Supplier<NodePlane.KeyChange> keys,
             PlaneControl planes,
             NameService names,
-            EndpointHints hints,
+            EndpointSources hints,
             Optional<RendezvousControl> rendezvous,
             RouteWatch routes,
             RunningSettings settings,
@@ -123,13 +121,10 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         thread.setDaemon(true);
         return thread;
     });
-    private final Object showing = new Object();
-    private @Nullable Snapshot shown;
     private final KeyRotation rotation;
     private ControlPlane.@Nullable Subscription subscription;
     private @Nullable AgentServer server;
     private volatile @Nullable PortMapKeeper portMaps;
-    private volatile Set<NodeId> unreached = Set.of();
 
     private final OwnAddresses addresses;
     private final OwnAnnouncement announcement;
@@ -192,16 +187,15 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
             stateNow.ask();
             routesSoon.ask();
         });
-        parts.reconciler().onPaths(path -> {
-            unreached = path.unreached();
-            parts.hints().see(path);
-            controlPlane().see(parts.hints().untranslated(path));
-            if (addresses.mayChangeWith(path)) {
+        parts.reconciler().onPaths(report -> {
+            parts.hints().see(report);
+            controlPlane().see(report.path());
+            if (addresses.mayChangeWith(parts.reconciler().paths())) {
                 checkAddressesSoon();
             }
         });
         subscription = controlPlane().subscribe((snapshot, events) -> changed(snapshot));
-        parts.hints().start(controlPlane()::snapshot, () -> unreached, () -> show(null));
+        parts.hints().start(controlPlane()::snapshot);
         parts.health().register(this::diagnose);
         server = AgentServer.start(this, listen);
         every(PERIODIC_CHECK_SECONDS, this::runPeriodicChecks);
@@ -219,7 +213,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
 
     /** Runs on the control plane's thread. */
     private void changed(Snapshot snapshot) {
-        show(snapshot);
+        parts.reconciler().view(snapshot);
         parts.planes().follow(snapshot);
         if (rotation.isRetired(snapshot)) {
             rotateNow.ask();
@@ -230,18 +224,6 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         }
     }
 
-    /** Hands the reconciler a new snapshot, or the last one with new hints. */
-    private void show(@Nullable Snapshot snapshot) {
-        synchronized (showing) {
-            if (snapshot != null) {
-                shown = snapshot;
-            }
-            if (shown != null) {
-                parts.reconciler().view(parts.hints().addTo(shown));
-            }
-        }
-    }
-
     /** Begins to ask the router. Only the launcher calls this, so that a daemon made of fakes never does. */
     void mapPorts(AgentConfig config) {
         PortMapKeeper keeper =
@@ -249,7 +231,8 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         portMaps = keeper;
         keeper.start(
                 () -> controlPlane().snapshot().view().members().stream()
-                        .anyMatch(member -> member.status().isPresent() && unreached.contains(member.id())),
+                        .anyMatch(member ->
+                                member.status().isPresent() && unreached().contains(member.id())),
                 mapping -> {
                     parts.facts().mapping(mapping);
                     announceNow.ask();
@@ -449,7 +432,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
                         parts.reconciler().tunnels(), controlPlane().snapshot().view()),
                 controlPlane().snapshot(),
                 controlPlane().tunnelProbes(),
-                unreached);
+                unreached());
     }
 
     @Override
@@ -460,19 +443,20 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     private List<Finding> diagnose(Snapshot snapshot, ControlPlaneStatus status) {
         Diagnosis diagnosis =
                 new Diagnosis(snapshot).add(Code.AGENT_STUCK, failures()).controlPlane(status);
-        AgentFindings.collect(diagnosis, parts, addresses.now(), tunnels(), unreached);
+        AgentFindings.collect(diagnosis, parts, addresses.now(), tunnels(), unreached());
         diagnosis.add(Code.RULES_INEFFECTIVE, rules().warnings());
         diagnosis.add(Code.EXPECTATION_BROKEN, rules().brokenExpectations());
         AgentFindings.ofFiles(diagnosis, parts.settings());
         return diagnosis.findings();
     }
 
-    /** Names and routes cost work for every member, so in a large mesh changes that come close together share it. */
+    /** Names and routes cost work for every member, so changes that come close together share it. */
     private long restMillis() {
-        Snapshot snapshot = controlPlane().snapshot();
-        return MeshSize.isLarge(snapshot.view()) && snapshot.standing() == Snapshot.Standing.MEMBER
-                ? LARGE_MESH_REST_MILLIS
-                : 0;
+        return 2 * Reconciler.restMillis(controlPlane().snapshot());
+    }
+
+    private Set<NodeId> unreached() {
+        return parts.reconciler().paths().unreached();
     }
 
     private void updateNames() {

@@ -7,9 +7,10 @@ import dev.weft.agent.diagnosis.RouteWatch;
 import dev.weft.agent.dns.DnsSettings;
 import dev.weft.agent.dns.NameService;
 import dev.weft.agent.dns.Uplink;
-import dev.weft.agent.endpoint.EndpointHints;
+import dev.weft.agent.endpoint.EndpointSources;
 import dev.weft.agent.endpoint.LanSource;
 import dev.weft.agent.endpoint.ManualSource;
+import dev.weft.agent.endpoint.NameSource;
 import dev.weft.agent.endpoint.Nat64Discovery;
 import dev.weft.agent.finding.Health;
 import dev.weft.agent.finding.Remedies;
@@ -25,7 +26,6 @@ import dev.weft.agent.http.view.AnswerText;
 import dev.weft.agent.instance.FolderOwner;
 import dev.weft.agent.kernel.InterfaceConfig;
 import dev.weft.agent.metrics.DiskMetrics;
-import dev.weft.agent.nat.NatTraversal;
 import dev.weft.agent.os.Abandoned;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.CommandRunner;
@@ -59,11 +59,11 @@ import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.NodePlaneConfig;
 import dev.weft.controlplane.nodeplane.StoredContacts;
 import dev.weft.controlplane.planes.PlaneSwitch;
-import dev.weft.controlplane.underlay.Underlay;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -205,7 +205,7 @@ public final class AgentLauncher {
             LocalSettings settings = settings(plane, paths, config, new SettingsRules(config.rules(), null));
             Health health = new Health();
             names(paths, config, dns(config, settings), plane, health, 0).remove(plane.snapshot());
-            new NatTraversal(config, Underlay.SYSTEM, plane::snapshot).close();
+
             return new ReconcilePass(machine, settings, health, new SteadyTime(Clock.system()))
                     .tearDown(plane.snapshot());
         }
@@ -274,10 +274,8 @@ public final class AgentLauncher {
         Uplink uplink = new Uplink(dns(config, settings), plane::snapshot, clock);
         PlaneKeeper keeper = new PlaneKeeper(
                 plane, config.planes(), paths.stateFolder(), uplink, () -> Instant.ofEpochSecond(clock.epochSeconds()));
-        NatTraversal nat = new NatTraversal(config, uplink, keeper.planes()::snapshot);
-        nat.onLimitLifted(reconciler::retryHandshakesAt);
-        nat.prepare(plane.snapshot());
-        RendezvousSource rendezvous = new RendezvousSource(plane, paths.stateFolder(), nat, uplink, health, clock);
+
+        RendezvousSource rendezvous = new RendezvousSource(plane, paths.stateFolder(), uplink, health, clock);
         return new AgentDaemon.Parts(
                 keeper.planes(),
                 facts -> start(keeper.planes(), config, facts),
@@ -294,20 +292,33 @@ public final class AgentLauncher {
                 plane::changeWireguardKey,
                 keeper,
                 names(paths, config, dns(config, settings), keeper.planes(), health, running.ageMillis()),
-                new EndpointHints(new StoredContacts(paths.stateFolder()), plane::setContacts, uplink::resolve, health)
-                        .callingWith(plane::call)
-                        .with(rendezvous)
-                        .with(new LanSource(plane, new Netlink()::links, config))
-                        .withManual(new ManualSource(plane, uplink::resolve, clock))
-                        .with(nat)
-                        .with(new Nat64Discovery(
-                                new Netlink(),
-                                config.interfaceName(),
-                                uplink::resolve,
-                                plane::setTranslation,
-                                health,
-                                clock))
-                        .with(new TcpTransport(plane, keeper.planes()::snapshot, config, uplink, health, clock)),
+                new EndpointSources(
+                        new StoredContacts(paths.stateFolder()),
+                        List.of(
+                                new NameSource(uplink::resolve, health),
+                                rendezvous,
+                                new LanSource(plane, new Netlink()::links, config),
+                                new ManualSource(plane, uplink::resolve, clock),
+                                new Nat64Discovery(
+                                        new Netlink(),
+                                        config.interfaceName(),
+                                        uplink::resolve,
+                                        plane::setTranslation,
+                                        health,
+                                        clock),
+                                new TcpTransport(
+                                        plane,
+                                        keeper.planes()::snapshot,
+                                        reconciler::paths,
+                                        config,
+                                        uplink,
+                                        health,
+                                        clock)),
+                        hints -> {
+                            reconciler.hints(hints);
+                            plane.setContacts(hints.contacts(), hints.control()).join();
+                        },
+                        plane::call),
                 Optional.of(rendezvous),
                 new RouteWatch(new Netlink(), ProcessRunner.local(), config.interfaceName()),
                 running,

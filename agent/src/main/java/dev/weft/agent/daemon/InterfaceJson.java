@@ -6,8 +6,8 @@ import dev.weft.agent.http.json.PlanJson;
 import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.kernel.Plan;
 import dev.weft.agent.kernel.Step;
+import dev.weft.agent.path.TunnelState;
 import dev.weft.agent.reconcile.PeerHistory;
-import dev.weft.agent.reconcile.tunnel.TunnelState;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.PublicKey32;
@@ -63,6 +63,8 @@ final class InterfaceJson {
                 state.latestHandshake().map(Instant::toString).orElse(null),
                 null,
                 state.receivedBytes(),
-                state.sentBytes());
+                state.sentBytes(),
+                false,
+                state.account());
     }
 }

@@ -2,7 +2,7 @@ package dev.weft.agent.daemon;
 
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.TunnelJson;
-import dev.weft.agent.tcp.TcpEndpoints;
+import dev.weft.agent.path.TcpEndpoints;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
@@ -91,6 +91,7 @@ final class TunnelView {
                 roundTrip.isPresent() ? roundTrip.getAsLong() : null,
                 tunnel.receivedBytes(),
                 tunnel.sentBytes(),
-                overTcp && hasTunnel);
+                overTcp && hasTunnel,
+                tunnel.account());
     }
 }

@@ -1,7 +1,6 @@
 package dev.weft.agent.endpoint;
 
-import dev.weft.controlplane.identity.NodeId;
-import java.util.Map;
+import dev.weft.agent.path.Hints;
 
 /**
  * Suggests where members may be, beyond what the ledger says. A candidate proves nothing: a member is found only when
@@ -16,10 +15,10 @@ public interface EndpointSource extends AutoCloseable {
     default void start(Runnable changed) {}
 
     /**
-     * Returns all current candidates. One thread asks, every few seconds and when the machine's network changes, so
-     * this must not block. Candidates for anybody but the search's members are ignored.
+     * Returns the search's hints with all that this source knows now. One thread asks, every few seconds and when the
+     * machine's network changes, so this must not block.
      */
-    Map<NodeId, Candidates> candidates(Search search);
+    Hints hints(Search search);
 
     /** Is called, on any thread, when the machine's links, addresses or routes may have changed. */
     default void networkChanged() {}

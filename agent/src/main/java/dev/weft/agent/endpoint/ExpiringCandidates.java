@@ -1,5 +1,6 @@
 package dev.weft.agent.endpoint;
 
+import dev.weft.agent.path.Candidates;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.HashMap;
 import java.util.Map;

@@ -3,15 +3,15 @@ package dev.weft.agent.endpoint;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.os.network.Link;
 import dev.weft.agent.os.network.LocalAddresses;
+import dev.weft.agent.path.Candidates;
+import dev.weft.agent.path.Hints;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
-import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.delivery.LanAddress;
 import java.net.InetAddress;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -52,7 +52,7 @@ public final class LanSource implements EndpointSource {
     }
 
     @Override
-    public Map<NodeId, Candidates> candidates(Search search) {
+    public Hints hints(Search search) {
         Snapshot snapshot = search.snapshot();
         List<Endpoint> own = snapshot.view()
                 .member(snapshot.self())
@@ -66,7 +66,7 @@ public final class LanSource implements EndpointSource {
                             answers.put(member, new Candidates(endpoints, List.of(), true), KEPT_MILLIS));
             announced = own;
         }
-        return answers.all();
+        return search.with(answers.all());
     }
 
     /** Leaves out containers' networks and other VPNs, and addresses that come and go without a move. */

@@ -2,6 +2,8 @@ package dev.weft.agent.endpoint;
 
 import dev.weft.agent.config.PublicEndpoint;
 import dev.weft.agent.os.Clock;
+import dev.weft.agent.path.Candidates;
+import dev.weft.agent.path.Hints;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
@@ -15,7 +17,6 @@ import java.net.UnknownHostException;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -64,8 +65,8 @@ public final class ManualSource implements EndpointSource {
     }
 
     @Override
-    public Map<NodeId, Candidates> candidates(Search search) {
-        return hints.all();
+    public Hints hints(Search search) {
+        return search.with(hints.all());
     }
 
     /** Has the member called there, and blocks until it answers or the time is up. */

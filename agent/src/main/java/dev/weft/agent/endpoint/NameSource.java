@@ -2,6 +2,8 @@ package dev.weft.agent.endpoint;
 
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Health;
+import dev.weft.agent.path.Candidates;
+import dev.weft.agent.path.Hints;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.identity.NodeId;
@@ -21,7 +23,7 @@ import java.util.stream.Stream;
  * What the members' DNS names stand for. A name is looked up when it first appears, and again while its member is
  * silent.
  */
-final class NameSource implements EndpointSource {
+public final class NameSource implements EndpointSource {
     private static final int MAX_WARNINGS = 20;
 
     private final NameLookups lookups;
@@ -30,7 +32,7 @@ final class NameSource implements EndpointSource {
     /** A name whose answers differ each time would otherwise be looked up without a pause. */
     private final AtomicBoolean hasNewAnswer = new AtomicBoolean();
 
-    NameSource(NameLookups.Resolver resolver, Health health) {
+    public NameSource(NameLookups.Resolver resolver, Health health) {
         this.lookups = new NameLookups(resolver);
         this.findings = health.register();
     }
@@ -44,7 +46,7 @@ final class NameSource implements EndpointSource {
     }
 
     @Override
-    public Map<NodeId, Candidates> candidates(Search search) {
+    public Hints hints(Search search) {
         boolean asksAgain = !hasNewAnswer.getAndSet(false);
         Map<NodeId, Candidates> found = new TreeMap<>();
         Set<String> hosts = new HashSet<>();
@@ -70,7 +72,7 @@ final class NameSource implements EndpointSource {
                 .limit(MAX_WARNINGS)
                 .map(Code.ENDPOINT_UNRESOLVED::found)
                 .toList());
-        return found;
+        return search.with(found);
     }
 
     private static Map<NodeId, List<NamedEndpoint>> namesIn(Search search) {

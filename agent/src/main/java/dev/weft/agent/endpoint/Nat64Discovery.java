@@ -7,6 +7,8 @@ import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.network.NetworkState;
 import dev.weft.agent.os.network.Route;
 import dev.weft.agent.os.network.UnderlayRoutes;
+import dev.weft.agent.path.Candidates;
+import dev.weft.agent.path.Hints;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
@@ -33,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * Finds the network's NAT64 while this machine has a default route for IPv6, and none to some member's IPv4 address.
  * One thread uses it.
  */
-public final class Nat64Discovery {
+public final class Nat64Discovery implements EndpointSource {
 
     /** The JVM keeps a failed lookup that long. */
     private static final long FIRST_RETRY_MILLIS = 10_000;
@@ -51,6 +53,7 @@ public final class Nat64Discovery {
     private @Nullable CompletableFuture<List<InetAddress>> lookup;
     private List<Route> routes = List.of();
     private Optional<IpPrefix> prefix = Optional.empty();
+    private Runnable answered = () -> {};
     private String problem = "";
     private long dueMillis = Long.MIN_VALUE;
 
@@ -70,12 +73,13 @@ public final class Nat64Discovery {
         this.clock = clock;
     }
 
-    /**
-     * Returns the translator to use now, without blocking.
-     *
-     * @param answered is called when a lookup has ended
-     */
-    Optional<Nat64> follow(Search search, Runnable answered) {
+    @Override
+    public void start(Runnable changed) {
+        answered = changed;
+    }
+
+    @Override
+    public Hints hints(Search search) {
         View view = search.snapshot().view();
         IpPrefix mesh = IpPrefix.parse(view.ipv4Range().toString());
         List<Route> now = routesWithoutIpv4(mesh);
@@ -98,12 +102,12 @@ public final class Nat64Discovery {
             problem = "";
             dueMillis = Long.MIN_VALUE;
         } else {
-            ask(view, answered);
+            ask(view);
         }
         findings.set(prefix.isPresent() || problem.isEmpty() ? List.of() : cutOff(needing, search));
         Optional<Nat64> found = prefix.map(known -> new Nat64(known, routed));
         listener.accept(found.isPresent() ? found.get() : Translation.NONE);
-        return found;
+        return search.hints().withTranslator(found);
     }
 
     /** Empty unless only IPv6 has a default route. Most machines are spared reading their routes. */
@@ -119,7 +123,7 @@ public final class Nat64Discovery {
         return defaults.isEmpty() || defaults.stream().anyMatch(IpPrefix::isIpv4) ? List.of() : all;
     }
 
-    private void ask(View view, Runnable answered) {
+    private void ask(View view) {
         if (lookup != null && lookup.isDone()) {
             take(lookup.join(), view);
             lookup = null;
@@ -182,7 +186,8 @@ public final class Nat64Discovery {
                         search.contacts().stream()
                                 .filter(contact -> contact.node().equals(member))
                                 .map(Contact::endpoints),
-                        Stream.of(search.found()
+                        Stream.of(search.hints()
+                                .found()
                                 .getOrDefault(member, Candidates.NONE)
                                 .control()))
                 .flatMap(lists -> lists.flatMap(List::stream));

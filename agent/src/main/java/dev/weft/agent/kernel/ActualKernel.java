@@ -47,8 +47,8 @@ public record ActualKernel(
     }
 
     /**
-     * Whether nothing differs but the byte counters of one interface's peers. Much faster than {@link #equals} with
-     * hundreds of peers.
+     * Whether nothing differs but the counters, handshakes and endpoints of one interface's peers. Much faster than
+     * {@link #equals} with hundreds of peers.
      */
     public boolean differsOnlyInTraffic(ActualKernel other, String interfaceName) {
         return interfaces.keySet().equals(other.interfaces.keySet())

@@ -23,14 +23,17 @@ public enum Feature {
     RELAY,
 
     /** Routes to single members, which lower the MTU or make a connection fail at once. */
-    HOST_ROUTES;
+    HOST_ROUTES,
+
+    /** The tables that exist only while NATs are opened or tunnels move. */
+    PATHS;
 
     /** The features that must be closed and guarded as wanted before this one opens anything. */
     Set<Feature> needs() {
         return switch (this) {
             case MESH, ROUTING, GUESTS, ACCESS -> EnumSet.of(this, ACCESS);
             case RELAY -> EnumSet.of(this, MESH);
-            case HOST_ROUTES -> EnumSet.of(this);
+            case HOST_ROUTES, PATHS -> EnumSet.of(this);
         };
     }
 
@@ -42,7 +45,7 @@ public enum Feature {
         return switch (this) {
             case MESH, GUESTS -> EnumSet.of(this);
             case ACCESS -> EnumSet.of(MESH, GUESTS);
-            case ROUTING, RELAY, HOST_ROUTES -> Set.of();
+            case ROUTING, RELAY, HOST_ROUTES, PATHS -> Set.of();
         };
     }
 }

@@ -37,7 +37,7 @@ public record Footprint(String meshInterface) {
         return accessTable() + ".move";
     }
 
-    /** The table that exists only while NATs are being opened. The reconciler leaves it alone. */
+    /** The table that exists only while NATs are being opened. */
     public String punchTable() {
         return accessTable() + ".punch";
     }

@@ -3,19 +3,20 @@ package dev.weft.agent.kernel;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.identity.PublicKey32;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
  * The steps that bring one WireGuard interface to its desired state, by the phase that they belong to.
  *
  * <p>Matching state is never touched, so sessions continue. WireGuard follows a roaming peer and knows its location
- * better than any record. An endpoint is therefore written only for a new peer, or when the {@link PeerPolicy} asks for
- * it. A session is dropped only once it has proved dead: the peer is re-added at its last working endpoint and starts a
- * handshake immediately. The same happens to all peers when the interface's own key changes.
+ * better than any record. An endpoint is therefore written only for a new peer, and is the path core's affair from then
+ * on. When the interface's own key changes, all peers are added again where they were.
  */
 final class InterfaceDiff {
     /** Remove the peers that are not wanted. */
@@ -36,7 +37,11 @@ final class InterfaceDiff {
     final List<Step> formerPrefixes = new ArrayList<>();
 
     /** @param narrowsFirst whether peers lose addresses in a step of their own, because a table changes in between */
-    InterfaceDiff(DesiredInterface desired, ActualInterface actual, PeerPolicy policy, boolean narrowsFirst) {
+    InterfaceDiff(
+            DesiredInterface desired,
+            ActualInterface actual,
+            Function<PublicKey32, String> names,
+            boolean narrowsFirst) {
         InterfaceConfig config = desired.config();
         if (!actual.exists()) {
             setup.add(new Step.CreateInterface(config.name()));
@@ -44,7 +49,7 @@ final class InterfaceDiff {
         if (!actual.publicKey().equals(Optional.of(config.ownKey())) || actual.listenPort() != config.listenPort()) {
             setup.add(new Step.SetKeyAndPort(config));
         }
-        comparePeers(desired, actual, policy, narrowsFirst);
+        comparePeers(desired, actual, names, narrowsFirst);
         compareLinks(desired, actual);
     }
 
@@ -73,14 +78,16 @@ final class InterfaceDiff {
     }
 
     private void comparePeers(
-            DesiredInterface desired, ActualInterface actual, PeerPolicy policy, boolean narrowsFirst) {
+            DesiredInterface desired,
+            ActualInterface actual,
+            Function<PublicKey32, String> names,
+            boolean narrowsFirst) {
         boolean sessionsAreOver = actual.publicKey()
                 .filter(key -> !key.equals(desired.config().ownKey()))
                 .isPresent();
         List<PeerState> unwanted = new ArrayList<>(actual.peers().values());
         unwanted.removeIf(peer -> desired.peers().containsKey(peer.key()));
-        unwanted.forEach(peer ->
-                removals.add(new Step.RemovePeer(peer.key(), policy.names().apply(peer.key()))));
+        unwanted.forEach(peer -> removals.add(new Step.RemovePeer(peer.key(), names.apply(peer.key()))));
         for (DesiredPeer wanted : desired.peers().values()) {
             PeerState found = actual.peers().get(wanted.key());
             if (found == null) {
@@ -88,12 +95,12 @@ final class InterfaceDiff {
                 continue;
             }
             PeerState present = narrowsFirst ? narrow(wanted, found) : found;
-            if (sessionsAreOver || policy.toRenew().contains(wanted.key())) {
+            if (sessionsAreOver) {
                 peers.add(new Step.RemovePeer(wanted.key(), wanted.label()));
                 // Without a handshake, the current endpoint is merely the last one tried.
                 peers.add(new Step.AddPeer(wanted, present.endpoint().filter(at -> present.hasHandshake())));
             } else {
-                change(wanted, present, policy.endpoints().apply(wanted, found)).ifPresent(peers::add);
+                change(wanted, present).ifPresent(peers::add);
             }
         }
     }
@@ -118,14 +125,15 @@ final class InterfaceDiff {
                 .flatMap(PeerState::endpoint);
     }
 
-    private static Optional<Step> change(DesiredPeer wanted, PeerState present, Optional<Endpoint> endpoint) {
+    private static Optional<Step> change(DesiredPeer wanted, PeerState present) {
         Optional<SortedSet<IpPrefix>> allowedIps =
                 wanted.allowedIps().equals(present.allowedIps()) ? Optional.empty() : Optional.of(wanted.allowedIps());
         Optional<Integer> keepalive = wanted.keepaliveSeconds() == present.keepaliveSeconds()
                 ? Optional.empty()
                 : Optional.of(wanted.keepaliveSeconds());
-        return allowedIps.isEmpty() && keepalive.isEmpty() && endpoint.isEmpty()
+        return allowedIps.isEmpty() && keepalive.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Step.ChangePeer(wanted.key(), wanted.label(), allowedIps, keepalive, endpoint));
+                : Optional.of(
+                        new Step.ChangePeer(wanted.key(), wanted.label(), allowedIps, keepalive, Optional.empty()));
     }
 }

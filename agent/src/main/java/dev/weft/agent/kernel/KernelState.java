@@ -29,8 +29,12 @@ public record KernelState(
         Set<Feature> withoutTable,
         Set<Feature> switchedOff) {
     /** The state after {@code weft down}. */
-    public static final KernelState NONE =
-            new KernelState(Map.of(), Map.of(), new TreeSet<>(), Map.of(), new TreeSet<>(), Set.of(), Set.of());
+    public static final KernelState NONE = ofTables(Map.of(), Set.of());
+
+    /** A state that has only these tables. */
+    public static KernelState ofTables(Map<String, Table> tables, Set<Feature> withoutTable) {
+        return new KernelState(Map.of(), tables, new TreeSet<>(), Map.of(), new TreeSet<>(), withoutTable, Set.of());
+    }
 
     /**
      * An nftables table.

@@ -44,8 +44,8 @@ public record Ownership(List<Footprint> footprints, List<IpPrefix> mesh, List<Ip
         footprints.forEach(own -> tables.put(own.relayTable(), Feature.RELAY));
         footprints.forEach(own -> tables.put(own.bootTable(), Feature.ROUTING));
         tables.put(bootAddressTable(), Feature.ROUTING);
-        // It is never desired. As with a relay's table, nothing waits for the removal of one that was left behind.
-        footprints.forEach(own -> tables.put(own.moveTable(), Feature.RELAY));
+        footprints.forEach(own -> tables.put(own.moveTable(), Feature.PATHS));
+        footprints.forEach(own -> tables.put(own.punchTable(), Feature.PATHS));
         return tables;
     }
 

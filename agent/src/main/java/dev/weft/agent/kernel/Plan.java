@@ -48,9 +48,4 @@ public record Plan(List<Action> actions) {
     public <T extends Step> Stream<T> only(Class<T> kind) {
         return actions.stream().map(Action::step).filter(kind::isInstance).map(kind::cast);
     }
-
-    /** The plan without the steps that only try another endpoint. */
-    public Plan withoutEndpointHints() {
-        return where(action -> !(action.step() instanceof Step.ChangePeer change && change.isEndpointOnly()));
-    }
 }

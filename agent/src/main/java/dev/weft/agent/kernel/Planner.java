@@ -7,6 +7,7 @@ import static dev.weft.agent.kernel.Action.Phase.OPEN;
 import dev.weft.agent.os.network.Rule;
 import dev.weft.agent.os.network.TableRoute;
 import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.identity.PublicKey32;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,19 +37,22 @@ public final class Planner {
         this.own = own;
     }
 
-    /** The same difference always gives the same plan. */
-    public static Plan plan(KernelState desired, ActualKernel actual, Ownership own, PeerPolicy members) {
-        return new Planner(desired, actual, own).plan(members);
+    /**
+     * The same difference always gives the same plan.
+     *
+     * @param names finds the display name of an unwanted peer; may return an empty string
+     */
+    public static Plan plan(
+            KernelState desired, ActualKernel actual, Ownership own, Function<PublicKey32, String> names) {
+        return new Planner(desired, actual, own).plan(names);
     }
 
     /** Within a phase, the steps keep the order in which they are found here. */
-    private Plan plan(PeerPolicy members) {
+    private Plan plan(Function<PublicKey32, String> names) {
         addGuardingRules();
         boolean changesFilter = compareTables();
         List<Action> routeRemovals = removeRoutes();
-        own.interfaces()
-                .forEach((name, feature) -> compareInterface(
-                        name, feature, feature == Feature.MESH ? members : PeerPolicy.NONE, changesFilter));
+        own.interfaces().forEach((name, feature) -> compareInterface(name, feature, names, changesFilter));
         actions.addAll(routeRemovals);
         addRoutes();
         actions.addAll(afterRoutes);
@@ -94,7 +99,7 @@ public final class Planner {
                 boolean isOfAccess = feature == Feature.ACCESS;
                 actions.add(new Action(
                         new Step.SetTable(name, table, isOfAccess),
-                        feature == Feature.RELAY ? OPEN : CHANGE,
+                        feature == Feature.RELAY || feature == Feature.PATHS ? OPEN : CHANGE,
                         feature,
                         "",
                         isOfAccess && hasPeers && !table.text().isEmpty()));
@@ -134,7 +139,8 @@ public final class Planner {
                 && !actual.of(name).failure().isEmpty();
     }
 
-    private void compareInterface(String name, Feature feature, PeerPolicy policy, boolean changesFilter) {
+    private void compareInterface(
+            String name, Feature feature, Function<PublicKey32, String> names, boolean changesFilter) {
         DesiredInterface wanted = desired.interfaces().get(name);
         ActualInterface found = actual.of(name);
         boolean isOff = desired.switchedOff().contains(feature);
@@ -150,7 +156,7 @@ public final class Planner {
         if (wanted == null || !found.failure().isEmpty() || (isOff && !found.exists())) {
             return;
         }
-        InterfaceDiff diff = new InterfaceDiff(wanted, found, policy, changesFilter && !isOff);
+        InterfaceDiff diff = new InterfaceDiff(wanted, found, names, changesFilter && !isOff);
         diff.removals.forEach(step -> actions.add(new Action(step, closing, feature, name, true)));
         diff.narrowings.forEach(step -> actions.add(new Action(step, CLOSE, feature, name, false)));
         if (!isOff) {

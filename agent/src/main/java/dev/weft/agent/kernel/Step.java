@@ -311,11 +311,6 @@ public sealed interface Step {
             endpoint.ifPresent(to -> changes.add("endpoint to " + to));
             return "change " + who() + ": " + changes;
         }
-
-        /** Whether the step only tries another endpoint, which does not count as drift. */
-        boolean isEndpointOnly() {
-            return allowedIps.isEmpty() && keepaliveSeconds.isEmpty();
-        }
     }
 
     /** Removes a peer. */

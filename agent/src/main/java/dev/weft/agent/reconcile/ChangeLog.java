@@ -3,7 +3,6 @@ package dev.weft.agent.reconcile;
 import static dev.weft.agent.reconcile.StepCauses.LOCAL;
 
 import dev.weft.agent.kernel.ActualInterface;
-import dev.weft.agent.kernel.DesiredPeer;
 import dev.weft.agent.kernel.Feature;
 import dev.weft.agent.kernel.Plan;
 import dev.weft.agent.kernel.Step;
@@ -12,7 +11,6 @@ import dev.weft.agent.reconcile.desired.MeshInterface;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.identity.PublicKey32;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -116,18 +114,6 @@ final class ChangeLog {
                 .log("drift");
     }
 
-    void dead(Set<PublicKey32> peers, View view) {
-        StepCauses causes = new StepCauses(Plan.EMPTY, view, null);
-        for (PublicKey32 key : peers) {
-            LOG.atWarn()
-                    .addKeyValue("interface", interfaceName)
-                    .addKeyValue("peer", causes.nameOf(key))
-                    .addKeyValue("cause", LOCAL)
-                    .addKeyValue("reason", "its member is alive, and nothing comes back through its tunnel")
-                    .log("tunnel.dead");
-        }
-    }
-
     /** Logs changes to the set of members whose agent is down and whose tunnel is also silent. */
     void silent(SortedSet<NodeId> now, View view) {
         logAgentless(now, silent, view, "tunnel.silent", "its agent is down, and its tunnel no longer answers");
@@ -150,14 +136,6 @@ final class ChangeLog {
                     .addKeyValue("reason", reason)
                     .log(event);
         }
-    }
-
-    void handshakeAgain(List<DesiredPeer> peers) {
-        LOG.atInfo()
-                .addKeyValue("interface", interfaceName)
-                .addKeyValue("peers", peers.stream().map(DesiredPeer::label).collect(Collectors.joining(",")))
-                .addKeyValue("cause", LOCAL)
-                .log("handshake.again");
     }
 
     private void skipped(List<String> now, View view) {

@@ -6,12 +6,13 @@ import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.network.Link;
 import dev.weft.agent.os.network.Route;
 import dev.weft.agent.os.network.UnderlayRoutes;
+import dev.weft.agent.path.Uplinks;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.IpPrefix;
 import java.net.InetAddress;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,7 +34,6 @@ final class HostNetwork {
     static final long PATH_MTU_POLL_MILLIS = 30_000;
 
     static final int MAX_PATHS = 32;
-    private static final int MAX_ROUTES_SEARCHED = 64;
 
     private final Machine machine;
     private final String interfaceName;
@@ -58,7 +58,7 @@ final class HostNetwork {
     private Set<IpPrefix> gateways = Set.of();
     private List<IpPrefix> onLink = List.of();
     private List<Route> routes = List.of();
-    private List<IpPrefix> widestRoutes = List.of();
+    private Uplinks uplinks = new Uplinks(List.of(), List.of(), List.of(), address -> Optional.empty());
 
     HostNetwork(Machine machine, String interfaceName, Clock clock) {
         this.machine = machine;
@@ -125,10 +125,9 @@ final class HostNetwork {
         return onLink;
     }
 
-    /** Whether a route outside of the mesh leads to the address. */
-    boolean isRoutable(InetAddress address) {
+    Uplinks uplinks() {
         refreshIfChanged();
-        return widestRoutes.stream().anyMatch(range -> range.contains(address));
+        return uplinks;
     }
 
     /** The routes of the machine's other interfaces. */
@@ -170,12 +169,14 @@ final class HostNetwork {
                     .flatMap(route -> Stream.ofNullable(route.gateway()))
                     .map(IpPrefix::host)
                     .collect(Collectors.toSet());
-            widestRoutes = all.stream()
-                    .filter(route -> !route.device().equals(interfaceName))
-                    .map(Route::destination)
-                    .sorted(Comparator.comparingInt(IpPrefix::prefixLength))
-                    .limit(MAX_ROUTES_SEARCHED)
-                    .toList();
+            List<InetAddress> outward = machine.localAddresses(List.of(), interfaceName);
+            uplinks = new Uplinks(
+                    links.stream()
+                            .filter(link -> link.addresses().stream().anyMatch(own -> outward.contains(own.address())))
+                            .toList(),
+                    routes,
+                    all,
+                    machine::sourceTo);
             mtu = UnderlayRoutes.mtu(links, all, interfaceName);
             List<IpPrefix> held = links.stream()
                     .filter(link ->

@@ -18,7 +18,7 @@ final class InputSource {
     private final LocalSettings settings;
     private final AccessControl access;
     private final HostNetwork underlay;
-    private final TunnelKeeper tunnels;
+    private final PathDriver paths;
     private final ResidentWatch residents;
     private final NetworkNotes notes;
     private final SteadyTime clock;
@@ -29,7 +29,7 @@ final class InputSource {
             LocalSettings settings,
             AccessControl access,
             HostNetwork underlay,
-            TunnelKeeper tunnels,
+            PathDriver paths,
             ResidentWatch residents,
             NetworkNotes notes,
             SteadyTime clock) {
@@ -37,22 +37,19 @@ final class InputSource {
         this.settings = settings;
         this.access = access;
         this.underlay = underlay;
-        this.tunnels = tunnels;
+        this.paths = paths;
         this.residents = residents;
         this.notes = notes;
         this.clock = clock;
     }
 
-    /**
-     * Brings the parts up to date with a snapshot, and returns whether the tunnels need a pass for that. No other
-     * method here writes to the state folder.
-     */
-    boolean follow(Snapshot snapshot) {
+    /** Brings the parts up to date with a snapshot. No other method here writes to the state folder. */
+    void follow(Snapshot snapshot) {
         residents.follow(snapshot.view(), snapshot.self());
         Topology topology = topology(snapshot);
         settings.follow(snapshot, topology);
         settings.rules().save(snapshot);
-        tunnels.setOwnKey(settings.mesh().ownKey());
+
         // An offer keeps its note while it waits for an approval, or has lost that.
         List<IpPrefix> offered = OfferedRoute.in(snapshot.view()).stream()
                 .filter(route ->
@@ -60,7 +57,6 @@ final class InputSource {
                 .map(route -> route.offer().lan())
                 .toList();
         attached = notes.noteAttached(offered, underlay.routes());
-        return tunnels.follow(snapshot, topology);
     }
 
     Topology topology(Snapshot snapshot) {
@@ -89,7 +85,7 @@ final class InputSource {
                         hasNft,
                         mesh.carriesIpv6(),
                         topology.forwards() && machine.passesIpv6()),
-                tunnels.decisions(snapshot.view(), mesh),
+                paths.decisions(),
                 failures);
     }
 }

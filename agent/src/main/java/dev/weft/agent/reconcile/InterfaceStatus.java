@@ -1,6 +1,6 @@
 package dev.weft.agent.reconcile;
 
-import dev.weft.agent.reconcile.tunnel.StandingWish;
+import dev.weft.agent.path.StandingWish;
 import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.routing.LostAddresses;

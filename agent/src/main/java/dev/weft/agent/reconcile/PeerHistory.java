@@ -74,10 +74,7 @@ public final class PeerHistory {
                             ? "this machine recreated its WireGuard peer, so that a handshake begins at once"
                             : "this machine added its WireGuard peer" + at(add.endpoint()));
         } else if (step instanceof Step.ChangePeer change) {
-            return change.allowedIps()
-                    .map(PeerHistory::addresses)
-                    .or(() -> change.endpoint()
-                            .map(endpoint -> "this machine tried its WireGuard peer" + at(Optional.of(endpoint))));
+            return change.allowedIps().map(PeerHistory::addresses);
         }
         return isAdded ? Optional.empty() : Optional.of("this machine removed its WireGuard peer");
     }

@@ -11,7 +11,6 @@ import dev.weft.agent.kernel.InterfaceConfig;
 import dev.weft.agent.kernel.KernelReader;
 import dev.weft.agent.kernel.KernelState;
 import dev.weft.agent.kernel.Ownership;
-import dev.weft.agent.kernel.PeerPolicy;
 import dev.weft.agent.kernel.Plan;
 import dev.weft.agent.kernel.Planner;
 import dev.weft.agent.os.CommandException;
@@ -20,12 +19,15 @@ import dev.weft.agent.os.SteadyTime;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.network.InterfaceNames;
 import dev.weft.agent.os.network.NetworkChange;
+import dev.weft.agent.path.Orders;
+import dev.weft.agent.path.PathCore;
+import dev.weft.agent.path.TunnelState;
 import dev.weft.agent.reconcile.desired.BootAddresses;
 import dev.weft.agent.reconcile.desired.Derivation;
 import dev.weft.agent.reconcile.desired.DesiredState;
 import dev.weft.agent.reconcile.desired.Inputs;
-import dev.weft.agent.reconcile.tunnel.TunnelState;
 import dev.weft.agent.wireguard.PeerState;
+import dev.weft.agent.wireguard.WireGuardState;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
@@ -37,10 +39,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +67,7 @@ public final class ReconcilePass {
     private final InterfaceGuard guard;
     private final AccessControl access;
     private final HostNetwork underlay;
-    private final TunnelKeeper tunnels;
+    private final PathDriver paths;
     private final InputSource inputs;
     private final ChangeLog log;
     private final StatusKeeper status;
@@ -79,9 +81,6 @@ public final class ReconcilePass {
 
     /** What the last pass left; null before the first. */
     private volatile @Nullable PassResult last;
-
-    /** The mesh interface as it was last reached. */
-    private @Nullable DesiredInterface applied;
 
     /** The link after the last pass, whether or not that succeeded; null if unknown. */
     private @Nullable ActualInterface settledLink;
@@ -100,8 +99,8 @@ public final class ReconcilePass {
         access = new AccessControl(machine, settings.rules(), clock);
         log = new ChangeLog(interfaceName);
         underlay = new HostNetwork(machine, interfaceName, clock);
-        tunnels = new TunnelKeeper(machine, settings.mesh(), reader.mesh(), applier, underlay, log, clock);
-        inputs = new InputSource(machine, settings, access, underlay, tunnels, residents, notes, clock);
+        paths = new PathDriver(machine, settings, reader.mesh(), applier, underlay, residents, clock);
+        inputs = new InputSource(machine, settings, access, underlay, paths, residents, notes, clock);
         status = new StatusKeeper(machine, health, !settings.rules().isEmpty(), clock);
     }
 
@@ -117,8 +116,8 @@ public final class ReconcilePass {
         return status;
     }
 
-    TunnelKeeper tunnels() {
-        return tunnels;
+    PathDriver paths() {
+        return paths;
     }
 
     /** Takes a change that the kernel reports, and returns whether it may be one of the mesh interface. */
@@ -164,43 +163,49 @@ public final class ReconcilePass {
                 inputs.read(snapshot, actual, failures, machine.filterTables().hasNft()));
     }
 
-    private Plan plan(KernelState desired, ActualKernel actual, View view, Set<PublicKey32> toRenew) {
-        PeerPolicy policy = new PeerPolicy(
-                log.causes(view)::nameOf,
-                (wanted, present) -> tunnels.nextEndpoint(wanted, present, view, applied),
-                toRenew);
-        return Planner.plan(desired, actual, guard.ownership(view), policy);
+    private Plan plan(KernelState desired, ActualKernel actual, View view) {
+        return Planner.plan(desired, actual, guard.ownership(view), log.causes(view)::nameOf);
     }
 
     /** A state to reach, and the plan that reaches it from what was read. */
     private record Round(ActualKernel actual, Map<Feature, String> withoutTable, DesiredState desired, Plan plan) {}
 
-    /** @param renews whether to begin dead sessions anew, which a pass does only once */
-    private Round round(Snapshot snapshot, ActualKernel actual, boolean renews) {
+    private Round round(Snapshot snapshot, ActualKernel actual) {
         Map<Feature, String> withoutTable = withoutTable();
         DesiredState desired = derive(snapshot, actual, withoutTable);
-        Set<PublicKey32> toRenew =
-                renews ? tunnels.toRenew(snapshot, desired.mesh(), actual.of(interfaceName), applied) : Set.of();
-        return new Round(actual, withoutTable, desired, plan(desired.kernel(), actual, snapshot.view(), toRenew));
+        return new Round(actual, withoutTable, desired, plan(desired.kernel(), actual, snapshot.view()));
+    }
+
+    /** The plan for the path core's tables alone, which are all that a machine has until it has joined. */
+    private Plan planOfPaths(Snapshot snapshot) {
+        return plan(
+                        KernelState.ofTables(
+                                paths.decisions().tables(), withoutTable().keySet()),
+                        read(snapshot),
+                        snapshot.view())
+                .of(Feature.PATHS);
+    }
+
+    private void applyPaths(Snapshot snapshot) {
+        refusedTables.note(applier.apply(planOfPaths(snapshot), true, table -> ""), clock.monotonicMillis());
     }
 
     /** The plan with which a pass would begin now. It only reads, so it lacks what needs a new key file first. */
     synchronized Plan plan(Snapshot snapshot) {
         if (Derivation.isUnknown(snapshot)) {
-            return Plan.EMPTY;
+            return planOfPaths(snapshot);
         }
-        return round(snapshot, readWhole(snapshot), true).plan();
+        return round(snapshot, readWhole(snapshot)).plan();
     }
 
     /** Whether a new snapshot asks for anything that was not applied yet. */
     synchronized boolean hasUnappliedChanges(Snapshot snapshot) {
         PassResult before = last;
-        return !Derivation.isUnknown(snapshot)
-                && (before == null
-                        || inputs.follow(snapshot)
-                        || !isStillWanted(before, snapshot)
-                        || !enforcement.isUpToDate(snapshot.view())
-                        || !snapshot.reach().silent().isEmpty());
+        if (Derivation.isUnknown(snapshot) || before == null) {
+            return !Derivation.isUnknown(snapshot);
+        }
+        inputs.follow(snapshot);
+        return !enforcement.isUpToDate(snapshot.view()) || !isStillWanted(before, snapshot);
     }
 
     private boolean isStillWanted(PassResult before, Snapshot snapshot) {
@@ -226,37 +231,104 @@ public final class ReconcilePass {
     }
 
     /**
-     * Brings the kernel to the desired state. What fails becomes a finding.
+     * Brings the kernel to the desired state, and lets the path core take a step. What fails becomes a finding.
      *
      * @throws MachineException if the mesh interface is not as desired, or a removal is not in force yet
      */
     public synchronized void pass(Snapshot snapshot) {
         if (Derivation.isUnknown(snapshot)) {
+            look(snapshot);
             return;
         }
         PassResult result;
         try {
             settledLink = null;
             ActualKernel before = read(snapshot);
-            settledLink = before.of(interfaceName);
-            guard.check(snapshot, settledLink);
-            residents.begin(settledLink.peers());
+            ActualInterface mesh = before.of(interfaceName);
+            settledLink = mesh;
+            guard.check(snapshot, mesh);
+            residents.begin(mesh.peers());
             inputs.follow(snapshot);
-            PassResult previous = last;
-            if (previous == null || !isNothingToPlan(previous, snapshot, before)) {
-                result = reconcile(snapshot, before);
-                residents.end(result.mesh().peers());
-            } else {
-                residents.end(settledLink.peers());
-                if (!status.needsUpdates()) {
-                    log.worked();
-                    return;
+            boolean isReadable = mesh.failure().isEmpty();
+            Orders orders = isReadable
+                    ? step(snapshot, derive(snapshot, before, withoutTable()), mesh.wireguard())
+                    : new Orders();
+            result = settle(snapshot, before);
+            if (result.mesh().failure().isEmpty()) {
+                carryOut(orders, result, mesh.wireguard());
+                if (!result.actual().differsOnlyInTraffic(before, interfaceName)) {
+                    // New peers begin their handshakes at once.
+                    look(snapshot);
                 }
-                result = previous;
             }
         } catch (RuntimeException e) {
             status.interrupted(String.valueOf(e.getMessage()));
             throw e;
+        }
+        boolean mayBeOpen = enforcement.switchedOff().isEmpty()
+                && !result.remaining().where(Action::enforces).isEmpty();
+        if (!result.isInPlace(Feature.MESH) || mayBeOpen) {
+            throw new MachineException(result.failures().values().iterator().next());
+        }
+        log.worked();
+    }
+
+    /** Lets the path core take a step between passes. Unless it decides something new, only WireGuard is read. */
+    synchronized void look(Snapshot snapshot) {
+        PassResult result = last;
+        if (Derivation.isUnknown(snapshot)) {
+            lookWhileJoining(snapshot);
+        } else if (result != null && result.mesh().exists()) {
+            WireGuardState wireguard = reader.mesh().wireguard();
+            Orders orders = step(snapshot, result.desired(), wireguard);
+            if (!paths.decisions().equals(result.desired().routing().inputs().tunnels())) {
+                ActualKernel actual = read(snapshot);
+                guard.check(snapshot, actual.of(interfaceName));
+                residents.begin(actual.of(interfaceName).peers());
+                inputs.follow(snapshot);
+                result = settle(snapshot, actual);
+            }
+            carryOut(orders, result, wireguard);
+        }
+    }
+
+    private void lookWhileJoining(Snapshot snapshot) {
+        DesiredInterface none = DesiredInterface.of(settings.mesh(), new TreeMap<>());
+        Orders orders = paths.step(
+                paths.situation(snapshot, inputs.topology(snapshot), none, WireGuardState.empty()), Map.of());
+        applyPaths(snapshot);
+        paths.carryOut(
+                orders,
+                none,
+                Map.of(),
+                paths.decisions().tables().isEmpty() ? "" : withoutTable().getOrDefault(Feature.PATHS, ""));
+    }
+
+    private Orders step(Snapshot snapshot, DesiredState desired, WireGuardState wireguard) {
+        Inputs known = desired.routing().inputs();
+        Orders orders = paths.step(
+                paths.situation(snapshot, known.topology(), desired.mesh(), wireguard), ResidentWatch.unproven(known));
+        log.silent(paths.core().decisions().silent(), snapshot.view());
+        return orders;
+    }
+
+    private void carryOut(Orders orders, PassResult result, WireGuardState seen) {
+        paths.carryOut(
+                orders, result.desired().mesh(), seen.peers(), result.failures().getOrDefault(Feature.PATHS, ""));
+    }
+
+    /** Applies what differs from the desired state, and records the result. */
+    private PassResult settle(Snapshot snapshot, ActualKernel actual) {
+        PassResult result = last;
+        if (result == null || !isNothingToPlan(result, snapshot, actual)) {
+            result = reconcile(snapshot, actual);
+            residents.end(result.mesh().peers());
+        } else {
+            residents.end(actual.of(interfaceName).peers());
+            if (!status.needsUpdates()
+                    && paths.core().wish().equals(status.status().wish())) {
+                return result;
+            }
         }
         last = result;
         settledLink = result.mesh();
@@ -269,14 +341,9 @@ public final class ReconcilePass {
         status.update(
                 result,
                 enforcement,
-                tunnels.wish(),
+                paths.core().wish(),
                 List.of(notes.failure(), bootFile.failure(), addressFile.failure()));
-        boolean mayBeOpen = enforcement.switchedOff().isEmpty()
-                && !result.remaining().where(Action::enforces).isEmpty();
-        if (!result.isInPlace(Feature.MESH) || mayBeOpen) {
-            throw new MachineException(result.failures().values().iterator().next());
-        }
-        log.worked();
+        return result;
     }
 
     /** Whether the last pass's result still holds, as it does in nearly every poll. */
@@ -284,24 +351,15 @@ public final class ReconcilePass {
     private boolean isNothingToPlan(PassResult before, Snapshot snapshot, ActualKernel actual) {
         return before.failures().isEmpty()
                 && actual.differsOnlyInTraffic(before.actual(), interfaceName)
-                && derive(snapshot, actual, withoutTable()) == before.desired()
-                && tunnels.staysSteady(
-                        snapshot.view(),
-                        before.desired().mesh(),
-                        actual.of(interfaceName).peers());
+                && derive(snapshot, actual, withoutTable()) == before.desired();
     }
 
     private PassResult reconcile(Snapshot snapshot, ActualKernel found) {
         View view = snapshot.view();
-        ActualInterface before = found.of(interfaceName);
-        boolean isReadable = before.failure().isEmpty();
-        if (isReadable) {
-            tunnels.begin(snapshot, inputs.topology(snapshot), before);
-        }
-        Round first = round(snapshot, found, true);
+        Round first = round(snapshot, found);
         if (!first.plan().changesOnlyPeers()) {
             // Rules and settings are read only now and then while the machine needs none.
-            first = round(snapshot, readWhole(snapshot), true);
+            first = round(snapshot, readWhole(snapshot));
         }
         log.begin(
                 view,
@@ -310,16 +368,8 @@ public final class ReconcilePass {
                 first.actual().of(interfaceName));
         PassResult result = converge(snapshot, first);
         if (enforcement.update(view, result.remaining(), result.mesh().failure().isEmpty())) {
-            result = converge(snapshot, round(snapshot, result.actual(), false));
+            result = converge(snapshot, round(snapshot, result.actual()));
         }
-        if (result.mesh().failure().isEmpty()) {
-            tunnels.doubt(ResidentWatch.unproven(result.desired().routing().inputs()));
-            tunnels.end(view, result.desired().mesh(), before, result.mesh(), result.isInPlace(Feature.MESH));
-        }
-        if (result.isInPlace(Feature.MESH)) {
-            applied = result.desired().mesh();
-        }
-
         log.end(view);
         return result;
     }
@@ -329,9 +379,10 @@ public final class ReconcilePass {
         PassResult before = last;
         return before == null || round.plan().isEmpty()
                 ? Plan.EMPTY
-                : plan(before.desired().kernel(), round.actual(), view, Set.of())
-                        .withoutEndpointHints()
-                        .where(action -> before.isInPlace(action.feature()) && action.feature() != Feature.HOST_ROUTES);
+                : plan(before.desired().kernel(), round.actual(), view)
+                        .where(action -> before.isInPlace(action.feature())
+                                && action.feature() != Feature.HOST_ROUTES
+                                && action.feature() != Feature.PATHS);
     }
 
     private PassResult converge(Snapshot snapshot, Round first) {
@@ -343,7 +394,7 @@ public final class ReconcilePass {
                 count++) {
             tried = round.plan();
             errors.putAll(apply(snapshot.view(), round));
-            round = round(snapshot, tried.changesOnlyPeers() ? read(snapshot) : readWhole(snapshot), false);
+            round = round(snapshot, tried.changesOnlyPeers() ? read(snapshot) : readWhole(snapshot));
         }
         Map<Feature, String> failures = Failures.of(
                 guard.ownership(snapshot.view()),
@@ -369,7 +420,7 @@ public final class ReconcilePass {
                         ? access.elements(round.desired(), round.actual())
                         : "");
         refusedTables.note(outcome, clock.monotonicMillis());
-        tunnels.applied(outcome.done().of(Feature.MESH), round.desired().mesh(), mesh);
+
         log.applied(outcome.done(), view, clock.monotonicMillis() - start, clock.epochSeconds());
         return outcome.failures();
     }
@@ -390,29 +441,29 @@ public final class ReconcilePass {
         return texts;
     }
 
-    /** See {@link TunnelKeeper#watchHandshakes}. */
-    synchronized void watchHandshakes() {
-        PassResult before = last;
-        if (before != null) {
-            tunnels.watchHandshakes(
-                    before.desired().routing().inputs().snapshot().view(),
-                    before.desired().mesh());
-        }
+    /** When the path core wants its next {@link #look}. */
+    synchronized long nextLookMillis() {
+        return paths.core().wakeMillis();
     }
 
-    /** When the next pass is due without further events: at {@code pollMillis}, or sooner. */
-    synchronized long nextPassMillis(long pollMillis) {
-        return tunnels.nextPassMillis(pollMillis);
+    /** Hands the path core an event, and acts on it before returning. */
+    synchronized void tell(Snapshot snapshot, Consumer<PathCore> event) {
+        event.accept(paths.core());
+        pass(snapshot);
     }
 
-    synchronized OptionalLong nextPollMillis() {
-        return tunnels.nextPollMillis();
-    }
-
-    /** Restores the addresses of silent peers, since no agent will be running to do so when they respond again. */
+    /** Restores the addresses of silent peers and removes the path core's tables, since no agent will do so later. */
     synchronized void handOver(Snapshot snapshot) {
-        if (tunnels.forgetSilent() && applied != null && interfaceExists()) {
-            converge(snapshot, round(snapshot, readWhole(snapshot), false));
+        Inputs.Tunnels before = paths.decisions();
+        Orders orders = paths.stop();
+        if (before.equals(paths.decisions())) {
+            return;
+        }
+        if (last != null && interfaceExists()) {
+            PassResult result = converge(snapshot, round(snapshot, readWhole(snapshot)));
+            carryOut(orders, result, result.mesh().wireguard());
+        } else {
+            applyPaths(snapshot);
         }
     }
 
@@ -435,10 +486,10 @@ public final class ReconcilePass {
             bootFile.save("");
         }
         Set<String> errors = new LinkedHashSet<>();
-        Plan plan = Planner.plan(KernelState.NONE, found, own, PeerPolicy.NONE);
+        Plan plan = Planner.plan(KernelState.NONE, found, own, key -> "");
         for (int count = 0; count < MAX_ROUNDS && !plan.isEmpty(); count++) {
             applier.apply(plan, true, table -> "").failures().values().forEach(error -> errors.add(error.getMessage()));
-            plan = Planner.plan(KernelState.NONE, readWhole(lastKnown), own, PeerPolicy.NONE);
+            plan = Planner.plan(KernelState.NONE, readWhole(lastKnown), own, key -> "");
         }
         // A member's agent starts again at the next boot, and its services need their addresses then.
         if (lastKnown.standing() == Snapshot.Standing.LEFT) {
@@ -456,25 +507,24 @@ public final class ReconcilePass {
                 .anyMatch(names -> found.of(names.meshInterface()).exists());
     }
 
-    /** See {@link TunnelKeeper#addressChanged}. */
-    synchronized void addressChanged() {
-        if (applied != null && interfaceExists()) {
-            tunnels.addressChanged(applied);
+    /** The current tunnel states; unknown while WireGuard does not respond. The lock hides the endpoint of a knock. */
+    synchronized Map<PublicKey32, TunnelState> tunnelStates(Snapshot snapshot) {
+        PassResult before = last;
+        if (before == null) {
+            return Map.of();
         }
-    }
-
-    /** The current tunnel states according to WireGuard; unknown while it does not respond. */
-    Map<PublicKey32, TunnelState> tunnelStates(View view) {
+        DesiredState desired = before.desired();
         try {
-            SortedMap<PublicKey32, PeerState> peers = guard.ownPeers(tunnels.shownState());
-            synchronized (this) {
-                return tunnels.states(peers, applied == null ? Map.of() : applied.relays(), view);
-            }
+            WireGuardState wireguard = reader.mesh().wireguard();
+            return guard.ownPeers(wireguard).isEmpty()
+                    ? Map.of()
+                    : paths.core()
+                            .tunnels(
+                                    paths.situation(snapshot, desired.routing().topology(), desired.mesh(), wireguard),
+                                    clock.clockOffsetSeconds());
         } catch (MachineException e) {
-            PassResult before = last;
-            Set<PublicKey32> keys =
-                    before == null ? Set.of() : before.desired().mesh().peers().keySet();
-            return keys.stream().collect(Collectors.toMap(key -> key, key -> TunnelState.unknown()));
+            return desired.mesh().peers().keySet().stream()
+                    .collect(Collectors.toMap(key -> key, key -> TunnelState.unknown()));
         }
     }
 

@@ -7,18 +7,19 @@ import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.SteadyTime;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.network.NetworkChange;
+import dev.weft.agent.path.Hints;
+import dev.weft.agent.path.PathCore;
+import dev.weft.agent.path.PathReport;
+import dev.weft.agent.path.TunnelState;
 import dev.weft.agent.reconcile.desired.Derivation;
-import dev.weft.agent.reconcile.tunnel.TunnelState;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.DataPath;
-import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.MeshSize;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.time.Backoff;
 import java.net.InetAddress;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -44,13 +45,14 @@ public final class Reconciler implements AutoCloseable {
     static final long MAX_RETRY_MILLIS = 5_000;
 
     /**
-     * In a large mesh, a pass is followed by a rest this many times as long, so that changes that come close together
-     * share the next one, and a machine that is short of CPU does less.
+     * A pass is followed by a rest up to this many times as long, so that changes that come close together share the
+     * next one, and a machine that is short of CPU does less.
      */
     private static final int REST_FACTOR = 20;
 
     static final long MAX_REST_MILLIS = 3_000;
 
+    private static final long MIN_LOOK_GAP_MILLIS = 10;
     private static final long CLOSE_WITHIN_MILLIS = 15_000;
 
     private final Machine machine;
@@ -62,24 +64,24 @@ public final class Reconciler implements AutoCloseable {
     private final Condition changed = lock.newCondition();
     private final Thread thread = new Thread(this::loop, "reconciler");
 
+    /** The newest snapshot as it was given, and with the hints added. */
+    private @Nullable Snapshot given;
+
     private @Nullable Snapshot latest;
+    private volatile Hints hints = Hints.NONE;
     private boolean hasUpdate;
     private boolean hasLinkEvent;
     private boolean closed;
 
     private final Backoff backoff = new Backoff(FIRST_RETRY_MILLIS, MAX_RETRY_MILLIS);
 
-    /** The pause after the last pass if that failed; otherwise 0. */
-    private long retryMillis;
-
-    /** In a large mesh, the time before which only a revocation, a rule or drift causes a pass. */
+    /** The time before which only a revocation, a rule or drift causes a pass. */
     private long restedMillis = Long.MIN_VALUE / 2;
 
-    /** In a large mesh, the time before which pending handshakes are not checked again: each check reads all peers. */
-    private long handshakesRestedMillis = Long.MIN_VALUE / 2;
+    /** Whether the last pass or look has failed; further looks wait for the next pass. */
+    private boolean looksFail;
 
-    /** Whether a handshake check has failed since the last pass; further checks wait for the next pass. */
-    private boolean handshakeCheckFailed;
+    private long nextPassMillis = Long.MIN_VALUE / 2;
 
     private final RepairPace pace = new RepairPace();
     private @Nullable AutoCloseable watch;
@@ -104,6 +106,12 @@ public final class Reconciler implements AutoCloseable {
      * @throws MachineException if the interface cannot be made or has another owner, or the mesh range is in use
      */
     public void start() {
+        begin();
+        thread.start();
+    }
+
+    /** Starts without the thread, for a caller that takes each {@link #turn} itself. */
+    public void begin() {
         watch = machine.watch(this::changed);
         Snapshot snapshot = latest();
         if (snapshot != null && !Derivation.isUnknown(snapshot)) {
@@ -113,7 +121,6 @@ public final class Reconciler implements AutoCloseable {
                 throw failure;
             }
         }
-        thread.start();
     }
 
     /** Sets the listener for network changes outside the mesh interface; it must not block. */
@@ -121,11 +128,16 @@ public final class Reconciler implements AutoCloseable {
         underlayListener = listener;
     }
 
-    /**
-     * Sets the listener for the peer endpoints that WireGuard sees and the peers it cannot reach; it must not block.
-     */
-    public void onPaths(Consumer<DataPath> listener) {
-        reconcilePass.tunnels().onPaths(listener);
+    /** Sets the listener for the paths, with the addresses that the members know; it must not block. */
+    public void onPaths(Consumer<PathReport> listener) {
+        reconcilePass
+                .paths()
+                .onReport(report -> listener.accept(new PathReport(hints.untranslated(report.path()), report.outer())));
+    }
+
+    /** The paths as they were last reported. */
+    public DataPath paths() {
+        return reconcilePass.paths().report().path();
     }
 
     /** Sets the listener for the duration of each successful pass, in milliseconds. */
@@ -159,7 +171,8 @@ public final class Reconciler implements AutoCloseable {
         }
         lock.lock();
         try {
-            latest = snapshot;
+            given = snapshot;
+            latest = hints.addTo(snapshot);
             hasUpdate = true;
             changed.signalAll();
         } finally {
@@ -184,16 +197,42 @@ public final class Reconciler implements AutoCloseable {
 
     /** Sends a packet to every peer, so that each learns this machine's new address. */
     public void addressChanged() {
+        tell(PathCore::moved);
+    }
+
+    /** Takes new hints. On return, this machine's router is prepared for whatever is sent to their endpoints. */
+    public void hints(Hints next) {
+        if (!next.meeting().equals(hints.meeting())) {
+            tell(core -> core.punching().attend(next.meeting()));
+        }
+        hints = next;
+        viewAgain();
+    }
+
+    private void tell(Consumer<PathCore> event) {
         try {
-            reconcilePass.addressChanged();
+            // No pass may follow the last one, or work from an older snapshot than the one before it.
+            synchronized (reconcilePass) {
+                Snapshot snapshot = latest();
+                if (snapshot != null && !isClosed()) {
+                    reconcilePass.tell(snapshot, event);
+                }
+            }
         } catch (MachineException e) {
             reconcilePass.log().failed(e, pollMillis);
         }
+        viewAgain();
     }
 
-    /** Repeats the first handshakes that could not reach these endpoints until now. It does not block. */
-    public void retryHandshakesAt(List<Endpoint> endpoints) {
-        reconcilePass.tunnels().retryHandshakesAt(endpoints);
+    private void viewAgain() {
+        lock.lock();
+        try {
+            if (given != null) {
+                view(given);
+            }
+        } finally {
+            lock.unlock();
+        }
     }
 
     public LocalSettings settings() {
@@ -223,7 +262,7 @@ public final class Reconciler implements AutoCloseable {
     /** The current tunnel states according to WireGuard; unknown while it does not respond. */
     public Map<PublicKey32, TunnelState> tunnels() {
         Snapshot snapshot = latest();
-        return snapshot == null ? Map.of() : reconcilePass.tunnelStates(snapshot.view());
+        return snapshot == null ? Map.of() : reconcilePass.tunnelStates(snapshot);
     }
 
     /** The members whose traffic the last pass has left rejected, because their tunnels were silent. */
@@ -302,34 +341,50 @@ public final class Reconciler implements AutoCloseable {
     }
 
     private void loop() {
-        long nextPassMillis = clock.monotonicMillis() + untilNextPass();
-        while (true) {
-            Wake wake = await(nextPassMillis);
+        for (long wakeMillis = Long.MIN_VALUE / 2; await(wakeMillis); ) {
+            wakeMillis = turn();
+        }
+    }
+
+    /** Does what is due, and returns when more is. The thread calls it, or else a simulator. */
+    public long turn() {
+        synchronized (reconcilePass) {
+            Wake wake = takeWake();
             Snapshot snapshot = latest();
-            if (isClosed()) {
-                return;
-            }
             long now = clock.monotonicMillis();
             if (snapshot == null) {
-                nextPassMillis = now + pollMillis;
-            } else if (now < restedMillis
+                return now + pollMillis;
+            }
+            boolean rests = now < restedMillis
                     && wake.hasUpdate()
                     && !wake.hasLinkEvent()
-                    && reconcilePass.isEnforced(snapshot)) {
+                    && reconcilePass.isEnforced(snapshot);
+            if (rests) {
                 nextPassMillis = Math.min(nextPassMillis, restedMillis);
             } else if (now >= nextPassMillis || isDue(wake, snapshot, now)) {
                 attempt(snapshot);
-                nextPassMillis = clock.monotonicMillis() + untilNextPass();
-            } else if (now >= handshakesRestedMillis) {
-                watchHandshakes();
-                handshakesRestedMillis = endOfRest(snapshot, now);
-                nextPassMillis = reconcilePass.nextPassMillis(nextPassMillis);
+            } else if (!looksFail && (wake.hasUpdate() || now >= reconcilePass.nextLookMillis())) {
+                look(snapshot);
             }
+            long lookMillis = Math.max(now + MIN_LOOK_GAP_MILLIS, reconcilePass.nextLookMillis());
+            return looksFail ? nextPassMillis : Math.min(nextPassMillis, lookMillis);
         }
     }
 
     /** The reasons for a wake-up. */
     private record Wake(boolean hasUpdate, boolean hasLinkEvent) {}
+
+    private Wake takeWake() {
+        lock.lock();
+        try {
+            Wake wake = new Wake(hasUpdate, hasLinkEvent);
+            hasUpdate = false;
+            hasLinkEvent = false;
+            return wake;
+        } finally {
+            lock.unlock();
+        }
+    }
 
     private boolean isDue(Wake wake, Snapshot snapshot, long nowMillis) {
         try {
@@ -341,27 +396,18 @@ public final class Reconciler implements AutoCloseable {
         }
     }
 
-    /** Waits for an event, the next pass, or the next check of pending handshakes. */
-    private Wake await(long nextPassMillis) {
-        long nextPollMillis = handshakeCheckFailed
-                ? Long.MAX_VALUE
-                : Math.max(
-                        handshakesRestedMillis, reconcilePass.nextPollMillis().orElse(Long.MAX_VALUE));
+    /** Waits for an event or until that time, and returns whether to go on. */
+    private boolean await(long untilMillis) {
         lock.lock();
         try {
-            long now = clock.monotonicMillis();
-            long until = Math.min(nextPassMillis, nextPollMillis);
-            long leftNanos = TimeUnit.MILLISECONDS.toNanos(Math.max(0, until - now));
+            long leftNanos = TimeUnit.MILLISECONDS.toNanos(Math.max(0, untilMillis - clock.monotonicMillis()));
             while (!hasUpdate && !hasLinkEvent && !closed && leftNanos > 0) {
                 leftNanos = changed.awaitNanos(leftNanos);
             }
-            Wake wake = new Wake(hasUpdate, hasLinkEvent);
-            hasUpdate = false;
-            hasLinkEvent = false;
-            return wake;
+            return !closed;
         } catch (InterruptedException e) {
             closed = true;
-            return new Wake(false, false);
+            return false;
         } finally {
             lock.unlock();
         }
@@ -376,39 +422,34 @@ public final class Reconciler implements AutoCloseable {
         }
     }
 
-    private long untilNextPass() {
-        long now = clock.monotonicMillis();
-        return retryMillis > 0
-                ? retryMillis
-                : reconcilePass.nextPassMillis(Math.max(now + pollMillis, restedMillis)) - now;
-    }
-
     /** Runs a pass, and returns its failure if it has one. */
     private @Nullable RuntimeException attempt(Snapshot snapshot) {
         long start = clock.monotonicMillis();
         RuntimeException failure = null;
-        handshakeCheckFailed = false;
+        long retryMillis = 0;
         try {
             reconcilePass.pass(snapshot);
             passListener.accept(clock.monotonicMillis() - start);
             backoff.reset();
-            retryMillis = 0;
         } catch (RuntimeException e) {
             failure = e;
             retryMillis = backoff.next();
             reconcilePass.log().failed(e, retryMillis);
         }
-        restedMillis = endOfRest(snapshot, start);
+        long end = clock.monotonicMillis();
+        looksFail = failure != null;
+        restedMillis = end + Math.min(restMillis(snapshot), REST_FACTOR * (end - start));
+        nextPassMillis = failure != null ? end + retryMillis : Math.max(end + pollMillis, restedMillis);
         reportStatus();
         return failure;
     }
 
-    /** When the rest is over that follows work from {@code startMillis} until now. */
-    private long endOfRest(Snapshot snapshot, long startMillis) {
-        long end = clock.monotonicMillis();
-        return MeshSize.isLarge(snapshot.view()) && !Derivation.isUnknown(snapshot)
-                ? end + Math.min(MAX_REST_MILLIS, REST_FACTOR * (end - startMillis))
-                : end;
+    /**
+     * The longest rest. A change makes every member work on every member, so it grows with the square of their number.
+     */
+    public static long restMillis(Snapshot snapshot) {
+        long members = Derivation.isUnknown(snapshot) ? 0 : MeshSize.of(snapshot.view());
+        return Math.min(MAX_REST_MILLIS, members * members);
     }
 
     private void reportStatus() {
@@ -419,13 +460,14 @@ public final class Reconciler implements AutoCloseable {
         }
     }
 
-    private void watchHandshakes() {
+    private void look(Snapshot snapshot) {
         try {
-            reconcilePass.watchHandshakes();
+            reconcilePass.look(snapshot);
         } catch (RuntimeException e) {
             // The interface is gone or unresponsive; the next pass reports and repairs that.
-            handshakeCheckFailed = true;
-            reconcilePass.log().failed(e, untilNextPass());
+            looksFail = true;
+            reconcilePass.log().failed(e, pollMillis);
         }
+        reportStatus();
     }
 }

@@ -40,8 +40,8 @@ final class ResidentWatch {
     private Set<Resident> known = Set.of();
 
     /**
-     * Takes the peers at the start of a pass. An endpoint may be one that the agent only tries, but WireGuard replaces
-     * it with the source of each authentic packet.
+     * Takes the peers before the agent may point any elsewhere. An endpoint may be one that the agent only tries, but
+     * WireGuard replaces it with the source of each authentic packet.
      */
     void begin(Map<PublicKey32, PeerState> peers) {
         peers.forEach((key, peer) -> {
@@ -54,7 +54,7 @@ final class ResidentWatch {
         settled = Map.of();
     }
 
-    /** Takes the peers as a pass has left them. */
+    /** Takes the peers as the agent has left them. */
     void end(Map<PublicKey32, PeerState> peers) {
         settled = peers;
     }

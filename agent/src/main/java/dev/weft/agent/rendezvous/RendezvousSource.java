@@ -1,28 +1,27 @@
 package dev.weft.agent.rendezvous;
 
 import dev.weft.agent.dht.DhtResult;
-import dev.weft.agent.endpoint.Candidates;
 import dev.weft.agent.endpoint.EndpointSource;
 import dev.weft.agent.endpoint.Search;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Health;
-import dev.weft.agent.nat.NatTraversal;
-import dev.weft.agent.nat.OuterEndpoints;
 import dev.weft.agent.os.Clock;
+import dev.weft.agent.path.Hints;
+import dev.weft.agent.path.Meeting;
+import dev.weft.agent.path.OuterEndpoints;
+import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.Entropy;
 import dev.weft.controlplane.identity.Invite;
-import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.invite.Rendezvous;
 import dev.weft.controlplane.invite.RendezvousTicket;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.underlay.Underlay;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -46,7 +45,6 @@ public final class RendezvousSource implements EndpointSource, RendezvousControl
     });
     private final Supplier<Snapshot> snapshot;
     private final Partners partners;
-    private final NatTraversal nat;
     private final Underlay underlay;
     private final Health.Part findings;
     private final Clock clock;
@@ -54,15 +52,12 @@ public final class RendezvousSource implements EndpointSource, RendezvousControl
     private volatile Runnable changed = () -> {};
     private @Nullable DhtAccess dht;
     private @Nullable ScheduledFuture<?> timer;
-    private boolean holdsPorts;
     private List<EndpointRecord> expected = List.of();
-    private OuterEndpoints expectedAt = OuterEndpoints.UNKNOWN;
 
-    public RendezvousSource(
-            NodePlane plane, Path stateFolder, NatTraversal nat, Underlay underlay, Health health, Clock clock) {
+    public RendezvousSource(NodePlane plane, Path stateFolder, Underlay underlay, Health health, Clock clock) {
         this.snapshot = plane::snapshot;
         this.partners = new Partners(plane, stateFolder, crypto, clock);
-        this.nat = nat;
+
         this.underlay = underlay;
         this.findings = health.register();
         this.clock = clock;
@@ -87,32 +82,28 @@ public final class RendezvousSource implements EndpointSource, RendezvousControl
     }
 
     @Override
-    public synchronized Map<NodeId, Candidates> candidates(Search search) {
+    public synchronized Hints hints(Search search) {
         Partners.Wanted wanted = partners.wanted(search);
         long now = clock.monotonicMillis();
         if (!wanted.partners().isEmpty() && (dht == null || !dht.isFor(wanted.bootstrap()))) {
             // Nothing is published in this DHT yet, and the nodes of a former one must not be asked any more.
             schedule.want(List.of(), partners::mailbox, now);
-            releasePorts();
+
             dht = new DhtAccess(wanted.bootstrap(), snapshot, underlay, crypto, clock);
         }
         schedule.want(wanted.partners(), partners::mailbox, now);
         DhtAccess asked = schedule.isSearching(now) ? dht : null;
-        if (asked != null && !asked.reflectors().isEmpty()) {
-            holdsPorts = true;
-            nat.hold(asked::reflectors, changed);
-            expect(search);
-        } else {
-            releasePorts();
-        }
-        OuterEndpoints outer = nat.outer();
+        Meeting meeting =
+                asked == null || asked.reflectors().isEmpty() ? Meeting.NONE : meeting(search, asked.reflectors());
+        expected = meeting.equals(Meeting.NONE) ? List.of() : expected;
+        OuterEndpoints outer = meeting.equals(Meeting.NONE) ? OuterEndpoints.UNKNOWN : search.outer();
         schedule.setOwn(ownRecord(search.snapshot(), outer), !outer.equals(OuterEndpoints.UNKNOWN), now);
         if (timer != null) {
             timer.cancel(false);
         }
         schedule.dueMillis().ifPresent(due -> timer = worker.schedule(this::lookUp, due - now, TimeUnit.MILLISECONDS));
         report(search.snapshot(), wanted, asked == null ? "" : asked.problem(), outer);
-        return schedule.candidates(search.silent(), now);
+        return search.with(schedule.candidates(search.silent(), now)).withMeeting(meeting);
     }
 
     private static EndpointRecord ownRecord(Snapshot snapshot, OuterEndpoints outer) {
@@ -126,15 +117,12 @@ public final class RendezvousSource implements EndpointSource, RendezvousControl
     }
 
     /** Opens the router for silent members, and for newcomers, whom the control plane cannot address yet. */
-    private void expect(Search search) {
+    private Meeting meeting(Search search, List<Endpoint> reflectors) {
         List<EndpointRecord> records = schedule.found()
                 .filter(record -> search.silent().contains(record.node())
                         || search.snapshot().view().member(record.node()).isEmpty())
                 .toList();
-        OuterEndpoints outer = nat.outer();
-        if (records.equals(expected) && outer.equals(expectedAt)) {
-            return;
-        }
+
         records.stream()
                 .filter(record ->
                         expected.stream().noneMatch(old -> old.control().equals(record.control())))
@@ -143,23 +131,17 @@ public final class RendezvousSource implements EndpointSource, RendezvousControl
                         .addKeyValue("endpoints", record.control())
                         .log("rendezvous.found"));
         expected = records;
-        expectedAt = outer;
-        nat.setOpened(records.stream()
-                .filter(record ->
-                        outer.control().filter(record.awaited()::contains).isPresent())
-                .flatMap(record -> Stream.concat(record.control().stream(), record.wireguard().stream()))
-                .toList());
-        nat.expect(
+        return new Meeting(
+                reflectors,
                 records.stream().flatMap(record -> record.control().stream()).toList(),
-                records.stream().flatMap(record -> record.wireguard().stream()).toList());
-    }
-
-    private void releasePorts() {
-        if (holdsPorts) {
-            holdsPorts = false;
-            expected = List.of();
-            nat.release();
-        }
+                records.stream().flatMap(record -> record.wireguard().stream()).toList(),
+                records.stream()
+                        .filter(record -> search.outer()
+                                .control()
+                                .filter(record.awaited()::contains)
+                                .isPresent())
+                        .flatMap(record -> Stream.concat(record.control().stream(), record.wireguard().stream()))
+                        .toList());
     }
 
     private void lookUp() {

@@ -1,6 +1,6 @@
 package dev.weft.agent.rendezvous;
 
-import dev.weft.agent.endpoint.Candidates;
+import dev.weft.agent.path.Candidates;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.ArrayList;

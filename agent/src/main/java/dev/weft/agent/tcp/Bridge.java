@@ -1,5 +1,6 @@
 package dev.weft.agent.tcp;
 
+import dev.weft.agent.path.TcpEndpoints;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.NodeId;
 import java.io.Closeable;

@@ -1,5 +1,6 @@
 package dev.weft.agent.tcp;
 
+import dev.weft.agent.path.TcpEndpoints;
 import java.util.Optional;
 
 /** One attempt to connect to a member that offers TCP, and the connection that results. No method blocks. */

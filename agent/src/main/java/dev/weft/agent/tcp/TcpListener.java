@@ -1,6 +1,7 @@
 package dev.weft.agent.tcp;
 
 import dev.weft.agent.os.Clock;
+import dev.weft.agent.path.TcpEndpoints;
 import dev.weft.controlplane.identity.NodeId;
 import java.io.BufferedInputStream;
 import java.io.Closeable;

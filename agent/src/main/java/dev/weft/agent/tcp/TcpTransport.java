@@ -2,9 +2,13 @@ package dev.weft.agent.tcp;
 
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.TcpSettings;
+import dev.weft.agent.endpoint.EndpointSource;
+import dev.weft.agent.endpoint.Search;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Health;
 import dev.weft.agent.os.Clock;
+import dev.weft.agent.path.Hints;
+import dev.weft.agent.path.TcpEndpoints;
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
@@ -20,6 +24,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -33,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * An agent's use of TCP: the listener, if the settings ask for it, and its own connection, while it needs one. In a
  * network where nobody offers TCP, it has no timer, thread or socket.
  */
-public final class TcpTransport implements AutoCloseable {
+public final class TcpTransport implements EndpointSource {
     private static final long POLL_MILLIS = 1_000;
     private static final Logger LOG = LoggerFactory.getLogger(TcpTransport.class);
 
@@ -42,11 +47,12 @@ public final class TcpTransport implements AutoCloseable {
     private final AgentConfig config;
     private final Underlay underlay;
     private final Clock clock;
-    private volatile DataPath path = DataPath.NONE;
+    private final Supplier<DataPath> path;
     private final Health.Part findings;
     private List<Contact> contacts = List.of();
     private @Nullable Running running;
     private boolean isClosed;
+    private Runnable listener = () -> {};
 
     /**
      * Starts nothing yet.
@@ -56,6 +62,7 @@ public final class TcpTransport implements AutoCloseable {
     public TcpTransport(
             NodePlane plane,
             Supplier<Snapshot> snapshot,
+            Supplier<DataPath> path,
             AgentConfig config,
             Underlay underlay,
             Health health,
@@ -63,43 +70,36 @@ public final class TcpTransport implements AutoCloseable {
         this.findings = health.register();
         this.snapshot = snapshot;
         this.plane = plane;
+        this.path = path;
         this.config = config;
         this.underlay = underlay;
         this.clock = clock;
     }
 
-    /** Takes the data plane's current paths. */
-    public void see(DataPath now) {
-        path = now;
+    @Override
+    public synchronized void start(Runnable changed) {
+        listener = changed;
     }
 
-    /**
-     * Starts once there is something to do; call it every few seconds.
-     *
-     * @param fromTokens the contacts of the tokens that this machine was given
-     * @param worker runs the timer and the listener
-     * @param listener is called when {@link #endpoints} has changed
-     */
-    public synchronized void follow(List<Contact> fromTokens, ScheduledExecutorService worker, Runnable listener) {
-        contacts = fromTokens;
+    /** Starts once there is something to do. */
+    @Override
+    public synchronized Hints hints(Search search) {
+        contacts = search.contacts();
         if (running == null
                 && !isClosed
                 && (config.tcp() != null
                         || !TcpOffer.all(snapshot.get(), contacts).isEmpty())) {
-            running = new Running(worker, listener);
-            worker.scheduleWithFixedDelay(running::poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+            running = new Running();
+            running.worker.scheduleWithFixedDelay(running::poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
         }
-    }
-
-    /** The ends of the connection that this machine has made; empty if there is none. */
-    public synchronized Optional<TcpEndpoints> endpoints() {
-        return running == null ? Optional.empty() : running.fallback.endpoints();
+        return search.hints().withTcp(running == null ? Optional.empty() : running.fallback.endpoints());
     }
 
     @Override
     public synchronized void close() {
         isClosed = true;
         if (running != null) {
+            running.worker.shutdownNow();
             running.fallback.close();
             if (running.server != null) {
                 running.server.close();
@@ -108,8 +108,11 @@ public final class TcpTransport implements AutoCloseable {
     }
 
     private final class Running {
-        private final ScheduledExecutorService worker;
-        private final Runnable listener;
+        private final ScheduledExecutorService worker = Executors.newSingleThreadScheduledExecutor(task -> {
+            Thread thread = new Thread(task, "tcp");
+            thread.setDaemon(true);
+            return thread;
+        });
         private final Fallback fallback = new Fallback(this::dial, clock.monotonicMillis());
         private final Bridge.Ports ports = new Bridge.Ports(config.listenPort(), config.controlPort());
         private final Handshake handshake = new Handshake(
@@ -117,11 +120,6 @@ public final class TcpTransport implements AutoCloseable {
         private @Nullable SSLSocketFactory tls;
         private @Nullable TcpListener server;
         private String serverProblem = "";
-
-        private Running(ScheduledExecutorService worker, Runnable listener) {
-            this.worker = worker;
-            this.listener = listener;
-        }
 
         private void poll() {
             try {
@@ -145,7 +143,7 @@ public final class TcpTransport implements AutoCloseable {
                 }
                 Optional<TcpEndpoints> before = fallback.endpoints();
                 Snapshot now = snapshot.get();
-                fallback.update(TcpOffer.all(now, contacts), now, path, clock.monotonicMillis());
+                fallback.update(TcpOffer.all(now, contacts), now, path.get(), clock.monotonicMillis());
                 Code ofLink = fallback.endpoints().isPresent() ? Code.OVER_TCP : Code.TCP_FAILED;
                 findings.set(List.of(Code.TCP_NOT_ACCEPTING.found(serverProblem), ofLink.found(fallback.report())));
                 return !fallback.endpoints().equals(before);

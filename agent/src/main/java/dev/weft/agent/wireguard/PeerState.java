@@ -57,12 +57,10 @@ public record PeerState(
         return bytes % INITIATION_BYTES == 0 && bytes <= MAX_INITIATIONS * INITIATION_BYTES;
     }
 
-    /** Whether everything but the byte counters is equal. */
+    /** Whether all that a plan sets is equal. */
     public boolean differsOnlyInTraffic(PeerState other) {
         return key.equals(other.key)
-                && endpoint.equals(other.endpoint)
                 && allowedIps.equals(other.allowedIps)
-                && latestHandshakeSeconds == other.latestHandshakeSeconds
                 && keepaliveSeconds == other.keepaliveSeconds;
     }
 

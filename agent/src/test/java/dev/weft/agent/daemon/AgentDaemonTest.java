@@ -10,7 +10,7 @@ import dev.weft.agent.config.AgentConfigReader;
 import dev.weft.agent.diagnosis.RouteWatch;
 import dev.weft.agent.dns.DnsSettings;
 import dev.weft.agent.dns.NameService;
-import dev.weft.agent.endpoint.EndpointHints;
+import dev.weft.agent.endpoint.EndpointSources;
 import dev.weft.agent.finding.Health;
 import dev.weft.agent.hosts.HostKeyPublisher;
 import dev.weft.agent.hosts.HostsKeeper;
@@ -56,7 +56,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -107,11 +106,7 @@ class AgentDaemonTest {
                                 "wg0",
                                 List::of,
                                 health),
-                        new EndpointHints(
-                                List::of,
-                                (stored, resolved) -> CompletableFuture.completedFuture(stored),
-                                host -> new InetAddress[0],
-                                health),
+                        new EndpointSources(List::of, List.of(), hints -> {}, (member, endpoints) -> {}),
                         Optional.empty(),
                         new RouteWatch(new Netlink(), ProcessRunner.local(), "weft-absent"),
                         new RunningSettings(

@@ -9,7 +9,7 @@ import dev.weft.agent.config.AgentConfigReader;
 import dev.weft.agent.diagnosis.RouteWatch;
 import dev.weft.agent.dns.DnsSettings;
 import dev.weft.agent.dns.NameService;
-import dev.weft.agent.endpoint.EndpointHints;
+import dev.weft.agent.endpoint.EndpointSources;
 import dev.weft.agent.finding.Health;
 import dev.weft.agent.hosts.HostKeyPublisher;
 import dev.weft.agent.hosts.HostsKeeper;
@@ -46,7 +46,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -101,11 +100,7 @@ class SecretsTest {
                                 "wg0",
                                 List::of,
                                 health),
-                        new EndpointHints(
-                                List::of,
-                                (stored, resolved) -> CompletableFuture.completedFuture(stored),
-                                host -> new InetAddress[0],
-                                health),
+                        new EndpointSources(List::of, List.of(), hints -> {}, (member, endpoints) -> {}),
                         Optional.empty(),
                         new RouteWatch(new Netlink(), ProcessRunner.local(), "weft-absent"),
                         new RunningSettings(

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.hosts.AcceptedDomains;
 import dev.weft.agent.hosts.NamedHost;
-import dev.weft.agent.reconcile.tunnel.StandingWish;
+import dev.weft.agent.path.StandingWish;
 import dev.weft.agent.routing.ForwardingFaults;
 import dev.weft.agent.routing.GuestMapping;
 import dev.weft.agent.testing.Samples;

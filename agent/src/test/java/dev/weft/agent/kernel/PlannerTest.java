@@ -3,12 +3,10 @@ package dev.weft.agent.kernel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.reconcile.Worlds;
-import dev.weft.agent.reconcile.tunnel.EndpointTries;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.agent.wireguard.WireGuardState;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.IpPrefix;
-import dev.weft.controlplane.identity.PublicKey32;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,33 +26,12 @@ class PlannerTest {
 
     @Test
     void roamedPeerKeepsItsEndpointWhileItsSessionLives() {
-        assertThat(plan(1, roamed(Worlds.NOW_SECONDS - 180), Set.of()).steps()).isEmpty();
-    }
-
-    @Test
-    void endpointIsWrittenWhenTheSessionIsOverOrNeverWas() {
-        for (long handshake : List.of(0L, Worlds.NOW_SECONDS - 181)) {
-            Plan plan = plan(1, roamed(handshake), Set.of());
-
-            assertThat(plan.describe())
-                    .containsExactly("change peer " + Worlds.key(1) + " (node1): endpoint to " + ANNOUNCED);
-            assertThat(plan.withoutEndpointHints().isEmpty()).isTrue();
-        }
-    }
-
-    @Test
-    void deadSessionIsBegunAgainWhereThePeerWasLast() {
-        assertThat(plan(1, roamed(Worlds.NOW_SECONDS), Set.of(Worlds.key(1))).describe())
-                .containsExactly(
-                        "remove peer " + Worlds.key(1) + " (node1)",
-                        "add peer " + Worlds.key(1) + " (node1) with allowed-ips 10.86.1.1/32 at " + ROAMED);
-        assertThat(plan(1, roamed(Worlds.NOW_SECONDS), Set.of(Worlds.key(2))).isEmpty())
-                .isTrue();
+        assertThat(plan(1, roamed(Worlds.NOW_SECONDS - 180)).steps()).isEmpty();
     }
 
     @Test
     void memberWithANewKeyIsTriedWhereItsFormerKeyWasReached() {
-        assertThat(plan(2, roamed(Worlds.NOW_SECONDS), Set.of()).describe())
+        assertThat(plan(2, roamed(Worlds.NOW_SECONDS)).describe())
                 .containsExactly(
                         "remove peer " + Worlds.key(1),
                         "add peer " + Worlds.key(2) + " (node1) with allowed-ips 10.86.1.1/32 at " + ROAMED);
@@ -62,7 +39,7 @@ class PlannerTest {
 
     @Test
     void peersComeBeforeTheLinkGoesUp() {
-        assertThat(plan(1, ActualInterface.ABSENT, Set.of()).steps())
+        assertThat(plan(1, ActualInterface.ABSENT).steps())
                 .extracting(step -> step.kind().word())
                 .containsExactly("create-interface", "set-key-and-port", "add-peer", "set-mtu", "link-up");
     }
@@ -76,7 +53,7 @@ class PlannerTest {
         return new ActualInterface(true, true, CONFIG.mtu(), true, new TreeSet<>(), new TreeSet<>(), state, "");
     }
 
-    private static Plan plan(int wantedKey, ActualInterface actual, Set<PublicKey32> dead) {
+    private static Plan plan(int wantedKey, ActualInterface actual) {
         DesiredPeer peer =
                 new DesiredPeer(Worlds.key(wantedKey), "node1", ADDRESSES, List.of(Endpoint.parse(ANNOUNCED)), 25);
         DesiredInterface mesh = DesiredInterface.of(CONFIG, new TreeMap<>(Map.of(peer.key(), peer)));
@@ -89,9 +66,6 @@ class PlannerTest {
                         new ActualKernel.Routing(new TreeSet<>(), List.of(), Set.of(), Map.of(), new TreeSet<>()),
                         List.of()),
                 OWN,
-                new PeerPolicy(
-                        key -> "",
-                        (wanted, present) -> new EndpointTries().next(wanted, present, Worlds.NOW_SECONDS, 0),
-                        dead));
+                key -> "");
     }
 }

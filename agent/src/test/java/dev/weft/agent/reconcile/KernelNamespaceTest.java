@@ -147,10 +147,7 @@ class KernelNamespaceTest {
             onReal.run(1);
             assertSame(roles + " and drift");
             assertThat(roles.contains(Role.DOWN)
-                            || onReal.pass
-                                    .plan(onReal.snapshot)
-                                    .withoutEndpointHints()
-                                    .isEmpty())
+                            || onReal.pass.plan(onReal.snapshot).isEmpty())
                     .isTrue();
         }
         new TestAgent(node.machine(), realFolder, EnumSet.of(Role.DOWN)).run(1);

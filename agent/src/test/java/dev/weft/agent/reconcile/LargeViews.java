@@ -1,6 +1,6 @@
 package dev.weft.agent.reconcile;
 
-import dev.weft.agent.reconcile.tunnel.StandingWish;
+import dev.weft.agent.path.StandingWish;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.Facts;

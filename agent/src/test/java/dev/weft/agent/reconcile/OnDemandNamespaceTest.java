@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.kernel.InterfaceConfig;
 import dev.weft.agent.os.Clock;
-import dev.weft.agent.reconcile.tunnel.StandingWish;
-import dev.weft.agent.reconcile.tunnel.TunnelState;
+import dev.weft.agent.path.StandingWish;
+import dev.weft.agent.path.TunnelState;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Snapshot;
 import java.nio.file.Path;

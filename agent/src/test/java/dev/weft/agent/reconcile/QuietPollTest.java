@@ -27,7 +27,7 @@ class QuietPollTest {
 
     QuietPollTest(@TempDir Path folder) {
         agent = new TestAgent(kernel.machine(), folder, Set.of());
-        agent.pass.tunnels().onPaths(reported -> path = reported);
+        agent.pass.paths().onReport(reported -> path = reported.path());
     }
 
     private void startWithPeer(MemberStatus status) {
@@ -96,11 +96,11 @@ class QuietPollTest {
             agent.poll(1);
         }
         assertThat(peer().endpoint()).isNotEqualTo(before);
-        assertThat(agent.pass.nextPollMillis()).isEmpty();
+        assertThat(agent.pass.nextLookMillis()).isEqualTo(Long.MAX_VALUE);
         carry(0, PeerState.INITIATION_BYTES);
         assertThatPollEndsEarly();
 
-        carry(92, 0);
+        kernel.setCounters("wg0", Worlds.key(2), agent.pass.access().epochSeconds(), 92, peer().sentBytes());
         agent.poll(1);
         assertThat(peer().allowedIps()).hasSize(2);
     }

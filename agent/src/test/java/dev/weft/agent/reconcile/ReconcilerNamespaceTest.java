@@ -5,8 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weft.agent.kernel.Plan;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.machine.Machine;
-import dev.weft.agent.reconcile.tunnel.AgentlessTunnels;
-import dev.weft.agent.reconcile.tunnel.TunnelState;
+import dev.weft.agent.path.TunnelState;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.agent.wireguard.WireGuardDump;
 import dev.weft.agent.wireguard.WireGuardState;
@@ -328,7 +327,7 @@ class ReconcilerNamespaceTest extends NamespaceMesh {
                 () -> node(1).peer(node(2))
                         .filter(peer -> peer.allowedIps().isEmpty())
                         .isPresent());
-        assertThat(millis).isBetween(AgentlessTunnels.ANSWER_MILLIS + AgentlessTunnels.HANDSHAKE_MILLIS, 10_000L);
+        assertThat(millis).isBetween(6_000L, 10_000L);
         if (node(1).hasWireguardGo()) {
             assertThatAMissingUnreachableRouteIsPlanned(first, "10.86.1.18/32");
         }

@@ -98,7 +98,7 @@ final class TestAgent {
     void poll(int times) {
         for (int count = 0; count < times; count++) {
             clock.nowMillis += Reconciler.DEFAULT_POLL_MILLIS;
-            pass.watchHandshakes();
+
             pass.pass(snapshot);
         }
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.dht.DhtItem;
 import dev.weft.agent.dht.DhtResult;
-import dev.weft.agent.endpoint.Candidates;
+import dev.weft.agent.path.Candidates;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.Crypto;

@@ -4,6 +4,7 @@ import static dev.weft.agent.testing.Samples.member;
 import static dev.weft.agent.testing.Samples.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.path.TcpEndpoints;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Endpoint;

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * packets. Any single change can be made to fail. {@code KernelNamespaceTest} holds it to the behaviour of the real
  * one.
  */
-public final class FakeKernel implements NetworkState, CommandRunner {
+public class FakeKernel implements NetworkState, CommandRunner {
     private static final Pattern RULE =
             Pattern.compile("rule (add|del) pref (\\d+)(?: iif (\\S+))?(?: to (\\S+))? (.*?)( protocol kernel)?");
     private static final Pattern TABLE_COMMAND = Pattern.compile(
@@ -91,6 +91,10 @@ public final class FakeKernel implements NetworkState, CommandRunner {
     public FakeKernel() {
         plugIn("lo", "127.0.0.1/8");
         routes.clear();
+    }
+
+    protected FakeWireGuard newWireGuard() {
+        return new FakeWireGuard();
     }
 
     public Machine machine() {
@@ -442,7 +446,7 @@ public final class FakeKernel implements NetworkState, CommandRunner {
             require(!devices.containsKey(name), "File exists");
             Device device = new Device();
             device.mtu = 1_420;
-            device.wireguard = new FakeWireGuard();
+            device.wireguard = newWireGuard();
             devices.put(name, device);
         });
         report(name);

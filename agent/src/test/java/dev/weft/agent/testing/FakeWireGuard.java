@@ -1,5 +1,7 @@
 package dev.weft.agent.testing;
 
+import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.util.List;
 import java.util.Map;
@@ -7,53 +9,67 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The WireGuard side of an interface of the {@link FakeKernel}. No handshake happens by itself. */
-final class FakeWireGuard {
+public class FakeWireGuard {
     private static final String NONE = "(none)";
 
-    @Nullable
-    PublicKey32 key;
+    protected @Nullable PublicKey32 key;
 
-    int port;
-    private final Map<String, Peer> peers = new TreeMap<>();
+    protected int port;
+    protected final Map<PublicKey32, Peer> peers = new TreeMap<>();
 
-    private static final class Peer {
-        final Set<String> allowedIps = new TreeSet<>();
-        String endpoint = NONE;
-        String keepalive = "off";
-        String counters = "0\t0\t0";
+    /** One peer's settings and counters. */
+    protected static final class Peer {
+        public final Set<IpPrefix> allowedIps = new TreeSet<>();
+        public @Nullable Endpoint endpoint;
+        public int keepaliveSeconds;
+        public long handshakeSeconds;
+        public long receivedBytes;
+        public long sentBytes;
     }
 
-    /** @param words the arguments of {@code wg set} for the interface itself, or for one peer */
-    void set(List<String> words) {
+    /** Takes the arguments of {@code wg set} for the interface itself, or for one peer */
+    protected void set(List<String> words) {
         if (words.get(0).equals("listen-port")) {
             port = Integer.parseInt(words.get(1));
             return;
         } else if (words.contains("remove")) {
-            peers.remove(words.get(1));
+            peers.remove(PublicKey32.parse(words.get(1)));
             return;
         }
-        Peer peer = peers.computeIfAbsent(words.get(1), same -> new Peer());
+        Peer peer = peers.computeIfAbsent(PublicKey32.parse(words.get(1)), same -> new Peer());
         for (int at = 2; at < words.size(); at += 2) {
             String value = words.get(at + 1);
             switch (words.get(at)) {
-                case "endpoint" -> peer.endpoint = value;
-                case "persistent-keepalive" -> peer.keepalive = value.equals("0") ? "off" : value;
-                case "allowed-ips" -> assign(peer, value.isEmpty() ? List.of() : List.of(value.split(",", -1)));
+                case "endpoint" -> peer.endpoint = Endpoint.parse(value);
+                case "persistent-keepalive" ->
+                    peer.keepaliveSeconds = value.equals("off") ? 0 : Integer.parseInt(value);
+                case "allowed-ips" ->
+                    assign(
+                            peer,
+                            value.isEmpty()
+                                    ? List.of()
+                                    : Stream.of(value.split(",", -1))
+                                            .map(IpPrefix::parse)
+                                            .toList());
                 default -> throw new AssertionError("the fake has no wg set " + words);
             }
         }
     }
 
     void setCounters(PublicKey32 peer, long handshakeSeconds, long receivedBytes, long sentBytes) {
-        Objects.requireNonNull(peers.get(peer.toString())).counters =
-                handshakeSeconds + "\t" + receivedBytes + "\t" + sentBytes;
+        Peer counted = Objects.requireNonNull(peers.get(peer));
+        counted.handshakeSeconds = handshakeSeconds;
+        counted.receivedBytes = receivedBytes;
+        counted.sentBytes = sentBytes;
     }
 
     /** A range belongs to one peer only. */
-    private void assign(Peer peer, List<String> ranges) {
+    private void assign(Peer peer, List<IpPrefix> ranges) {
         peers.values().forEach(other -> other.allowedIps.removeAll(ranges));
         peer.allowedIps.clear();
         peer.allowedIps.addAll(ranges);
@@ -64,12 +80,16 @@ final class FakeWireGuard {
         StringBuilder dump = new StringBuilder("(hidden)\t" + (key == null ? NONE : key) + "\t" + port + "\toff\n");
         peers.forEach((name, peer) -> dump.append(String.join(
                         "\t",
-                        name,
+                        name.toString(),
                         NONE,
-                        peer.endpoint,
-                        peer.allowedIps.isEmpty() ? NONE : String.join(",", peer.allowedIps),
-                        peer.counters,
-                        peer.keepalive))
+                        Objects.toString(peer.endpoint, NONE),
+                        peer.allowedIps.isEmpty()
+                                ? NONE
+                                : peer.allowedIps.stream()
+                                        .map(IpPrefix::toString)
+                                        .collect(Collectors.joining(",")),
+                        peer.handshakeSeconds + "\t" + peer.receivedBytes + "\t" + peer.sentBytes,
+                        peer.keepaliveSeconds == 0 ? "off" : Integer.toString(peer.keepaliveSeconds)))
                 .append('\n'));
         return dump.toString();
     }

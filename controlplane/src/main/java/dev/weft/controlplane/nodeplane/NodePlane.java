@@ -339,19 +339,22 @@ public final class NodePlane implements ControlPlane {
      */
     public CompletableFuture<List<Contact>> setContacts(List<Contact> stored, Map<NodeId, List<Endpoint>> resolved) {
         return submit(now -> {
-            Map<NodeId, Contact> all = new LinkedHashMap<>();
-            stored.forEach(contact -> all.put(contact.node(), contact));
-            resolved.forEach((node, endpoints) -> {
-                core.get()
-                        .ledger()
-                        .record(node)
-                        .ifPresent(record -> all.putIfAbsent(node, new Contact(node, record.controlKey(), List.of())));
-                all.computeIfPresent(node, (same, contact) -> contact.preferring(endpoints));
-            });
-            List<Contact> contacts = List.copyOf(all.values());
+            List<Contact> contacts = contacts(core.get().ledger(), stored, resolved);
             core.get().setContacts(contacts, now);
             return contacts;
         });
+    }
+
+    /** The stored contacts and the members with further endpoints, which go first. */
+    public static List<Contact> contacts(Ledger ledger, List<Contact> stored, Map<NodeId, List<Endpoint>> resolved) {
+        Map<NodeId, Contact> all = new LinkedHashMap<>();
+        stored.forEach(contact -> all.put(contact.node(), contact));
+        resolved.forEach((node, endpoints) -> {
+            ledger.record(node)
+                    .ifPresent(record -> all.putIfAbsent(node, new Contact(node, record.controlKey(), List.of())));
+            all.computeIfPresent(node, (same, contact) -> contact.preferring(endpoints));
+        });
+        return List.copyOf(all.values());
     }
 
     /** See {@code LanSearch#searchOn}. Returns immediately. */

@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param peerChanges this machine's changes to its WireGuard peer since the agent started, oldest first
  * @param peer a sentence for the user about that peer's state; left out for this machine, and when no verdict is
  *     involved
+ * @param path see {@link TunnelJson#account}
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @JsonIgnoreProperties(
@@ -50,7 +51,13 @@ public record ExplanationJson(
         int leftOut,
         @Nullable String wholeSince,
         List<PeerChangeJson> peerChanges,
-        @Nullable String peer) {
+        @Nullable String peer,
+        List<String> path) {
+    /** An older agent tells nothing of the path. */
+    public ExplanationJson {
+        path = Objects.requireNonNullElse(path, List.of());
+    }
+
     /**
      * One change of the member's WireGuard peer on this machine.
      *
@@ -152,7 +159,8 @@ public record ExplanationJson(
                 explanation.leftOut(),
                 wholeSince == null ? null : wholeSince.toString(),
                 peerChanges.stream().map(change -> change.among(lines)).toList(),
-                tunnel == null ? null : peer(shown, tunnel));
+                tunnel == null ? null : peer(shown, tunnel),
+                tunnel == null ? List.of() : tunnel.account());
     }
 
     /** Describes a verdict's effect on the local peer, which is smaller than users expect. */
@@ -196,7 +204,7 @@ public record ExplanationJson(
     @JsonProperty
     public List<String> conclusion() {
         String state = name + " is " + status + " (since " + Objects.requireNonNullElse(onlineSince, since) + ").";
-        return Stream.of(state, note == null ? null : "Note: " + note + ".", peer)
+        return Stream.concat(Stream.of(state, note == null ? null : "Note: " + note + ".", peer), path.stream())
                 .filter(Objects::nonNull)
                 .toList();
     }

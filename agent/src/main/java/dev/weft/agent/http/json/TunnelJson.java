@@ -1,6 +1,7 @@
 package dev.weft.agent.http.json;
 
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param receivedBytes since the WireGuard peer was added
  * @param sentBytes since the WireGuard peer was added
  * @param overTcp whether the path from this machine to the member, or to its relay, is a WebSocket
+ * @param account sentences on what was tried for a direct path, what came of it, and what happens next; none for a
+ *     direct tunnel that works
  */
 public record TunnelJson(
         String state,
@@ -28,7 +31,8 @@ public record TunnelJson(
         @Nullable Long roundTripMillis,
         long receivedBytes,
         long sentBytes,
-        boolean overTcp) {
+        boolean overTcp,
+        List<String> account) {
     public static final String UP = "up";
     public static final String DOWN = "down";
     public static final String RELAYED = "relayed";
@@ -40,28 +44,9 @@ public record TunnelJson(
     /** All possible states. */
     public static final List<String> STATES = List.of(UP, RELAYED, DOWN, IDLE, UNKNOWN, NONE.state());
 
-    /** Over UDP. */
-    public TunnelJson(
-            String state,
-            @Nullable NamedNodeJson relay,
-            @Nullable Boolean relayCanRead,
-            @Nullable String endpoint,
-            @Nullable Integer packetBytes,
-            @Nullable String lastHandshake,
-            @Nullable Long roundTripMillis,
-            long receivedBytes,
-            long sentBytes) {
-        this(
-                state,
-                relay,
-                relayCanRead,
-                endpoint,
-                packetBytes,
-                lastHandshake,
-                roundTripMillis,
-                receivedBytes,
-                sentBytes,
-                false);
+    /** An older agent gives no account. */
+    public TunnelJson {
+        account = Objects.requireNonNullElse(account, List.of());
     }
 
     /** Without an endpoint and a packet size; its relay, if it has one, cannot read it. */
@@ -81,7 +66,9 @@ public record TunnelJson(
                 lastHandshake,
                 roundTripMillis,
                 receivedBytes,
-                sentBytes);
+                sentBytes,
+                false,
+                List.of());
     }
 
     /** Whether packets get through, directly or by a relay. */

@@ -24,6 +24,11 @@ final class DatagramNudger implements Nudger {
         }
     }
 
+    @Override
+    public StandInSocket openStandIn() throws IOException {
+        return DatagramStandIn.open();
+    }
+
     private static void send(DatagramSocket socket, InetAddress address) {
         try {
             socket.send(new DatagramPacket(new byte[1], 1, address, DISCARD_PORT));

@@ -23,6 +23,7 @@ import dev.weft.agent.os.network.TableRoute;
 import dev.weft.agent.wireguard.UserSpaceAnswer;
 import dev.weft.agent.wireguard.WireGuardState;
 import dev.weft.controlplane.identity.IpPrefix;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -133,11 +134,6 @@ public final class Machine {
     /** Whether other programs' packets to the address enter this interface. Nothing is sent. */
     public boolean leadsInto(InetAddress address, String name) {
         return network.leadsInto(address, name);
-    }
-
-    /** Whether a route leads to that address. Nothing is sent. */
-    public boolean hasRouteTo(InetAddress address) {
-        return network.sourceTo(address).isPresent();
     }
 
     /** Whether the kernel forwards IPv6 packets; an interface's own flag does not indicate this. */
@@ -259,6 +255,11 @@ public final class Machine {
     public WireGuardDevice wireguard(String name) {
         WireGuardDevice inKernel = new KernelDevice(name, runner, network, kernel);
         return userSpace.hasSocket(name) ? new UserSpaceDevice(name, userSpace, userSpaceAnswer, inKernel) : inKernel;
+    }
+
+    /** See {@link StandInSocket}. */
+    public StandInSocket openStandIn() throws IOException {
+        return nudger.openStandIn();
     }
 
     /** Sends a small datagram to each mesh address. */

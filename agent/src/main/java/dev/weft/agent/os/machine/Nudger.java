@@ -1,5 +1,6 @@
 package dev.weft.agent.os.machine;
 
+import java.io.IOException;
 import java.net.InetAddress;
 import java.util.List;
 
@@ -8,4 +9,9 @@ import java.util.List;
 public interface Nudger {
     /** Never fails and never blocks for long; whether it helped shows in the handshakes. */
     void nudge(List<InetAddress> meshAddresses);
+
+    /** Opens a socket for the datagrams that open a NAT. */
+    default StandInSocket openStandIn() throws IOException {
+        throw new IOException("this machine has no sockets");
+    }
 }

@@ -78,6 +78,7 @@ public final class Derivation {
                 names.accessTable(), new KernelState.Table(access.text(), access.sources()),
                 names.routingTable(), new KernelState.Table(new RoutingTable(layout).text(), List.of()),
                 names.relayTable(), new KernelState.Table(config.relay() ? relayTable(inputs) : "", List.of())));
+        tables.putAll(inputs.tunnels().tables());
         tables.values().removeIf(table -> table.text().isEmpty());
 
         Map<TableRoute, Optional<InetAddress>> routes = layout.routes();

@@ -4,6 +4,7 @@ import dev.weft.agent.kernel.ActualKernel;
 import dev.weft.agent.kernel.Feature;
 import dev.weft.agent.kernel.Footprint;
 import dev.weft.agent.kernel.InterfaceConfig;
+import dev.weft.agent.kernel.KernelState;
 import dev.weft.agent.os.network.Route;
 import dev.weft.agent.routing.RouteChoices;
 import dev.weft.agent.routing.Topology;
@@ -93,20 +94,22 @@ public record Inputs(
     }
 
     /**
-     * What the tunnels' history has decided.
+     * What the path core has decided.
      *
      * @param silent the members whose agent and tunnel are both down
      * @param dropsInSilence whether WireGuard drops packets for them without an error, as wireguard-go does
      * @param unreached the members that got no session in the expected time
      * @param nested the peers whose tunnel runs inside that to a relay
      * @param carriers the router chosen for each range
+     * @param tables those that open NATs and move tunnels, by name
      */
     public record Tunnels(
             Set<NodeId> silent,
             boolean dropsInSilence,
             SortedSet<NodeId> unreached,
             Set<PublicKey32> nested,
-            Map<IpPrefix, NodeId> carriers) {}
+            Map<IpPrefix, NodeId> carriers,
+            Map<String, KernelState.Table> tables) {}
 
     /** What has failed, and what the state must therefore do without; see {@link KernelState}. */
     public record Failures(Set<Feature> withoutTable, Set<Feature> switchedOff) {}

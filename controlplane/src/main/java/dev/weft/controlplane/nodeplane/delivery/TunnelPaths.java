@@ -3,6 +3,7 @@ package dev.weft.controlplane.nodeplane.delivery;
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
+import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Metered;
 import dev.weft.controlplane.identity.Ipv6Range;
 import dev.weft.controlplane.identity.NodeId;
@@ -91,9 +92,16 @@ public final class TunnelPaths {
                         .isPresent();
     }
 
-    /** Where the peer's agent listens inside the tunnel; empty when there is no tunnel, or its port is not known. */
+    /**
+     * Where the peer's agent listens inside the tunnel; empty when there is no tunnel, or its port is not known. The
+     * quiet tunnel of a dead member is left alone, since the data plane takes each packet there for a program's need.
+     */
     public Optional<InetSocketAddress> to(NodeId peer) {
-        return hasTunnel(peer) ? inside(peer) : Optional.empty();
+        boolean isDormant = path.quiet().contains(peer)
+                && ledger.record(peer)
+                        .filter(known -> known.status() == MemberStatus.DEAD)
+                        .isPresent();
+        return hasTunnel(peer) && !isDormant ? inside(peer) : Optional.empty();
     }
 
     /** Like {@link #to}, but for a tunnel that is idle, and which a datagram to that address wakes. */

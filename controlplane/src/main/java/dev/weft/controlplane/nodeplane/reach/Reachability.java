@@ -165,13 +165,13 @@ public final class Reachability {
     /** Takes the data plane's current paths to the peers. */
     public void see(DataPath path) {
         if (running) {
-            Set<NodeId> wereQuiet = tunnels.path().quiet();
+            DataPath before = tunnels.path();
             tunnels.see(path);
-            sightings.changed();
+            sightings.sessionsChanged(before.sessions());
             firewalls.tunnelsChanged(clock.millis());
             review();
             path.quiet().stream()
-                    .filter(peer -> !wereQuiet.contains(peer))
+                    .filter(peer -> !before.quiet().contains(peer))
                     .forEach(peer -> probes.atOnce(peer, clock.millis()));
             path.quiet().forEach(peer -> probes.soon(peer, clock.millis()));
             reportProbeResults();

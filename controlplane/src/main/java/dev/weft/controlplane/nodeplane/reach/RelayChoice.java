@@ -102,6 +102,8 @@ public final class RelayChoice {
                 .filter(this::isMember)
                 .limit(MAX_UNREACHED)
                 .forEach(peer -> searches.computeIfAbsent(peer, key -> new Search()));
+        // A search that had nobody to ask may have a relay now.
+        searches.values().stream().filter(search -> search.asked == 0).forEach(search -> search.nextAskAt = now);
         wakeAt = searches.isEmpty() ? Long.MAX_VALUE : Math.min(wakeAt, now);
         return choose(now);
     }

@@ -3,6 +3,7 @@ package dev.weft.controlplane.nodeplane.reach;
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.NodeRecord;
 import dev.weft.controlplane.ledger.event.Event.Announced;
@@ -14,6 +15,7 @@ import dev.weft.controlplane.nodeplane.step.CoreClock;
 import dev.weft.controlplane.nodeplane.step.LruMap;
 import dev.weft.controlplane.nodeplane.wire.Message.Sighted;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -78,6 +80,25 @@ public final class Sightings {
     /** Called when a peer may have been seen at a new address. */
     void changed() {
         checkAt = Math.min(checkAt, clock.millis() + SETTLE_MILLIS);
+    }
+
+    /**
+     * Called with the sessions before a new report. A newcomer behind a NAT waits to be told where it is seen, so the
+     * report about its other port must not hold this one up.
+     */
+    void sessionsChanged(Map<NodeId, Endpoint> before) {
+        changed();
+        tunnels.path().sessions().forEach((peer, seen) -> {
+            if (!before.containsKey(peer)
+                    && !Contact.isPrivate(seen)
+                    && ledger.record(peer)
+                            .flatMap(NodeRecord::announced)
+                            .filter(announced -> announced.endpoints().stream().allMatch(Contact::isPrivate))
+                            .isPresent()) {
+                sentReports.remove(peer);
+                checkAt = clock.millis();
+            }
+        });
     }
 
     long nextWakeMillis() {

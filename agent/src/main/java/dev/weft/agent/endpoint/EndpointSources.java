@@ -1,0 +1,155 @@
+package dev.weft.agent.endpoint;
+
+import dev.weft.agent.path.Hints;
+import dev.weft.agent.path.PathReport;
+import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.invite.Contact;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Asks each {@link EndpointSource} in turn, and delivers their {@link Hints} to the data plane and the control plane.
+ */
+public final class EndpointSources implements AutoCloseable {
+    /** How soon a running agent notices a silent member, or a token that {@code weft join} has stored. */
+    private static final int REFRESH_SECONDS = 5;
+
+    private static final int URGENT_SECONDS = 1;
+    private static final Logger LOG = LoggerFactory.getLogger(EndpointSources.class);
+
+    private final Supplier<List<Contact>> stored;
+    private final List<EndpointSource> sources;
+    private final Consumer<Hints> receiver;
+    private final BiConsumer<NodeId, List<Endpoint>> caller;
+    private final ScheduledExecutorService worker = Executors.newSingleThreadScheduledExecutor(task -> {
+        Thread thread = new Thread(task, "endpoints");
+        thread.setDaemon(true);
+        return thread;
+    });
+
+    /** Bounds the worker's queue. */
+    private final AtomicBoolean isRefreshQueued = new AtomicBoolean();
+
+    private volatile Runnable refresh = () -> {};
+    private volatile PathReport paths = PathReport.NONE;
+    private Hints known = Hints.NONE;
+    private boolean isCalling;
+
+    /**
+     * @param stored reads the contacts from the state folder
+     * @param sources each sees what the earlier ones have found, and its candidates go ahead of theirs
+     * @param caller calls a member's agent at {@link Candidates#isUrgent urgent} candidates
+     */
+    public EndpointSources(
+            Supplier<List<Contact>> stored,
+            List<EndpointSource> sources,
+            Consumer<Hints> receiver,
+            BiConsumer<NodeId, List<Endpoint>> caller) {
+        this.stored = stored;
+        this.sources = sources;
+        this.receiver = receiver;
+        this.caller = caller;
+    }
+
+    /** The source that takes a user's hints. */
+    public ManualSource manual() {
+        return sources.stream()
+                .filter(ManualSource.class::isInstance)
+                .map(ManualSource.class::cast)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    public void start(Supplier<Snapshot> snapshot) {
+        sources.forEach(source -> source.start(this::refreshSoon));
+        refresh = () -> refresh(snapshot.get());
+        worker.scheduleWithFixedDelay(refresh, 0, REFRESH_SECONDS, TimeUnit.SECONDS);
+    }
+
+    public void see(PathReport now) {
+        boolean isNews = !now.outer().equals(paths.outer());
+        paths = now;
+        if (isNews) {
+            refreshSoon();
+        }
+    }
+
+    /** Tells the sources that the machine's network may have changed, and asks them. */
+    public void networkChanged() {
+        sources.forEach(EndpointSource::networkChanged);
+        refreshSoon();
+    }
+
+    /** Asks the sources without waiting for their turn. Any thread may call it. */
+    private void refreshSoon() {
+        if (isRefreshQueued.compareAndSet(false, true)) {
+            try {
+                worker.execute(() -> {
+                    isRefreshQueued.set(false);
+                    refresh.run();
+                });
+            } catch (RejectedExecutionException e) {
+                LOG.debug("the agent is shutting down");
+            }
+        }
+    }
+
+    private void refresh(Snapshot snapshot) {
+        try {
+            Search search = Search.of(snapshot, stored.get(), paths);
+            for (EndpointSource source : sources) {
+                search = ask(source, search);
+            }
+            if (!search.hints().equals(known)) {
+                receiver.accept(search.hints());
+                known = search.hints();
+                if (!isCalling) {
+                    callUrgent();
+                }
+            }
+        } catch (RuntimeException e) {
+            // For example, root has replaced the file and not yet given it to the service's user.
+            LOG.debug("cannot refresh the contacts", e);
+        }
+    }
+
+    /** A source that fails must not cost the candidates of the others. */
+    private static Search ask(EndpointSource source, Search search) {
+        try {
+            return search.knowing(source.hints(search));
+        } catch (RuntimeException e) {
+            LOG.debug("a source of endpoints has failed", e);
+            return search;
+        }
+    }
+
+    private void callUrgent() {
+        isCalling = false;
+        known.found().forEach((member, candidates) -> {
+            if (candidates.isUrgent()) {
+                isCalling = true;
+                caller.accept(member, candidates.control());
+            }
+        });
+        if (isCalling) {
+            worker.schedule(this::callUrgent, URGENT_SECONDS, TimeUnit.SECONDS);
+        }
+    }
+
+    @Override
+    public void close() {
+        sources.forEach(EndpointSource::close);
+        worker.shutdownNow();
+    }
+}

@@ -1,0 +1,21 @@
+package dev.weft.agent.path.simulated;
+
+import java.util.Locale;
+
+/** How a machine is connected: the kinds of {@code weft lab nat}. */
+public enum Kind {
+    PUBLIC,
+    ONE_TO_ONE,
+    PORT_FORWARD,
+    EASY,
+    ACCEPTING,
+    SYMMETRIC,
+    DOUBLE,
+    IPV6_ONLY,
+    NO_UDP,
+    DUAL_STACK;
+
+    public static Kind of(String word) {
+        return valueOf(word.toUpperCase(Locale.ROOT).replace('-', '_'));
+    }
+}
