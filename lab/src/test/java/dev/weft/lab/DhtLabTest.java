@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 @LongForm
 class DhtLabTest {
     private static final String WEBTORRENT_NODE = "198.18.0.210:" + LabDht.PORT;
+    private static final String SILENT = "198.18.0.214:" + LabDht.PORT;
     /** Starting there makes sure that the client hears the lies. */
     private static final String LIAR = "198.18.0.218:" + LabDht.PORT;
 
@@ -37,6 +38,9 @@ class DhtLabTest {
             assertThat(use(nat, NatLab.BEHIND_A, LabDht.BOOTSTRAP, "3", "2", "ping"))
                     .contains("2: found [3]", "seen as " + NatLab.WAN_A + ":41820");
             assertThat(use(nat, NatLab.BEHIND_B, LabDht.BOOTSTRAP, "get")).contains("get: found [3]");
+            assertThat(use(nat, NatLab.BEHIND_B, SILENT, "get"))
+                    .as("by the saved nodes")
+                    .contains("get: found [3]");
 
             silence(nat, LabDht.WEBTORRENT);
             assertThat(use(nat, NatLab.BEHIND_B, LabDht.BOOTSTRAP, "4", "get")).contains("get: found [4]");
@@ -69,7 +73,8 @@ class DhtLabTest {
                 "-cp",
                 Path.of("target/test-classes").toAbsolutePath() + ":"
                         + Path.of("../agent/target/weft.jar").toAbsolutePath(),
-                DhtUser.class.getName());
+                DhtUser.class.getName(),
+                nat.lab.folder().path().resolve("dht-nodes-" + node).toString());
         String output = nat.run(node, Stream.concat(java, Stream.of(arguments)).toArray(String[]::new));
         Figures.report(
                 "DHT, eight keys from " + arguments[0] + ": " + output.strip().replace("\n", "; "));

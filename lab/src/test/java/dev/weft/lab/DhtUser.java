@@ -6,6 +6,7 @@ import dev.weft.agent.dht.DhtPing;
 import dev.weft.agent.dht.DhtRequest;
 import dev.weft.agent.dht.DhtResult;
 import dev.weft.agent.os.Clock;
+import dev.weft.agent.os.LineFile;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.Crypto;
@@ -15,6 +16,7 @@ import dev.weft.controlplane.underlay.Underlay;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -26,12 +28,15 @@ final class DhtUser {
 
     private DhtUser() {}
 
-    /** The arguments are the bootstrap node, and then sequence numbers to put, "get" or "ping". */
+    /**
+     * The arguments are the file of good nodes, the bootstrap node, and then sequence numbers to put, "get" or "ping".
+     */
     public static void main(String[] arguments) throws IOException {
         Clock clock = Clock.system();
         DhtClient client = new DhtClient(
-                () -> List.of(Endpoint.parse(arguments[0])),
+                () -> List.of(Endpoint.parse(arguments[1])),
                 address -> false,
+                new LineFile(Path.of(arguments[0]), "nodes"),
                 Underlay.SYSTEM,
                 CRYPTO,
                 clock,
@@ -40,7 +45,7 @@ final class DhtUser {
         List<PrivateKey32> keys = Stream.generate(() -> PrivateKey32.random(random))
                 .limit(DhtClient.MAX_PARALLEL_REQUESTS)
                 .toList();
-        for (String step : List.of(arguments).subList(1, arguments.length)) {
+        for (String step : List.of(arguments).subList(2, arguments.length)) {
             if (step.equals("ping")) {
                 System.out.println("seen as " + ping(client.reflectors().get(0)));
                 continue;

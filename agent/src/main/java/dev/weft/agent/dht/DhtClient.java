@@ -1,6 +1,7 @@
 package dev.weft.agent.dht;
 
 import dev.weft.agent.os.Clock;
+import dev.weft.agent.os.LineFile;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.IpPrefix;
@@ -35,11 +36,13 @@ public final class DhtClient {
     /** Asking the bootstrap nodes now and then frees a cache that liars have filled. */
     private static final long BOOTSTRAP_INTERVAL_MILLIS = 3_600_000;
 
+    private static final long SAVE_INTERVAL_MILLIS = 3_600_000;
     private static final int MAX_DATAGRAMS_PER_TURN = 256;
     private static final Logger LOG = LoggerFactory.getLogger(DhtClient.class);
 
     private final Supplier<List<Endpoint>> bootstrapSource;
     private final Predicate<InetAddress> isInMesh;
+    private final LineFile file;
     private final Underlay underlay;
     private final Crypto crypto;
     private final Clock clock;
@@ -48,29 +51,34 @@ public final class DhtClient {
 
     private List<Endpoint> bootstrap = List.of();
     private long nextBootstrapMillis = Long.MIN_VALUE;
+    private long nextSaveMillis = Long.MIN_VALUE;
     private volatile List<Endpoint> reflectors = List.of();
 
     /**
-     * Creates a client, which contacts nobody yet and knows no node of its own.
+     * Creates a client, which contacts nobody yet.
      *
      * @param bootstrapSource the first nodes to ask; called only when they are needed, and may block to resolve names
      * @param isInMesh the addresses of the mesh and its routes, to which no node may send the client; private and
      *     reserved ranges and the machine's own networks are refused anyway
+     * @param file keeps the good nodes, so that the next client finds the DHT even if no bootstrap node answers
      * @param random a secure source
      */
     public DhtClient(
             Supplier<List<Endpoint>> bootstrapSource,
             Predicate<InetAddress> isInMesh,
+            LineFile file,
             Underlay underlay,
             Crypto crypto,
             Clock clock,
             RandomGenerator random) {
         this.bootstrapSource = bootstrapSource;
         this.isInMesh = isInMesh;
+        this.file = file;
         this.underlay = underlay;
         this.crypto = crypto;
         this.clock = clock;
         this.random = random;
+        good.load(file);
     }
 
     /**
@@ -84,6 +92,10 @@ public final class DhtClient {
         for (int first = 0; first < requests.size(); first += MAX_PARALLEL_REQUESTS) {
             results.addAll(runBatch(requests.subList(first, Math.min(requests.size(), first + MAX_PARALLEL_REQUESTS))));
             reflectors = good.reflectors();
+        }
+        if (clock.monotonicMillis() >= nextSaveMillis && results.stream().anyMatch(result -> result.answered() > 0)) {
+            nextSaveMillis = clock.monotonicMillis() + SAVE_INTERVAL_MILLIS;
+            good.save(file);
         }
         return results;
     }

@@ -1,6 +1,9 @@
 package dev.weft.agent.dht;
 
+import dev.weft.agent.os.LineFile;
+import dev.weft.agent.os.MachineException;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.identity.KeyFileException;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,6 +19,20 @@ final class GoodNodes {
     private record Known(DhtNode node, @Nullable Endpoint seenAs) {}
 
     private final Map<InetAddress, Known> nodes = new LinkedHashMap<>();
+
+    /** A file that is damaged, or belongs to another DHT, costs only a longer first walk. */
+    void load(LineFile file) {
+        try {
+            file.read("It will be replaced", line -> add(DhtNode.parse(line), null));
+        } catch (MachineException | KeyFileException e) {
+            nodes.clear();
+        }
+    }
+
+    /** Leaves out how they saw this machine, which may have moved by its next start. */
+    void save(LineFile file) {
+        file.write(all().stream().map(DhtNode::toString).toList());
+    }
 
     void add(DhtNode node, @Nullable Endpoint seenAs) {
         nodes.remove(node.endpoint().address());

@@ -265,6 +265,8 @@ final class Lookup {
                 if (holders.contains(node)) {
                     Map<String, Object> arguments = new HashMap<>(item.fields());
                     arguments.put("token", token);
+                    // BEP 44 does not ask for it, but pkarr's nodes ignore a put that has none.
+                    arguments.put("target", target.toBytes());
                     send(node, "put", arguments, nowMillis);
                 }
             });

@@ -5,6 +5,7 @@ import dev.weft.agent.dht.DhtRequest;
 import dev.weft.agent.dht.DhtResult;
 import dev.weft.agent.endpoint.Candidates;
 import dev.weft.agent.os.Clock;
+import dev.weft.agent.os.LineFile;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.Snapshot;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -30,7 +32,7 @@ final class DhtAccess {
     private static final List<BootstrapNode> PUBLIC = List.of(
             new BootstrapNode("dht.libtorrent.org", 25_401),
             new BootstrapNode("dht.transmissionbt.com", 6_881),
-            new BootstrapNode("router.bittorrent.com", 6_881));
+            new BootstrapNode("router.bt.ouinet.work", 6_881));
 
     private static final int MAX_ADDRESSES_PER_NAME = 2;
 
@@ -47,11 +49,26 @@ final class DhtAccess {
     private volatile String problem = "";
 
     /** Contacts nobody yet. */
-    DhtAccess(List<BootstrapNode> chosen, Supplier<Snapshot> snapshot, Underlay underlay, Crypto crypto, Clock clock) {
+    DhtAccess(
+            List<BootstrapNode> chosen,
+            Path stateFolder,
+            Supplier<Snapshot> snapshot,
+            Underlay underlay,
+            Crypto crypto,
+            Clock clock) {
         this.chosen = chosen;
         this.underlay = underlay;
+        // With the bootstrap nodes in the header, a network that has left the public DHT never returns to it.
+        LineFile file =
+                new LineFile(stateFolder.resolve("dht-nodes"), "weft dht-nodes 1 " + BootstrapNode.texts(chosen));
         this.client = new DhtClient(
-                this::resolve, address -> isInMesh(address, snapshot.get().view()), underlay, crypto, clock, random);
+                this::resolve,
+                address -> isInMesh(address, snapshot.get().view()),
+                file,
+                underlay,
+                crypto,
+                clock,
+                random);
     }
 
     private static boolean isInMesh(InetAddress address, View view) {

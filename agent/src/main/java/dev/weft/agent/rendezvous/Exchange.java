@@ -31,8 +31,11 @@ final class Exchange {
     /** The nodes that hold a record come and go. */
     static final long REPUBLISH_SECONDS = 1_800;
 
-    /** The holders of one token overwrite each other's records, and so take turns. */
-    static final long JOIN_REPUBLISH_SECONDS = 15;
+    /** Some nodes acknowledge a record and drop it, so the word of fewer than these is not relied on. */
+    static final int MIN_HOLDERS = 4;
+
+    /** For a record with too few holders, and for those who share a token and overwrite each other's records. */
+    static final long EARLY_REPUBLISH_SECONDS = 15;
 
     /** Anybody can store an old record again. A record's sequence number is its time. */
     static final long MAX_AGE_SECONDS = 7_200;
@@ -51,6 +54,7 @@ final class Exchange {
     private long sequence;
     private @Nullable EndpointRecord published;
     private long publishedSeconds;
+    private int holders;
 
     record Found(EndpointRecord record, long sequence, long urgentUntilMillis) {}
 
@@ -122,7 +126,9 @@ final class Exchange {
     private boolean isFresh(long epochSeconds) {
         return mailbox.day(epochSeconds) == mailbox.day(publishedSeconds)
                 && Math.abs(epochSeconds - publishedSeconds)
-                        < (partner instanceof Partner.Issuer ? JOIN_REPUBLISH_SECONDS : REPUBLISH_SECONDS);
+                        < (partner instanceof Partner.Issuer || holders < MIN_HOLDERS
+                                ? EARLY_REPUBLISH_SECONDS
+                                : REPUBLISH_SECONDS);
     }
 
     private void stored(EndpointRecord own, DhtItem item, DhtResult result, long epochSeconds) {
@@ -133,6 +139,7 @@ final class Exchange {
                 .orElse(0L);
         published = result.stored() > 0 && rival < item.sequence() ? own : null;
         publishedSeconds = epochSeconds;
+        holders = result.stored();
         sequence = Math.max(sequence, Math.min(rival, epochSeconds + 2 * Mailbox.DAY_SECONDS));
     }
 

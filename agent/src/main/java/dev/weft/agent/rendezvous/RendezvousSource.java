@@ -45,6 +45,7 @@ public final class RendezvousSource implements EndpointSource, RendezvousControl
         return thread;
     });
     private final Supplier<Snapshot> snapshot;
+    private final Path stateFolder;
     private final Partners partners;
     private final NatTraversal nat;
     private final Underlay underlay;
@@ -61,6 +62,7 @@ public final class RendezvousSource implements EndpointSource, RendezvousControl
     public RendezvousSource(
             NodePlane plane, Path stateFolder, NatTraversal nat, Underlay underlay, Health health, Clock clock) {
         this.snapshot = plane::snapshot;
+        this.stateFolder = stateFolder;
         this.partners = new Partners(plane, stateFolder, crypto, clock);
         this.nat = nat;
         this.underlay = underlay;
@@ -94,7 +96,7 @@ public final class RendezvousSource implements EndpointSource, RendezvousControl
             // Nothing is published in this DHT yet, and the nodes of a former one must not be asked any more.
             schedule.want(List.of(), partners::mailbox, now);
             releasePorts();
-            dht = new DhtAccess(wanted.bootstrap(), snapshot, underlay, crypto, clock);
+            dht = new DhtAccess(wanted.bootstrap(), stateFolder, snapshot, underlay, crypto, clock);
         }
         schedule.want(wanted.partners(), partners::mailbox, now);
         DhtAccess asked = schedule.isSearching(now) ? dht : null;

@@ -2,13 +2,16 @@ package dev.weft.agent.dht;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.os.LineFile;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.PrivateKey32;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -52,6 +55,37 @@ class LookupTest {
                 .isEmpty();
         assertThat(dht.queries).isLessThanOrEqualTo(Lookup.MAX_QUERIES + dht.bootstrap.size());
         assertThat(dht.nowMillis).isLessThanOrEqualTo(Lookup.MAX_WALK_MILLIS);
+    }
+
+    @Test
+    void savedNodesLeadIntoTheDhtWithoutBootstrapNodes(@TempDir Path folder) {
+        VirtualDht dht = new VirtualDht(40, 0, 150);
+        LineFile file = new LineFile(folder.resolve("dht-nodes"), "public");
+        DhtItem item = item();
+        dht.run(DhtRequest.put(item));
+        // The folder of an earlier version has no such file.
+        good.load(file);
+        dht.run(DhtRequest.get(item().key()), good, dht.bootstrap);
+        good.save(file);
+
+        GoodNodes restarted = new GoodNodes();
+        restarted.load(new LineFile(folder.resolve("dht-nodes"), "private"));
+        assertThat(restarted.all()).isEmpty();
+        restarted.load(file);
+        assertThat(restarted.all()).isEqualTo(good.all());
+        assertThat(dht.run(DhtRequest.get(item.key()), restarted, List.of()).item())
+                .isPresent();
+    }
+
+    @Test
+    void aDamagedFileOfNodesIsIgnored(@TempDir Path folder) {
+        LineFile file = new LineFile(folder.resolve("dht-nodes"), "public");
+        String id = "0a".repeat(20);
+        for (String line : List.of("", id, "0a " + NODE, "zz".repeat(20) + " " + NODE, id + " 198.18.0.1:0")) {
+            file.write(List.of(id + " " + NODE, line));
+            good.load(file);
+            assertThat(good.all()).as(line).isEmpty();
+        }
     }
 
     @Test

@@ -23,9 +23,10 @@ import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 
 /** Thousands of nodes in virtual time, for walks that are longer than a lab's. */
-final class VirtualDht {
+public final class VirtualDht {
     static final Crypto CRYPTO = new BouncyCastleCrypto();
     private static final int NODES = 3_000;
+    private static final int HEADER_BYTES = 28;
 
     private record Delivery(long millis, Endpoint from, Krpc.Reply reply) {}
 
@@ -35,14 +36,18 @@ final class VirtualDht {
     private final List<Endpoint> liars = new ArrayList<>();
     private final Map<Endpoint, List<DhtNode>> tables = new HashMap<>();
     private final Map<List<Object>, DhtItem> items = new HashMap<>();
+    private final GoodNodes remembered = new GoodNodes();
     private final int roundTripMillis;
 
     final List<Endpoint> bootstrap = new ArrayList<>();
     long nowMillis;
     int queries;
 
+    /** In both directions, with the headers of IP and UDP. */
+    public long bytes;
+
     /** Every second id is bound to its address. Liars know each other, invent nodes, and store nothing. */
-    VirtualDht(int silentPercent, int lyingPercent, int roundTripMillis) {
+    public VirtualDht(int silentPercent, int lyingPercent, int roundTripMillis) {
         this.roundTripMillis = roundTripMillis;
         while (nodes.size() < NODES) {
             Endpoint endpoint = anywhere();
@@ -58,13 +63,21 @@ final class VirtualDht {
         }
     }
 
+    /** Runs the request of a client that remembers the nodes of its earlier ones. */
+    public DhtResult run(DhtRequest request) {
+        return run(request, remembered, remembered.all().isEmpty() ? bootstrap : List.of());
+    }
+
     DhtResult run(DhtRequest request, GoodNodes good, List<Endpoint> firstNodes) {
         PriorityQueue<Delivery> underway = new PriorityQueue<>(Comparator.comparingLong(Delivery::millis));
         Lookup.Context context = new Lookup.Context(CRYPTO, random, good, node -> true, (node, query) -> {
             queries++;
+            bytes += HEADER_BYTES + query.length;
             if (nodes.containsKey(node) && !silent.contains(node)) {
                 long millis = nowMillis + roundTripMillis / 2 + random.nextInt(roundTripMillis);
-                underway.add(new Delivery(millis, node, answer(nodes.get(node), request, Bencode.text(query))));
+                Krpc.Reply reply = answer(nodes.get(node), request, Bencode.text(query));
+                bytes += HEADER_BYTES + size(reply);
+                underway.add(new Delivery(millis, node, reply));
             }
         });
         Lookup lookup = new Lookup(context, request, firstNodes, nowMillis);
@@ -91,13 +104,28 @@ final class VirtualDht {
             return new Krpc.Reply(transaction, nextTo(target, node.endpoint()), null, named, "token", null);
         }
         if (query.contains("1:q3:put")) {
+            assertThat(query).as("what pkarr's nodes require").contains("6:target20:" + Bencode.text(target.toBytes()));
             items.put(List.of(node, target), request.item());
+            return new Krpc.Reply(transaction, node.id(), null, List.of(), null, null);
         }
         List<DhtNode> nearest = tables.computeIfAbsent(node.endpoint(), endpoint -> table(node)).stream()
                 .sorted(Comparator.comparing(other -> other.id().distanceTo(target)))
                 .limit(Lookup.NEAREST)
                 .toList();
         return new Krpc.Reply(transaction, node.id(), null, nearest, "token", items.get(List.of(node, target)));
+    }
+
+    /** The length of the datagram by BEP 5, 42 and 44. */
+    private static int size(Krpc.Reply reply) {
+        DhtItem item = reply.item();
+        Map<String, Object> body = new HashMap<>(item == null ? Map.of() : item.fields());
+        body.put("id", new byte[20]);
+        if (reply.token() != null) {
+            body.putAll(Map.of(
+                    "token", reply.token(), "nodes", new byte[26 * reply.nodes().size()]));
+        }
+        return Bencode.encode(Map.of("t", new byte[4], "y", "r", "v", new byte[4], "ip", new byte[6], "r", body))
+                .length;
     }
 
     private List<DhtNode> table(DhtNode owner) {

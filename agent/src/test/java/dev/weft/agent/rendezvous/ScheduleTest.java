@@ -3,7 +3,9 @@ package dev.weft.agent.rendezvous;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.dht.DhtItem;
+import dev.weft.agent.dht.DhtRequest;
 import dev.weft.agent.dht.DhtResult;
+import dev.weft.agent.dht.VirtualDht;
 import dev.weft.agent.endpoint.Candidates;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
@@ -21,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** Schedules in virtual time, around a map that keeps the item with the highest sequence number as BEP 44 does. */
@@ -48,6 +51,8 @@ class ScheduleTest {
         int port;
         int puts;
         int rounds;
+        int holders = 8;
+        Consumer<DhtRequest> watcher = request -> {};
 
         Host(int number, Partner partner) {
             this.number = number;
@@ -74,7 +79,8 @@ class ScheduleTest {
                     puts++;
                     items.merge(item.key(), item, (old, next) -> next.sequence() > old.sequence() ? next : old);
                 }
-                task.done().accept(new DhtResult(before, 8, 1), nowMillis);
+                watcher.accept(task.request());
+                task.done().accept(new DhtResult(before, 8, holders), nowMillis);
             }
         }
 
@@ -115,6 +121,30 @@ class ScheduleTest {
         assertThat(laptop.portsOf(1)).containsExactly(1);
         run(300, anchor, laptop);
         assertThat(anchor.portsOf(2)).containsExactly(2);
+    }
+
+    @Test
+    void recordWithFewHoldersIsPublishedInEveryRoundUntilItHasMore() {
+        anchor.holders = 3;
+        run(HOUR, anchor);
+        anchor.puts = 0;
+        run(HOUR, anchor);
+        assertThat(anchor.puts).isEqualTo(12);
+        anchor.holders = 4;
+        anchor.puts = 0;
+        run(HOUR, anchor);
+        assertThat(anchor.puts).isEqualTo(2);
+    }
+
+    /** The manual gives this figure. */
+    @Test
+    void lookupsForAnAbsentMemberCostFewMegabytesADay() {
+        VirtualDht dht = new VirtualDht(40, 0, 150);
+        run(HOUR, anchor);
+        anchor.watcher = request -> anchor.holders = dht.run(request).stored();
+        run(24 * HOUR, anchor);
+        System.out.println("bytes of a day's lookups: " + dht.bytes);
+        assertThat(dht.bytes).isBetween(1_000_000L, 4_000_000L);
     }
 
     @Test
