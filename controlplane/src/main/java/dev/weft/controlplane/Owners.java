@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param isFoundedWithPhrase whether the network's id commits to its recovery phrase, as it does only if version 0.3 or
  *     later founded it
  * @param roleChanges the entries that have set a role, and count
+ * @param refusesReadableRelays whether members do so unless their settings differ, as they do if version 0.6 or later
+ *     founded the network
  */
 public record Owners(
         @Nullable NodeId founder,
@@ -24,12 +26,25 @@ public record Owners(
         boolean isRecoverable,
         boolean needsLevel,
         boolean isFoundedWithPhrase,
-        List<EntryRef> roleChanges) {
+        List<EntryRef> roleChanges,
+        boolean refusesReadableRelays) {
     public static final Owners UNKNOWN = new Owners(null, List.of(), null, false, false, false);
 
     public Owners {
         bySeniority = List.copyOf(bySeniority);
         roleChanges = List.copyOf(roleChanges);
+    }
+
+    /** The constructor of versions 0.4 and 0.5. */
+    public Owners(
+            @Nullable NodeId founder,
+            List<NodeId> bySeniority,
+            @Nullable NodeId recoveryKey,
+            boolean isRecoverable,
+            boolean needsLevel,
+            boolean isFoundedWithPhrase,
+            List<EntryRef> roleChanges) {
+        this(founder, bySeniority, recoveryKey, isRecoverable, needsLevel, isFoundedWithPhrase, roleChanges, false);
     }
 
     /** The constructor of version 0.3. */

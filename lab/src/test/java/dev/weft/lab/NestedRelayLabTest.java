@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
 @LongForm
 @Timeout(240)
 class NestedRelayLabTest {
+    private static final String READABLE = "readableRelays = true\n";
     private static final String RELAY = "relay = true\n";
     private static final long BYTES = 10_000_000;
 
@@ -54,12 +55,14 @@ class NestedRelayLabTest {
     }
 
     @Test
-    void aRelayThatCouldReadIsRefusedWhereTheSettingsSaySo() {
+    void aRelayThatCouldReadIsRefusedInANewNetwork() {
         useVersion02On(OPEN);
         nat.found(RELAY);
-        nat.join(BEHIND_A, "readableRelays = false\n");
-        nat.join(BEHIND_B, "readableRelays = false\n");
-        nat.await("status names the setting", () -> nat.weft(BEHIND_A, "status").contains("readableRelays"));
+        nat.join(BEHIND_A, "");
+        nat.join(BEHIND_B, "");
+        nat.await(
+                "status names the setting",
+                () -> nat.weft(BEHIND_A, "status").contains("'readableRelays = true' (it is off by default"));
         watch.start();
 
         assertThat(nat.pings(BEHIND_A, BEHIND_B)).isFalse();
@@ -72,17 +75,18 @@ class NestedRelayLabTest {
 
     private void connectWithVersion02On(int node) throws IOException {
         useVersion02On(node);
-        connect();
+        connect(node);
         nat.await("it is shown as readable", () -> nat.line(BEHIND_A, BEHIND_B).contains("relayed (node1, readable)"));
         watch.start();
         nat.transfer(BEHIND_A, BEHIND_B, nat.address(BEHIND_B), BYTES);
         assertThat(watch.counted(OPEN, "plaintext")).isGreaterThan(BYTES);
     }
 
-    private void connect() {
+    private void connect(int old) {
         nat.found(RELAY);
-        nat.join(BEHIND_A, "");
-        nat.join(BEHIND_B, "");
+        nat.join(BEHIND_A, READABLE);
+        // Version 0.2 does not know the setting.
+        nat.join(BEHIND_B, old == BEHIND_B ? "" : READABLE);
         nat.await("the pair is relayed", () -> nat.pings(BEHIND_A, BEHIND_B));
     }
 }

@@ -118,7 +118,7 @@ public final class AgentConfigReader {
                 toml.flag(ConfigKey.STRICT_DNS, false),
                 toml.fileOrOff(ConfigKey.SSH_HOST_KEY, AgentConfig.DEFAULT_SSH_HOST_KEY),
                 relay,
-                toml.flag(ConfigKey.READABLE_RELAYS, true),
+                toml.has(ConfigKey.READABLE_RELAYS) ? toml.flag(ConfigKey.READABLE_RELAYS, false) : null,
                 metered,
                 new NatSettings(
                         !metered && !toml.has(ConfigKey.RELAY),

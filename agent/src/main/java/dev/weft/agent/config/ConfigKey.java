@@ -63,7 +63,8 @@ public enum ConfigKey {
                     + " if they reach it directly)"),
     READABLE_RELAYS(
             "readableRelays",
-            "whether its traffic may pass a relay that can read it, as version 0.2 needs: true or false"),
+            "whether its traffic may pass a relay that can read it, as version 0.2 needs: true or false (default:"
+                    + " if the network was founded before version 0.6)"),
     METERED(
             "metered",
             "whether this machine saves traffic, at the price that its failure is noticed later: true or false"),

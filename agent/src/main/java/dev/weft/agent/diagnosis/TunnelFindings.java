@@ -124,7 +124,11 @@ final class TunnelFindings {
     private String relayAdvice(Member peer) {
         NodeId relay = snapshot.reach().relays().get(peer.id());
         if (relay != null && !RelayPorts.canNest(snapshot.view(), snapshot.self(), peer.id(), relay)) {
-            return "; their relay could read the traffic, and is used only with the setting 'readableRelays = true': upgrade Weft on the relay and on both ends";
+            return "; their relay could read the traffic, which both ends must allow with 'readableRelays = true'"
+                    + (snapshot.view().owners().refusesReadableRelays()
+                            ? " (it is off by default in this network)"
+                            : "")
+                    + ": upgrade Weft on the relay and on both ends";
         }
         boolean hasRelay = snapshot.view().members().stream()
                 .anyMatch(member -> member.status().isPresent()

@@ -1,7 +1,9 @@
 package dev.weft.agent.kernel;
 
+import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The local settings of this machine's WireGuard interface.
@@ -13,7 +15,7 @@ import java.nio.file.Path;
  * @param ownKey the public half of that key
  * @param keepaliveSeconds the keepalive interval of an idle tunnel; 0 = never, or {@link #KEEPALIVE_WHERE_NEEDED}
  * @param relay whether it relays traffic between members
- * @param readableRelays whether its own traffic may pass a relay that can read it
+ * @param readableRelays whether its own traffic may pass a relay that can read it; null leaves that to the network
  */
 public record InterfaceConfig(
         String name,
@@ -23,7 +25,7 @@ public record InterfaceConfig(
         PublicKey32 ownKey,
         int keepaliveSeconds,
         boolean relay,
-        boolean readableRelays) {
+        @Nullable Boolean readableRelays) {
     public static final int MTU_OF_UNDERLAY = 0;
     public static final String DEFAULT_NAME = "wg0";
     public static final int DEFAULT_LISTEN_PORT = 51820;
@@ -32,7 +34,7 @@ public record InterfaceConfig(
 
     public static final int NEEDED_KEEPALIVE_SECONDS = 25;
 
-    /** Accepts readable relays, as the default settings do. */
+    /** Leaves readable relays to the network, as the default settings do. */
     public InterfaceConfig(
             String name,
             int listenPort,
@@ -41,7 +43,11 @@ public record InterfaceConfig(
             PublicKey32 ownKey,
             int keepaliveSeconds,
             boolean relay) {
-        this(name, listenPort, privateKeyFile, mtu, ownKey, keepaliveSeconds, relay, true);
+        this(name, listenPort, privateKeyFile, mtu, ownKey, keepaliveSeconds, relay, null);
+    }
+
+    public boolean acceptsReadableRelays(View view) {
+        return readableRelays == null ? !view.owners().refusesReadableRelays() : readableRelays;
     }
 
     public InterfaceConfig withOwnKey(PublicKey32 newKey) {

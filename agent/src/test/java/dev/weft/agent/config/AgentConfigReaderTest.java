@@ -46,7 +46,7 @@ class AgentConfigReaderTest {
             false,
             Path.of("/etc/ssh/ssh_host_ed25519_key.pub"),
             false,
-            true,
+            null,
             false,
             NatSettings.DEFAULT,
             null,

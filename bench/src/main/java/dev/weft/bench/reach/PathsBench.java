@@ -107,6 +107,7 @@ final class PathsBench extends BenchCommand {
         weft.enrol(old);
         weft.offerTcp();
         lab.runBy(EarlierVersion.V0_2.launcher()).start(List.of(old));
+        hosts.write(server, "weft.toml", "readableRelays = true\n");
         for (int node = Hosts.node(0); node <= server; node++) {
             if (node != old) {
                 weft.enrol(node);

@@ -35,6 +35,10 @@ public final class HybridTime {
         return time >>> COUNTER_BITS;
     }
 
+    public static long counter(long time) {
+        return time - of(wallMillis(time));
+    }
+
     public static Instant toInstant(long time) {
         return Instant.ofEpochMilli(wallMillis(time));
     }

@@ -72,7 +72,8 @@ final class Views {
                         || ledger.records().stream()
                                 .anyMatch(record -> !record.terms().isNone()),
                 recovery.isCommitted(),
-                roleChanges);
+                roleChanges,
+                recovery.isGenesisMarked());
     }
 
     /** An entry that takes others off an outage's list does not make the outage younger. */

@@ -89,8 +89,9 @@ public final class Enrolment {
                 salt = RecoveryKeys.salt(
                         crypto.signingPublicKey(keys.signing()), crypto.signingPublicKey(recovery.key()));
             }
-            Entry genesis = FirstEntry.genesis(
-                    crypto, keys, name, range, salt, SystemTime.now().wallMillis());
+            // The counter marks a network that refuses readable relays, in a way that every version accepts.
+            long time = HybridTime.of(SystemTime.now().wallMillis()) + 1;
+            Entry genesis = FirstEntry.genesisAt(crypto, keys, name, range, salt, time);
             NetworkId network = NetworkId.of(genesis.wire());
             List<Entry> feed = bootstrap == null
                     ? List.of(genesis)
@@ -241,13 +242,18 @@ public final class Enrolment {
 
         public static Entry genesis(
                 Crypto crypto, IdentityKeys keys, String name, Ipv4Range range, byte[] salt, long wallMillis) {
+            return genesisAt(crypto, keys, name, range, salt, HybridTime.of(wallMillis));
+        }
+
+        private static Entry genesisAt(
+                Crypto crypto, IdentityKeys keys, String name, Ipv4Range range, byte[] salt, long time) {
             Genesis event = new Genesis(
                     name,
                     range,
                     crypto.agreementPublicKey(keys.control()),
                     crypto.agreementPublicKey(keys.wireguard()),
                     salt);
-            return sign(crypto, keys, event, wallMillis);
+            return sign(crypto, keys, event, time);
         }
 
         public static Entry admission(Crypto crypto, IdentityKeys keys, InviteToken token, long wallMillis) {
@@ -256,17 +262,17 @@ public final class Enrolment {
             var wireguardKey = crypto.agreementPublicKey(keys.wireguard());
             byte[] proven = invite.admissionBytes(crypto.signingPublicKey(keys.signing()), controlKey, wireguardKey);
             Admission event = new Admission(invite, controlKey, wireguardKey, crypto.sign(token.key(), proven));
-            return sign(crypto, keys, event, wallMillis);
+            return sign(crypto, keys, event, HybridTime.of(wallMillis));
         }
 
-        private static Entry sign(Crypto crypto, IdentityKeys keys, Event event, long wallMillis) {
+        private static Entry sign(Crypto crypto, IdentityKeys keys, Event event, long time) {
             return Entry.sign(
                     crypto,
                     keys.signing(),
                     crypto.signingPublicKey(keys.signing()),
                     1,
                     Entry.noPrevious(),
-                    HybridTime.of(wallMillis),
+                    time,
                     EventCodec.kind(event),
                     EventCodec.encode(event));
         }

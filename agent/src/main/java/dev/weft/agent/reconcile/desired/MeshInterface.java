@@ -100,7 +100,7 @@ public final class MeshInterface {
             paths.ports()
                     .endpoint(relay, member)
                     .ifPresent(port -> peers.computeIfPresent(key, (same, peer) -> peer.withFirstEndpoint(port)));
-        } else if (config.readableRelays()) {
+        } else if (config.acceptsReadableRelays(view)) {
             relayReadably(key, relayKey);
         }
     }
