@@ -28,7 +28,8 @@ with_users() { # files of one run each; before each line who needs it: an agent 
         user=c
         ! grep -q '^dev/weft/agent/.*/AgentDaemon$' "$file" || user=a
         ! grep -q '^dev/weft/chat/' "$file" || user=t
-        sed "s/^/$user /" "$file"
+        # A Java that was halted leaves half a line, and for one bad line Java archives none of its method handles' code.
+        head -n "$(wc -l <"$file")" "$file" | sed "s/^/$user /"
     done
 }
 
@@ -60,6 +61,7 @@ record_all() { # weft, weft-chat, folder: inside namespaces of its own, which en
     for word in plan ledger invite whoami --version --help; do
         record "$folder/$word" "$weft" "$word"
     done
+    "$weft" invite | WEFT_STATE=/run/joined WEFT_SOCKET=/run/joined.sock record "$folder/join" "$weft" join -
     # With this option the launcher leaves the page to Java.
     record "$folder/status" "$weft" status --no-color
     record "$folder/members" "$weft" members --no-color --json
