@@ -8,6 +8,8 @@ import dev.weft.agent.rendezvous.StoredTicket;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.BouncyCastleCrypto;
+import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.identity.Ipv6Range;
 import dev.weft.controlplane.identity.NetworkId;
@@ -43,10 +45,19 @@ public final class Setup {
         return describe(paths);
     }
 
+    /** Reads back only the keys: a newcomer's ledger knows nothing more yet, and opening it would delay the agent. */
     public static Enrolled join(AgentPaths paths, String token) {
-        InvitedPlane.join(paths.stateFolder(), token);
+        NetworkId network = InvitedPlane.join(paths.stateFolder(), token);
         StoredTicket.keep(paths.stateFolder(), Enrolment.read(token));
-        return describe(paths);
+        NodeId self = NodeId.of(new BouncyCastleCrypto()
+                .signingPublicKey(IdentityKeys.load(paths.stateFolder()).signing()));
+        paths.keepOwner(FolderOwner.find());
+        return new Enrolled(
+                network.toString(),
+                null,
+                self.toString(),
+                null,
+                new Ipv6Range(network).addressOf(self).getHostAddress());
     }
 
     /** Takes the members' addresses from a token of this machine's own network, also while its agent runs. */
