@@ -67,6 +67,7 @@ class DhtLabTest {
     }
 
     private static String use(NatLab nat, int node, String... arguments) {
+        nat.run(node, "mkdir", "-p", "-m", "700", "/run/dht");
         Stream<String> java = Stream.of(
                 System.getProperty("java.home") + "/bin/java",
                 "-XX:TieredStopAtLevel=1",
@@ -74,7 +75,7 @@ class DhtLabTest {
                 Path.of("target/test-classes").toAbsolutePath() + ":"
                         + Path.of("../agent/target/weft.jar").toAbsolutePath(),
                 DhtUser.class.getName(),
-                nat.lab.folder().path().resolve("dht-nodes-" + node).toString());
+                "/run/dht/nodes");
         String output = nat.run(node, Stream.concat(java, Stream.of(arguments)).toArray(String[]::new));
         Figures.report(
                 "DHT, eight keys from " + arguments[0] + ": " + output.strip().replace("\n", "; "));

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -112,6 +113,7 @@ class AgentConfigReaderTest {
                         logLevel = "debug"
                         """.formatted(KEY)))
                 .isEqualTo(everySetting(
+                        true,
                         new PlaneSettings(
                                 PlaneKind.STATIC,
                                 CoordinatorAddress.parse("hub.example.org", KEY),
@@ -151,7 +153,7 @@ class AgentConfigReaderTest {
         assertThatThrownBy(() -> read("metered = true\nrelay = true")).hasMessageContaining("is no relay");
     }
 
-    private static AgentConfig everySetting(PlaneSettings plane, HookSettings hook) {
+    private static AgentConfig everySetting(@Nullable Boolean readableRelays, PlaneSettings plane, HookSettings hook) {
         return new AgentConfig(
                 "gate",
                 "mesh7",
@@ -173,7 +175,7 @@ class AgentConfigReaderTest {
                 false,
                 AgentConfig.DEFAULT_SSH_HOST_KEY,
                 true,
-                true,
+                readableRelays,
                 false,
                 new NatSettings(false, true, true),
                 null,
@@ -204,7 +206,7 @@ class AgentConfigReaderTest {
                 .as("its 'relay = false' stays a refusal")
                 .isEqualTo(new NatSettings(false, true, true));
         assertThat(AgentConfigReader.read(OfferOfVersion01.file("every-setting.toml"), "myhost"))
-                .isEqualTo(everySetting(PlaneSettings.DEFAULT, HookSettings.NONE));
+                .isEqualTo(everySetting(null, PlaneSettings.DEFAULT, HookSettings.NONE));
     }
 
     @Test
