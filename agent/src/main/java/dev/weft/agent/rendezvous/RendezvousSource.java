@@ -44,6 +44,7 @@ public final class RendezvousSource implements EndpointSource, RendezvousControl
         return thread;
     });
     private final Supplier<Snapshot> snapshot;
+    private final Path stateFolder;
     private final Partners partners;
     private final Underlay underlay;
     private final Health.Part findings;
@@ -56,6 +57,7 @@ public final class RendezvousSource implements EndpointSource, RendezvousControl
 
     public RendezvousSource(NodePlane plane, Path stateFolder, Underlay underlay, Health health, Clock clock) {
         this.snapshot = plane::snapshot;
+        this.stateFolder = stateFolder;
         this.partners = new Partners(plane, stateFolder, crypto, clock);
 
         this.underlay = underlay;
@@ -89,7 +91,7 @@ public final class RendezvousSource implements EndpointSource, RendezvousControl
             // Nothing is published in this DHT yet, and the nodes of a former one must not be asked any more.
             schedule.want(List.of(), partners::mailbox, now);
 
-            dht = new DhtAccess(wanted.bootstrap(), snapshot, underlay, crypto, clock);
+            dht = new DhtAccess(wanted.bootstrap(), stateFolder, snapshot, underlay, crypto, clock);
         }
         schedule.want(wanted.partners(), partners::mailbox, now);
         DhtAccess asked = schedule.isSearching(now) ? dht : null;
