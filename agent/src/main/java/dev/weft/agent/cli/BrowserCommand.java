@@ -174,8 +174,8 @@ final class BrowserCommand extends WeftCommand {
 
     private void openBrowser(String url) {
         if (FolderOwner.isRoot()) {
-            throw new CliException("a browser should not run as root: open " + url + " in yours, or run '" + command()
-                    + " page --open' without sudo");
+            throw new CliException("a browser should not run as root: open " + url + " in yours, or run '"
+                    + commandWithoutSudo() + " page --open' without sudo");
         }
         int error = ProcessRunner.become(List.of(OPENER, url), weft().environment());
         throw new CliException(

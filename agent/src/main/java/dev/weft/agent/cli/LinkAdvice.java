@@ -26,7 +26,7 @@ record LinkAdvice(WeftCommand command, ConsoleJson.NewLink link) {
     List<String> howToOpen() {
         ConsoleJson.Way device = link.device();
         String terms = " within " + text(link.linkSeconds()) + ". It works once, and the session ends after "
-                + text(link.sessionSeconds()) + " or with 'sudo " + command.command() + " page --end'.";
+                + text(link.sessionSeconds()) + " or with 'sudo " + command.commandWithoutSudo() + " page --end'.";
         if (device != null) {
             return List.of("Open this link on " + device.name() + ", with its tunnel on," + terms);
         }
@@ -36,7 +36,7 @@ record LinkAdvice(WeftCommand command, ConsoleJson.NewLink link) {
         String user = command.weft().environment().getOrDefault("SUDO_USER", "");
         return List.of(
                 "Open this link" + terms,
-                "For a phone or another member, run this on an owner: sudo " + command.command()
+                "For a phone or another member, run this on an owner: sudo " + command.commandWithoutSudo()
                         + " page --admin --for DEVICE",
                 "Or run this on another member: ssh -N -o ExitOnForwardFailure=yes -L " + FORWARDED + ":" + page + " "
                         + (user.isEmpty() ? "" : user + "@")
@@ -61,7 +61,7 @@ record LinkAdvice(WeftCommand command, ConsoleJson.NewLink link) {
         Needs needs = new Needs(command.config(), List.of(IpPrefix.host(page.address())), List.of(), false);
         IpPrefix source = IpPrefix.host(Endpoint.parseAddress(device.address()));
         List<String> obstacles = new ArrayList<>(device.notes());
-        String doctor = "'sudo " + command.command() + " doctor --fix' on this machine";
+        String doctor = "'sudo " + command.commandWithoutSudo() + " doctor --fix' on this machine";
         Firewalls.read(ProcessRunner.local(), Path.of("/"))
                 .ifPresentOrElse(
                         firewalls -> firewalls

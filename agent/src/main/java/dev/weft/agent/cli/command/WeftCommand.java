@@ -1,6 +1,7 @@
 package dev.weft.agent.cli.command;
 
 import dev.weft.agent.cli.text.Query;
+import dev.weft.agent.cli.text.SudoWriter;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.AgentConfigReader;
 import dev.weft.agent.config.ConfigException;
@@ -21,6 +22,7 @@ import dev.weft.program.command.CliException;
 import dev.weft.program.command.ExitCode;
 import dev.weft.program.command.HelpOption;
 import dev.weft.program.command.Remedy;
+import dev.weft.program.command.Terminal;
 import dev.weft.program.json.Json;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -65,6 +67,15 @@ public abstract class WeftCommand implements Callable<Integer> {
 
     @Override
     public final Integer call() {
+        // Scripts keep the lines that they know.
+        if (needsSudo() && !commandLine().getParseResult().hasMatchedOption("--json")) {
+            if (Terminal.is(Terminal.OUTPUT)) {
+                commandLine().setOut(new SudoWriter(out()));
+            }
+            if (Terminal.is(Terminal.ERRORS)) {
+                commandLine().setErr(new SudoWriter(err()));
+            }
+        }
         run();
         return exitCode;
     }
@@ -84,8 +95,12 @@ public abstract class WeftCommand implements Callable<Integer> {
 
     /** {@code weft} as the user has typed it: with sudo, and with the options that select the current network. */
     public final String command() {
-        return (weft().environment().containsKey("SUDO_USER") ? "sudo weft" : "weft")
-                + effectiveLocations().words();
+        return (weft().environment().containsKey("SUDO_USER") ? "sudo " : "") + commandWithoutSudo();
+    }
+
+    /** For a sentence that says itself whether root is needed. */
+    public final String commandWithoutSudo() {
+        return "weft" + effectiveLocations().words();
     }
 
     public final boolean needsSudo() {
