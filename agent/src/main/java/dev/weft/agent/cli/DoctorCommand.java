@@ -210,7 +210,7 @@ final class DoctorCommand extends WeftCommand {
                     .filter(member -> !member.self())
                     .map(KnownMember::of)
                     .toList();
-            findings.addAll(doctor.ofRunning(status, others, duties, Version.text()));
+            findings.addAll(doctor.ofRunning(status, others, duties, Version.text(), NextStep.upgrade(paths())));
             suggestRendezvous(agent).ifPresent(findings::add);
         } catch (AgentNotRunningException e) {
             findings.addAll(ofStopped(doctor, config));

@@ -1,9 +1,9 @@
 package dev.weft.agent.cli;
 
 import dev.weft.agent.cli.command.FormerMembership;
+import dev.weft.agent.cli.command.NextStep;
 import dev.weft.agent.cli.command.Version;
 import dev.weft.agent.cli.command.WeftCommand;
-import dev.weft.agent.finding.Code;
 import dev.weft.agent.http.json.StatusJson;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -34,8 +34,9 @@ final class VersionCommand extends WeftCommand {
         }
         out().println(Version.line());
         if (running != null && !running.equals(Version.text())) {
-            out().println("The agent still runs version " + running + ".");
-            lines(Code.AGENT_OUTDATED.remedy()).forEach(out()::println);
+            out().println("The agent still runs version " + running
+                    + ". It gets this one when it is stopped and started.");
+            lines(NextStep.upgrade(paths())).forEach(out()::println);
         }
     }
 }

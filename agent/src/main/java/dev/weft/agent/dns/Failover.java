@@ -107,6 +107,11 @@ final class Failover {
                 .collect(Collectors.joining("; "));
     }
 
+    /** Whether a server was asked in vain, which differs from having no route or no server. */
+    boolean hasSilent() {
+        return !failures.isEmpty();
+    }
+
     /** Which of the servers in use do not answer; empty if all do. Forgets old failures. */
     String review(ServerChoice choice) {
         failures.values().removeIf(failure -> clock.monotonicMillis() - failure.triedMillis() >= FORGET_MILLIS);

@@ -17,6 +17,7 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.naming.DnsServers;
 import dev.weft.controlplane.naming.DomainName;
+import dev.weft.program.command.Remedy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -155,7 +156,9 @@ public final class NameService implements AutoCloseable {
         }
         aboutServers = List.of(
                 Code.DNS_SERVER_REFUSING.found(failover.refusals(choice)),
-                Code.DNS_SERVER_FAILING.found(failover.review(choice)),
+                Code.DNS_SERVER_FAILING
+                        .found(failover.review(choice))
+                        .mendedBy(failover.hasSilent() ? Code.DNS_SERVER_FAILING.remedy() : Remedy.PERSON),
                 Code.DNS_SERVERS_UNUSED
                         .found(whyUnused(choice.forwardedDomains()))
                         .mendedBy(DomainConsent.declining(choice.forwardedDomains())));

@@ -3,6 +3,7 @@ package dev.weft.agent.doctor;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.MachineException;
+import dev.weft.program.command.Remedy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -29,29 +30,49 @@ final class ClockCheck {
                 .max(Comparator.naturalOrder())
                 .orElse(Instant.EPOCH);
 
+        String synchronised = property("NTPSynchronized");
+        String says = "it says " + text(now);
         if (newest.isAfter(now.plus(TOLERATED))) {
-            return Check.found(
-                    TOPIC,
-                    Code.CLOCK_WRONG,
-                    "it says " + text(now) + ", and another member wrote at " + text(newest)
-                            + ": one of the two is wrong");
+            String evidence = says + ", and another member wrote at " + text(newest) + ": one of the two is wrong";
+            return synchronised.equals("yes")
+                    ? forPerson(
+                            Code.CLOCK_WRONG,
+                            evidence
+                                    + ". A time service sets this one, so run 'weft doctor' on the others; the entry keeps its time")
+                    : unset(Code.CLOCK_WRONG, evidence);
         }
-        return switch (synchronised()) {
-            case "yes" -> Check.fine(TOPIC, "it says " + text(now) + ", set by a time service");
-            case "no" ->
-                Check.found(TOPIC, Code.CLOCK_UNSYNCHRONISED, "it says " + text(now) + ", and no time service sets it");
-            default -> Check.fine(TOPIC, "it says " + text(now) + "; whether a time service sets it is not known");
+        return switch (synchronised) {
+            case "yes" -> Check.fine(TOPIC, says + ", set by a time service");
+            case "no" -> unset(Code.CLOCK_UNSYNCHRONISED, says + ", and no time service sets it");
+            default -> Check.fine(TOPIC, says + "; whether a time service sets it is not known");
         };
+    }
+
+    /** The usual remedy only switches on a service that is installed and off. */
+    private Check unset(Code code, String evidence) {
+        if (!property("CanNTP").equals("yes")) {
+            return forPerson(
+                    code, evidence + ". Install a time service, such as chrony; a container has its host's clock");
+        }
+        return property("NTP").equals("yes")
+                ? forPerson(
+                        code,
+                        evidence + ". The time service is on, but has reached no server yet; it needs UDP port 123")
+                : Check.found(TOPIC, code, evidence);
+    }
+
+    private static Check forPerson(Code code, String text) {
+        return Check.found(TOPIC, code, text).mendedBy(Remedy.PERSON);
     }
 
     private static String text(Instant time) {
         return time.truncatedTo(java.time.temporal.ChronoUnit.SECONDS).toString();
     }
 
-    private String synchronised() {
+    private String property(String name) {
         try {
             return runner.has("timedatectl")
-                    ? runner.run(List.of("timedatectl", "show", "-p", "NTPSynchronized", "--value"))
+                    ? runner.run(List.of("timedatectl", "show", "-p", name, "--value"))
                             .strip()
                     : "";
         } catch (MachineException e) {

@@ -64,10 +64,11 @@ public final class Doctor {
     }
 
     /** The checks for a running agent, which supplies most of the information. */
-    public List<Check> ofRunning(StatusJson status, List<KnownMember> others, Duties duties, String version) {
+    public List<Check> ofRunning(
+            StatusJson status, List<KnownMember> others, Duties duties, String version, Remedy ifOutdated) {
         Programs programs = new Programs(runner, machine);
         checks.add(programs.java());
-        checks.add(agent(status, version));
+        checks.add(agent(status, version, ifOutdated));
         checks.add(programs.wireguard());
         checks.add(interfaceOf(status));
         checks.add(new Ports(runner, config).ofRunning());
@@ -148,7 +149,7 @@ public final class Doctor {
         checks.add(disk());
     }
 
-    private static Check agent(StatusJson status, String version) {
+    private static Check agent(StatusJson status, String version, Remedy ifOutdated) {
         String text = "runs, version " + status.version() + ", " + status.node().standing() + " of "
                 + status.network().name();
         String note = status.controlPlane().note();
@@ -158,7 +159,12 @@ public final class Doctor {
         }
         return status.version().equals(version)
                 ? Check.fine("agent", text)
-                : Check.found("agent", Code.AGENT_OUTDATED, text + "; this command has version " + version);
+                : Check.found(
+                                "agent",
+                                Code.AGENT_OUTDATED,
+                                text + "; this command has version " + version
+                                        + ", which the agent gets when it is stopped and started")
+                        .mendedBy(ifOutdated);
     }
 
     private static Check interfaceOf(StatusJson status) {

@@ -74,7 +74,7 @@ public enum Code {
             Severity.NOTE,
             "The running agent has another version than this command, as it does between an upgrade and the next"
                     + " restart.",
-            "Restart the agent with 'weft restart'. Its tunnels stay up.",
+            "Restart the agent with 'weft restart'. Its tunnels stay up. Without the service, stop the agent and start it again.",
             Remedy.here("", "weft restart")),
     AGENT_STUCK(
             Symptom.START,
@@ -371,13 +371,21 @@ public enum Code {
             "Check that the server listens on that address, and that a route, the rules and its firewall let this"
                     + " machine reach port 53. With a strict rp_filter in a LAN of the same range, run 'weft route"
                     + " prefer ADDRESS'. A Pi-hole answers only its own subnets until you run 'sudo pihole-FTL --config"
-                    + " dns.listeningMode ALL' on it."),
+                    + " dns.listeningMode ALL' on it.",
+            Remedy.on(
+                    "that server",
+                    "Check that it runs and can be reached. If it is a Pi-hole that the internet cannot reach",
+                    "pihole-FTL --config dns.listeningMode ALL")),
     DNS_SERVER_REFUSING(
             Symptom.NAMES,
             Severity.WARNING,
             "One of the network's DNS servers refuses this machine's queries, so names are not found. A Pi-hole does that after"
                     + " 1,000 queries in a minute, and takes a gateway and all its guests for one client.",
-            "On a Pi-hole, run 'sudo pihole-FTL --config dns.rateLimit.count 10000'. On another server, allow the mesh's addresses."),
+            "On a Pi-hole, run 'sudo pihole-FTL --config dns.rateLimit.count 10000'. On another server, allow the mesh's addresses.",
+            Remedy.on(
+                    "that server",
+                    "Let it serve the mesh's addresses. If it is a Pi-hole",
+                    "pihole-FTL --config dns.rateLimit.count 10000")),
     DNS_SERVERS_UNUSED(
             Symptom.NAMES,
             Severity.NOTE,

@@ -104,6 +104,16 @@ final class HostsFile {
         }
     }
 
+    /** Touches no file that lacks the block. */
+    static void removeBlock(Path path, BlockKind kind, NetworkId network) throws IOException {
+        if (Files.isRegularFile(path)
+                && !HostsText.parse(read(path), network, kind).block().isEmpty()
+                && new HostsFile(path, kind, ShortNames.NONE, Clock.system()).setBlock(network, List.of())
+                        != Outcome.WRITTEN) {
+            throw new IOException(path + " cannot be written");
+        }
+    }
+
     /** Classifies a failure by the system's error text, since Java has no specific exceptions for these cases. */
     private static Outcome outcomeOf(FileSystemException failure) {
         String reason = String.valueOf(failure.getReason());

@@ -16,6 +16,7 @@ public final class KnownHostsKeeper {
     /** The name of the file, beside the agent's socket, in which it leaves the lines for the privileged unit. */
     static final String FILE = "known_hosts";
 
+    private static final String SSH_CONFIG = "weft_config";
     private static final long HAND_OVER_TIMEOUT_MILLIS = 120_000;
     private static final Logger LOG = LoggerFactory.getLogger(KnownHostsKeeper.class);
 
@@ -35,8 +36,7 @@ public final class KnownHostsKeeper {
         this.consent = consent;
         this.file = beside(hosts);
         this.knownHosts = new HostsFile(file, BlockKind.KNOWN_HOSTS, ShortNames.NONE, clock);
-        this.sshConfig =
-                new HostsFile(file.resolveSibling("weft_config"), BlockKind.SSH_CONFIG, ShortNames.NONE, clock);
+        this.sshConfig = new HostsFile(file.resolveSibling(SSH_CONFIG), BlockKind.SSH_CONFIG, ShortNames.NONE, clock);
         this.wanted = wanted;
         this.clock = clock;
     }
@@ -44,6 +44,13 @@ public final class KnownHostsKeeper {
     /** {@code /etc/ssh/weft_known_hosts} for {@code /etc/hosts}. */
     private static Path beside(Path hosts) {
         return hosts.resolveSibling("ssh").resolve("weft_known_hosts");
+    }
+
+    /** Removes the network's keys from beside a hosts file. */
+    static void removeBeside(Path hosts, NetworkId network) throws IOException {
+        Path file = beside(hosts);
+        HostsFile.removeBlock(file, BlockKind.KNOWN_HOSTS, network);
+        HostsFile.removeBlock(file.resolveSibling(SSH_CONFIG), BlockKind.SSH_CONFIG, network);
     }
 
     private static boolean hasSsh(Path file) {

@@ -3,6 +3,8 @@ package dev.weft.agent.hosts;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.ProcessRunner;
+import dev.weft.controlplane.identity.NetworkId;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,6 +25,12 @@ public record MachineNames(KnownHostsKeeper knownHosts, ResolvedKeeper resolved)
                         () -> Files.exists(ResolvedLink.RESOLVED_SOCKET),
                         ProcessRunner.local().withTimeLimit(BUS_LIMIT_MILLIS),
                         Clock.system()));
+    }
+
+    /** Removes the network's names from a hosts file, and the keys beside it. An agent restores those that it keeps. */
+    public static void remove(Path hosts, NetworkId network) throws IOException {
+        HostsFile.removeBlock(hosts, BlockKind.HOSTS, network);
+        KnownHostsKeeper.removeBeside(hosts, network);
     }
 
     /**

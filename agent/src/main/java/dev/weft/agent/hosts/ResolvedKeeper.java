@@ -36,6 +36,13 @@ public final class ResolvedKeeper {
     private @Nullable InetAddress wantedExit;
     private long nextMillis;
     private int tries;
+
+    /**
+     * A wish that is reported as unmet. It is seldom repeated, but somebody who applies it expects the finding to end.
+     */
+    private @Nullable ResolvedLink overdue;
+
+    private long nextLookMillis;
     private @Nullable ResolvedLink whenStopped;
     private boolean isStopped;
     private volatile boolean isSilent;
@@ -80,6 +87,11 @@ public final class ResolvedKeeper {
                 check(link, exit, isStrict);
             } else if (clock.monotonicMillis() >= nextMillis) {
                 check(link, exit, isStrict);
+            } else if (overdue != null && clock.monotonicMillis() >= nextLookMillis) {
+                nextLookMillis = clock.monotonicMillis() + RETRY_MILLIS;
+                if (overdue.isRegistered(bus)) {
+                    check(link, exit, isStrict);
+                }
             }
         } catch (IOException e) {
             warn("cannot change " + file + ": " + e.getMessage());
@@ -92,6 +104,7 @@ public final class ResolvedKeeper {
 
     private void check(ResolvedLink own, @Nullable InetAddress exit, boolean isStrict) throws IOException {
         tries++;
+        overdue = null;
         nextMillis = clock.monotonicMillis() + (tries <= MAX_QUICK_TRIES ? RETRY_MILLIS : RECHECK_MILLIS);
         isSilent = false;
         ResolvedLink withoutAgent = withoutAgent(own, exit);
@@ -109,7 +122,8 @@ public final class ResolvedKeeper {
             nextMillis = clock.monotonicMillis() + (Files.deleteIfExists(file) ? RETRY_MILLIS : RECHECK_MILLIS);
             return;
         }
-        if (tries == MAX_QUICK_TRIES + 1) {
+        if (tries > MAX_QUICK_TRIES) {
+            overdue = link;
             warn("nobody gave " + file + " to systemd-resolved");
         }
         link.write(file);

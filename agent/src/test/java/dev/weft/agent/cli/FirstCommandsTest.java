@@ -70,6 +70,7 @@ class FirstCommandsTest {
     void anAgentOfAnotherVersionIsMentioned() {
         assertThat(CommandRun.print(folder, "version"))
                 .contains("still runs version " + agent.version())
-                .endsWith("weft restart\n");
+                .as("only a service can be restarted into another version")
+                .doesNotContain("weft restart");
     }
 }

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LooksTest {
     private static final Instant NOW = Instant.parse("2026-12-18T10:30:00Z");
@@ -32,6 +34,24 @@ class LooksTest {
         assertThat(clock.check(List.of(member("a", NOW), member("b", NOW.plusSeconds(600)))))
                 .matches(check -> check.state() == Check.State.TROUBLE)
                 .matches(check -> check.text().contains("wrote at 2026-12-18T10:40:00Z"));
+    }
+
+    /** By org.freedesktop.timedate1(5), CanNTP says that a service is installed, and NTP that it is on. */
+    @ParameterizedTest
+    @CsvSource({"no,no,no,Install a time service", "yes,yes,no,reached no server", "yes,yes,yes,on the others"})
+    void noCommandIsOfferedThatCannotSetTheClock(String installed, String on, String synchronised, String advice) {
+        PrintingRunner timedatectl = new PrintingRunner(Map.of(
+                "timedatectl show -p CanNTP --value",
+                installed,
+                "timedatectl show -p NTP --value",
+                on,
+                "timedatectl show -p NTPSynchronized --value",
+                synchronised));
+
+        Check check = new ClockCheck(timedatectl, NOW).check(List.of(member("a", NOW.plusSeconds(600))));
+
+        assertThat(check.commands()).isEmpty();
+        assertThat(check.text()).contains(advice);
     }
 
     @Test

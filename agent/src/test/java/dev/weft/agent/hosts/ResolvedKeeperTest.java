@@ -87,8 +87,9 @@ class ResolvedKeeperTest {
         assertThat(wishes(20)).isEqualTo(ResolvedKeeper.MAX_QUICK_TRIES + 1);
         assertThat(keeper.problem()).contains("nobody gave");
         servers = "a(iayqs) 1 2 4 10 86 0 217 61053 \"\"";
-        assertThat(wishes(40)).isZero();
+        assertThat(wishes(2)).isZero();
         assertThat(keeper.problem()).isEmpty();
+        assertThat(wishes(38)).isZero();
         servers = "a(iayqs) 0";
         assertThat(wishes(30)).isPositive();
     }

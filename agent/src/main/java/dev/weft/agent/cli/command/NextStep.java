@@ -1,6 +1,7 @@
 package dev.weft.agent.cli.command;
 
 import dev.weft.agent.daemon.AgentPaths;
+import dev.weft.agent.finding.Code;
 import dev.weft.agent.instance.FolderOwner;
 import dev.weft.agent.instance.Service;
 import dev.weft.program.command.Remedy;
@@ -18,6 +19,11 @@ public final class NextStep {
     /** The service, when this user may start it. */
     public static Optional<Service> ownService(AgentPaths paths) {
         return FolderOwner.isRoot() ? service(paths) : Optional.empty();
+    }
+
+    /** For an agent of another version. One in the foreground has to be stopped by whoever started it. */
+    public static Remedy upgrade(AgentPaths paths) {
+        return service(paths).isPresent() ? Code.AGENT_OUTDATED.remedy() : Remedy.PERSON;
     }
 
     public static Remedy start(AgentPaths paths) {

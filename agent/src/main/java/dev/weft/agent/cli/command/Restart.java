@@ -1,7 +1,6 @@
 package dev.weft.agent.cli.command;
 
 import dev.weft.agent.config.SettingValues;
-import dev.weft.agent.finding.Code;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.client.AgentNotRunningException;
 import dev.weft.agent.http.client.RefusedException;
@@ -9,6 +8,7 @@ import dev.weft.agent.http.connection.SocketException;
 import dev.weft.agent.http.json.SettingsJson;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.os.Clock;
+import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.program.command.CliException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,8 +50,8 @@ public final class Restart {
             return Optional.empty();
         } catch (RefusedException e) {
             throw new CliException(
-                    "the running agent is of an earlier version, and cannot take new settings",
-                    Code.AGENT_OUTDATED.remedy());
+                    "the running agent is of an earlier version, and cannot take new settings until it is stopped and started",
+                    NextStep.upgrade(command.paths()));
         }
         if (!Path.of(running.file())
                 .normalize()
@@ -95,9 +95,16 @@ public final class Restart {
      * @throws CliException if it cannot; it goes on running
      */
     public void run() {
-        boolean hadInterface = status().interfaceProblem().isEmpty();
+        StatusJson before = status();
+        Map<String, Object> formerValues = running.values();
+        boolean hadInterface = before.interfaceProblem().isEmpty();
         int former = agent.post("/v1/restart", Map.of(), SettingsJson.class).start();
         running = command.waiting("for the agent to start again", () -> awaitStart(former));
+        FormerNames.remove(
+                command,
+                formerValues,
+                running.values(),
+                () -> NetworkId.parse(before.network().id()));
         String fault = running.refused().isEmpty() && hadInterface
                 ? command.waiting("for the interface", this::awaitInterface)
                 : running.refused();
@@ -109,7 +116,7 @@ public final class Restart {
             throw new CliException(
                     "the agent has started again, but reads " + String.join(", ", pending)
                             + " differently from this command",
-                    Code.AGENT_OUTDATED.remedy());
+                    NextStep.upgrade(command.paths()));
         }
     }
 

@@ -121,6 +121,16 @@ public final class SettingsChange {
             findings = agent.get().status().findings().stream()
                     .filter(finding -> CONSEQUENCES.stream().anyMatch(finding::has))
                     .toList();
+        } else if (agent.isEmpty()
+                && before.faults().isEmpty()
+                && Setup.exists(command.paths().stateFolder())) {
+            FormerNames.remove(
+                    command,
+                    before.values(HostName.read()),
+                    after.values(HostName.read()),
+                    () -> Setup.lastKnown(command.paths(), command.config())
+                            .view()
+                            .network());
         }
         Map<String, Object> values = new LinkedHashMap<>(SettingsFile.read(path).values(HostName.read()));
         values.keySet().retainAll(keys);
