@@ -46,7 +46,7 @@ class AlertsLabTest {
         prometheus = LabPrometheus.start(lab, ALL);
     }
 
-    private static Optional<Path> fakeClock() throws IOException {
+    static Optional<Path> fakeClock() throws IOException {
         try (Stream<Path> files = Files.walk(LabPrometheus.UNPACKED.resolve("usr/lib"))) {
             return files.filter(file -> file.endsWith("libfaketime.so.1")).findFirst();
         }

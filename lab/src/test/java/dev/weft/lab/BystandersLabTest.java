@@ -122,8 +122,7 @@ class BystandersLabTest {
         assertThat(remedies)
                 .containsExactlyInAnyOrder(
                         "weft route add 10.10.10.0/24 --site-to-site", "weft route add 192.168.1.0/24 --site-to-site");
-        remedies.forEach(remedy -> lab.offer(SUBJECT, remedy.split(" ", -1)[3], false));
-        lab.network.await(SUBJECT, "none is named", () -> stranded(lab).isEmpty());
+        new RemedyUser(lab.network).mend(SUBJECT, Code.HOSTS_STRANDED, "status");
         lab.network.settle(List.of(OWNER, SUBJECT));
     }
 

@@ -3,6 +3,7 @@ package dev.weft.lab;
 import static dev.weft.lab.Dnsmasq.BLOCKED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.finding.Code;
 import dev.weft.agent.http.json.DnsJson;
 import dev.weft.agent.http.json.DomainJson;
 import dev.weft.agent.http.json.RoutesJson;
@@ -280,6 +281,7 @@ class DnsLabTest {
 
     /**
      * Pi-hole's default is dnsmasq's option local-service. A namespace with a published port stands for its container.
+     * A script stands for pihole-FTL: it notes its arguments, and the test restarts dnsmasq to match.
      */
     @Test
     @Order(11)
@@ -301,18 +303,26 @@ class DnsLabTest {
         String address = "--address=/hole.internal/" + WIKI;
         NodeDaemon shipped = inContainer("--local-service", address);
         assertThat(sites.sh(HUB, add)).contains("does not answer this machine (timed out)", "dns.listeningMode ALL");
+        RemedyUser user = new RemedyUser(network, LAPTOP);
+        user.install(LAPTOP, "pihole-FTL", "echo \"$*\" >/run/pihole");
+        sites.sh(PHONE, "dig -r +tries=1 first.hole.internal || true");
+        user.paste(HUB, Code.DNS_SERVER_FAILING, "status");
+        assertThat(sites.sh(LAPTOP, "cat /run/pihole")).isEqualTo("--config dns.listeningMode ALL\n");
         shipped.kill();
 
         NodeDaemon opened = inContainer("--except-interface=nonexisting", address);
         assertThat(sites.sh(HUB, add)).contains("answers this machine");
         await(PHONE, "hole.internal", WIKI);
+        user.awaitGone(HUB, Code.DNS_SERVER_FAILING, "status");
         opened.kill();
 
         // Without a server to ask, it refuses every query, as a Pi-hole does above its limit.
         NodeDaemon limited = inContainer();
         sites.sh(PHONE, "dig -r +tries=1 $(seq -f q%g.hole.internal 50)");
-        Eventually.holds(() -> assertThat(routing.findings(HUB)).contains("dns-server-refusing"));
+        user.paste(HUB, Code.DNS_SERVER_REFUSING, "status");
+        assertThat(sites.sh(LAPTOP, "cat /run/pihole")).isEqualTo("--config dns.rateLimit.count 10000\n");
         limited.kill();
+        // This finding is about the last five minutes. ServerChoiceTest sees it end, in virtual time.
         sites.sh(HUB, "weft dns remove hole.internal");
         sites.sh(LAPTOP, "nft delete table ip published; ip netns delete hole; sysctl -w net.ipv4.ip_forward=0");
     }

@@ -9,6 +9,7 @@ import static dev.weft.lab.HostLab.SUBJECTS_LAN;
 import static dev.weft.lab.HostLab.WEBSITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.finding.Code;
 import dev.weft.agent.http.json.GuestsJson;
 import dev.weft.controlplane.LongForm;
 import java.nio.file.Path;
@@ -67,8 +68,33 @@ class OrdinaryHostsLabTest {
 
             assertThat(lab.sites.sh(SUBJECT, "ip -6 route")).doesNotContain("default");
             Eventually.holds(() -> assertThat(lab.findings(SUBJECT)).contains("advertisements-ignored"));
-            lab.sites.sh(SUBJECT, "weft doctor --fix --yes");
+            new RemedyUser(lab.network).mend(SUBJECT, Code.ADVERTISEMENTS_IGNORED, "status");
             lab.awaitPassing("with accept_ra=2", probes);
+        }
+    }
+
+    @Test
+    @LongForm
+    void printedRemediesOpenUfwAndForwardIpv6() {
+        try (HostLab lab = new HostLab(HostProfile.UFW, scratch)) {
+            RemedyUser user = new RemedyUser(lab.network);
+            user.mend(SUBJECT, Code.FIREWALL_CLOSED, "doctor");
+            lab.reset();
+            user.mend(SUBJECT, Code.MEMBERS_FILTERED, "doctor");
+
+            List<Probe> routed = HostRole.ROUTER.assume(lab);
+            user.mend(SUBJECT, Code.FORWARDING_BLOCKED, "doctor");
+            lab.awaitPassing("through ufw", routed);
+            String stopIpv6 = "sysctl -w net.ipv6.conf.all.forwarding=0";
+            lab.sites.sh(SUBJECT, stopIpv6);
+            user.mend(SUBJECT, Code.IPV6_NOT_FORWARDED, "status");
+            lab.awaitPassing("with IPv6", routed);
+
+            HostRole.ROUTER.resign(lab);
+            lab.sites.sh(SUBJECT, stopIpv6);
+            List<Probe> leaving = HostRole.EXIT.assume(lab);
+            user.mend(SUBJECT, Code.IPV4_ONLY, "status --wide");
+            lab.awaitPassing("as an exit", leaving);
         }
     }
 

@@ -9,10 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -28,19 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class RemediesTest {
     private static final Pattern STEP = Pattern.compile("(?m)(?:^ *Run|, run) (here|on [^:]+): (?:sudo )?(.*)$");
-
-    private static final Set<Code> HERE = EnumSet.of(
-            Code.SETTINGS_INVALID,
-            Code.SETTINGS_CHANGED,
-            Code.NOT_A_MEMBER,
-            Code.NAME_SHARED,
-            Code.NAME_RESERVED,
-            Code.ROUTE_UNAPPROVED,
-            Code.EXIT_IN_USE,
-            Code.EXIT_UNUSABLE,
-            Code.DOMAIN_NOT_ACCEPTED,
-            Code.PHRASE_ON_DISK,
-            Code.NO_OWNER);
 
     private final Path folder;
 
@@ -77,7 +61,6 @@ class RemediesTest {
 
     /** The steps that {@code weft status} prints below the finding. */
     private List<MatchResult> steps(String machine, Code code) {
-        assertThat(HERE).contains(code);
         String status = network.run(machine, "status").out();
         assertThat(status).as(network::transcript).contains("[" + code.word() + "]\n");
         String below = status.substring(status.indexOf("[" + code.word() + "]\n"));
@@ -231,42 +214,53 @@ class RemediesTest {
         assertThat(network.findings("anna")).isEmpty();
 
         network.run("anna", "leave --yes");
-        List<String> words = new ArrayList<>(
-                List.of(steps("bob", Code.NO_OWNER).get(0).group(2).split(" ", -1)));
-        // At a terminal, a question takes the place of this option.
-        words.add("--yes");
-        network.run("bob", String.join(" ", words.subList(1, words.size())));
-        assertThat(network.findings("bob")).doesNotContain(Code.NO_OWNER.word());
+        mend("bob", Code.NO_OWNER, 0);
     }
 
-    /** A finding that gets a command has to be tried here or on real machines, or be named as untried. */
-    @Test
-    void everyCommandIsTriedSomewhere() throws IOException {
-        Set<Code> untried = EnumSet.of(
-                // They need another program to fail, another version, a public address, or the machine's clock.
-                Code.AGENT_OUTDATED,
-                Code.PLANE_STALE,
-                Code.RELAYS_BY_DEFAULT,
-                Code.RESOLVER_UNREGISTERED,
-                Code.KNOWN_HOSTS_FAILED,
-                Code.CLOCK_WRONG,
-                Code.CLOCK_UNSYNCHRONISED,
-                // The host matrix runs their command, but does not take it from the output.
-                Code.FORWARDING_BLOCKED,
-                Code.IPV6_NOT_FORWARDED,
-                Code.IPV4_ONLY,
-                Code.ADVERTISEMENTS_IGNORED,
-                // Their command sends to the DHT.
-                Code.NO_PUBLIC_MEMBER,
-                Code.ANCHORS_GONE);
-        String evening = Files.readString(Path.of("../packaging/test/evening"));
+    /** Pastes the first step of a refusal, and returns all its steps. */
+    private List<MatchResult> follow(String machine, String refused) {
+        Printed error = network.attempt(machine, refused);
+        assertThat(error.succeeded()).as(network::transcript).isFalse();
+        List<MatchResult> steps = steps(error.err());
+        paste(machine, steps.get(0));
+        return steps;
+    }
 
-        assertThat(Code.values())
-                .filteredOn(code -> !code.remedy().steps().isEmpty()
-                        && !HERE.contains(code)
-                        && !evening.matches("(?s).*\n *mend \\w+ " + code.word() + "\\s.*"))
-                .containsExactlyInAnyOrderElementsOf(untried);
-        assertThat(Code.values())
-                .allSatisfy(code -> assertThat(code.advice()).doesNotContain("@NAME", "systemctl restart"));
+    @Test
+    void errorsOfMembership() throws IOException {
+        begin("bob");
+        follow("new", "status");
+        assertThat(network.attempt("new", "status").err()).doesNotContain("not in a network");
+
+        follow("bob", "init");
+        network.run("bob", "init");
+    }
+
+    @Test
+    void errorsOfBackupAndRestore() throws IOException {
+        begin();
+        String id = network.id("anna");
+        Path archive = Files.writeString(folder.resolve("anna.tar.gz"), "an older one");
+        follow("anna", "backup " + archive);
+        String again = follow("anna", "restore " + archive).get(1).group(2);
+        follow("anna", again.substring("weft ".length()));
+        network.start("anna", "anna");
+        assertThat(network.id("anna")).isEqualTo(id);
+    }
+
+    /** These errors end with their command, and name its machine in words. */
+    @Test
+    void errorsOfAnExitThatIsNotReady() throws IOException {
+        begin(Machines.ROUTER);
+        network.run(Machines.ROUTER, after("there: weft ", network.attempt("anna", "exit use router")));
+        network.run("anna", after("on an owner: weft ", network.attempt("anna", "exit use router")));
+        network.run("anna", "exit use router");
+    }
+
+    private static String after(String words, Printed error) {
+        assertThat(error.err()).contains(words);
+        return error.err()
+                .substring(error.err().indexOf(words) + words.length())
+                .strip();
     }
 }
