@@ -108,7 +108,7 @@ record TomlText(JsonNode root, List<Statement> statements, List<SettingsFault> f
 
     private static SettingsFault fault(Statement statement, JsonProcessingException e, boolean explaining) {
         String cause = "not valid TOML: " + e.getOriginalMessage();
-        if (statement.key().isEmpty() || !explaining) {
+        if (statement.key().isEmpty() || !explaining || endsBefore(statement, lineOf(e))) {
             return SettingsFault.ofLine(
                     statement.line() + Math.max(1, lineOf(e)) - 1, cause + "; a setting is a line KEY = VALUE");
         }
@@ -121,6 +121,19 @@ record TomlText(JsonNode root, List<Statement> statements, List<SettingsFault> f
                 .map(meant -> SettingsFault.ofKey(statement.line(), statement.key(), statement.value(), plain, meant))
                 .orElseGet(
                         () -> SettingsFault.ofKey(statement.line(), statement.key(), statement.value(), cause, null));
+    }
+
+    /** A stray line below a sound setting is not that setting's fault, and no command about it would help. */
+    private static boolean endsBefore(Statement statement, int line) {
+        try {
+            return line > 1
+                    && tree(String.join(
+                                    "\n",
+                                    statement.text().lines().limit(line - 1L).toList()))
+                            .has(statement.key());
+        } catch (JsonProcessingException e) {
+            return false;
+        }
     }
 
     private static int lineOf(JsonProcessingException e) {

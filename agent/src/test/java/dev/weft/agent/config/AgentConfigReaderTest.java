@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AgentConfigReaderTest {
     private static final String KEY = "sha256//" + "A".repeat(43) + "=";
@@ -245,6 +246,12 @@ class AgentConfigReaderTest {
     @Test
     void anUnknownTableIsNamedToo() {
         refuses("name = \"a\"\n[peers]\nx = 1\n", "line 2", "unknown key 'peers'");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"```", "then restart it", "EOF"})
+    void strayLineIsNotBlamedOnTheSettingAboveIt(String stray) {
+        refuses("mtu = 1300\nshortNames = [\n\"nas\"]\n\n" + stray + "\n", "line 5", "a setting is a line KEY = VALUE");
     }
 
     @Test
