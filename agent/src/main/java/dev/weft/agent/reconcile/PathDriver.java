@@ -8,6 +8,7 @@ import dev.weft.agent.kernel.InterfaceReader;
 import dev.weft.agent.kernel.KernelState;
 import dev.weft.agent.kernel.Plan;
 import dev.weft.agent.kernel.Step;
+import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.SteadyTime;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.machine.StandInSocket;
@@ -204,7 +205,13 @@ final class PathDriver {
                     .forEach((flow, datagram) ->
                             Objects.requireNonNull(standIns.get(flow.port())).send(flow.to(), datagram));
         }
-        Map<PublicKey32, PeerState> peers = orders.changesPeers() ? changePeers(orders, wanted, seen) : seen;
+        Map<PublicKey32, PeerState> peers = seen;
+        try {
+            peers = orders.changesPeers() ? changePeers(orders, wanted, seen) : seen;
+        } catch (MachineException e) {
+            // It was only a try, and others follow. A pass reports what is wrong with the interface.
+            LOG.atInfo().addKeyValue("error", e.getMessage()).log("path.failed");
+        }
         nudge(orders.nudges(), wanted);
         core.carriedOut(peers, clock.monotonicMillis());
         publish(failure);

@@ -191,6 +191,7 @@ class ConvergenceTest {
             }
 
             int changes = story.size();
+            agent.shakeHands(kernel);
             agent.run(1);
             assertThat(story).as(() -> "a second pass, " + describe()).hasSize(changes);
         }

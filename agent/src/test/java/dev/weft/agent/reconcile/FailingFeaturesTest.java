@@ -65,6 +65,7 @@ class FailingFeaturesTest {
     void planIsWhatThePassThenApplies() {
         TestAgent agent = start(Role.GATEWAY, Role.EXIT_USER).assume(Set.of(Role.ROUTER, Role.RELAY, Role.RESTRICTING));
         agent.pause();
+        agent.shakeHands(kernel);
         List<String> changes = new ArrayList<>();
         kernel.observer = changes::add;
 

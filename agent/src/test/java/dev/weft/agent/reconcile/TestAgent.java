@@ -11,6 +11,7 @@ import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.network.NetworkChange;
 import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.agent.testing.FakeClock;
+import dev.weft.agent.testing.FakeKernel;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.IdentityKeys;
@@ -83,6 +84,19 @@ final class TestAgent {
     void pause() {
         clock.nowMillis += PAUSE_MILLIS;
         pass.see(NetworkChange.LOST);
+    }
+
+    /** Gives each peer a session, so that the next pass tries no handshakes beside its plan. */
+    void shakeHands(FakeKernel kernel) {
+        String name = settings.mesh().name();
+        if (kernel.link(name).isPresent()) {
+            kernel.machine()
+                    .wireguard(name)
+                    .read()
+                    .peers()
+                    .keySet()
+                    .forEach(key -> kernel.setCounters(name, key, clock.epochSeconds(), 1_000, 1_000));
+        }
     }
 
     /** Runs some passes, with a pause before each. A failure shows in the findings. */
