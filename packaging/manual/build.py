@@ -22,6 +22,7 @@ ROOT, WORK = (Path(argument).resolve() for argument in sys.argv[1:3])
 LENIENT = "--lenient" in sys.argv[3:]
 DOCS, SOURCE, HTML = ROOT / "docs", WORK / "source", WORK / "html"
 PROJECT_PAGES = [ROOT / name for name in ("CHANGELOG.md", "SECURITY.md", "CONTRIBUTING.md")]
+SECOND_BOOK = DOCS / "6-understand/README.md"
 FENCE = re.compile(r"(^ *```.*?^ *```$)", re.M | re.S)
 LINK = re.compile(r"\[([^\[\]]*)\]\((?![a-z]+:|#)([^)#\s]+)(#[^)\s]*)?\)")
 
@@ -77,15 +78,20 @@ def contents(pages, *options):
     return "\n".join(["", "```{toctree}", *options, "", *names, "```", ""])
 
 
+def in_order(folder, base, text):
+    """The pages of a folder: first those to which a text in the folder base links, in that order."""
+    named = [(base / link[2]).resolve() for link in LINK.finditer(text)]
+    pages = dict.fromkeys(named + sorted(folder.glob("*.md")))
+    return [page for page in pages if page.parent == folder and page != SECOND_BOOK]
+
+
 def sidebar():
-    """One group for each numbered part of the first page, in the order in which that part names its pages."""
+    """One group for each numbered part of the first page. The contributors' book is one entry, which unfolds."""
     text = ""
     for number, title, part in re.findall(r"^## (\d+)\. (.*?)\n(.*?)(?=^## |\Z)", (DOCS / "README.md").read_text(), re.M | re.S):
         (folder,) = DOCS.glob(number + "-*")
-        named = [(DOCS / link[2]).resolve() for link in LINK.finditer(part)]
-        pages = dict.fromkeys([page for page in named if page.parent == folder] + sorted(folder.glob("*.md")))
-        text += contents(pages, ":hidden:", f":caption: {title}")
-    return text + contents(PROJECT_PAGES, ":hidden:", ":caption: The project")
+        text += contents(in_order(folder, DOCS, part), ":hidden:", f":caption: {title}")
+    return text + contents([*PROJECT_PAGES, SECOND_BOOK], ":hidden:", ":caption: The project")
 
 
 def as_file(inline, static):
@@ -134,6 +140,8 @@ def main():
         copy(page)
     with open(SOURCE / "index.md", "a") as first:
         first.write(sidebar())
+    with open(place(SECOND_BOOK), "a") as front:
+        front.write(contents(in_order(SECOND_BOOK.parent, SECOND_BOOK.parent, SECOND_BOOK.read_text()), ":hidden:"))
     strictness = [] if LENIENT else ["-W", "--keep-going"]
     if build_main(["-q", *strictness, "-c", str(HERE), "-d", str(WORK / "trees"), str(SOURCE), str(HTML)]):
         sys.exit(1)

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -26,18 +27,20 @@ import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
 
 /** Holds the manual's reference and the source together. With {@code -Dmanual.write=true}, it rewrites the pages. */
 class ReferencePagesTest {
     private static final Path REFERENCE = Path.of("../docs/5-reference");
     private static final String END_OF_MARK = "by ReferencePagesTest. -->\n";
+    private static final int MIN_SHARING_COMMANDS = 7;
     private static final Pattern SETTING = Pattern.compile("^#?(\\w+) = .*", Pattern.MULTILINE);
 
     @Test
     void commandReferenceMatchesThePrograms() throws IOException {
         StringBuilder text = new StringBuilder();
-        describe(Weft.commandLine(InputStream.nullInputStream(), Map.of()), Set.of(), text);
-        describe(WeftChat.commandLine(InputStream.nullInputStream(), Map.of()), Set.of(), text);
+        describe(Weft.commandLine(InputStream.nullInputStream(), Map.of()), text);
+        describe(WeftChat.commandLine(InputStream.nullInputStream(), Map.of()), text);
 
         assertGenerated("commands.md", text.toString());
     }
@@ -106,53 +109,105 @@ class ReferencePagesTest {
                 .isEqualTo(expected);
     }
 
-    /** Appends a command and those below it, without the rows that the program itself has already listed. */
-    private static void describe(CommandLine command, Set<String> listed, StringBuilder text) {
-        CommandSpec spec = command.getCommandSpec();
-        boolean isProgram = spec.parent() == null;
-        String synopsis = new Help(spec, Help.defaultColorScheme(Help.Ansi.OFF)).synopsis(0);
-        text.append("\n%s %s\n\n%s\n\n```text\n%s\n```\n"
-                .formatted(
-                        isProgram ? "##" : "###",
-                        spec.qualifiedName(),
-                        escape(oneLine(spec.usageMessage().description())),
-                        oneLine(synopsis)));
-
-        List<String> rows = rows(spec).stream()
-                .filter(row -> !listed.contains(row) && (isProgram || !row.contains("--help` |")))
+    /** Appends a program and its commands. An option that many of them share is explained once, with the program. */
+    private static void describe(CommandLine program, StringBuilder text) {
+        CommandSpec spec = program.getCommandSpec();
+        List<CommandSpec> commands = below(spec).toList();
+        List<String> options = commands.stream()
+                .flatMap(ReferencePagesTest::arguments)
+                .filter(ArgSpec::isOption)
+                .map(ReferencePagesTest::row)
                 .toList();
-        if (!rows.isEmpty()) {
-            text.append("\n| argument | meaning |\n| --- | --- |\n").append(String.join("", rows));
-        }
-        List<CommandLine> commands = command.getSubcommands().values().stream()
+        List<String> shared = options.stream()
                 .distinct()
-                .filter(each -> !each.getCommandSpec().usageMessage().hidden())
+                .filter(row -> Collections.frequency(options, row) >= MIN_SHARING_COMMANDS)
+                .filter(row -> !row.contains("this one")) // It would be unclear which command is meant.
+                .sorted()
                 .toList();
-        if (!commands.isEmpty()) {
-            text.append("\n| command | purpose |\n| --- | --- |\n");
-            commands.forEach(each -> text.append("| [%s](#%s) | %s |\n"
+
+        text.append("\n## %s\n\n%s\n"
+                .formatted(spec.name(), escape(oneLine(spec.usageMessage().description()))));
+        table(
+                "command | purpose",
+                subcommands(spec)
+                        .map(each -> "| [%s](#%s) | %s |\n"
+                                .formatted(
+                                        each.name(),
+                                        each.qualifiedName("-"),
+                                        escape(oneLine(each.usageMessage().description()[0])))),
+                text);
+        table("option of the program | meaning", arguments(spec).map(ReferencePagesTest::row), text);
+        table("option of several commands | meaning", shared.stream(), text);
+        footer(spec, text);
+        for (CommandSpec command : commands) {
+            text.append("\n### %s\n\n%s\n\n```text\n%s\n```\n"
                     .formatted(
-                            each.getCommandName(),
-                            each.getCommandSpec().qualifiedName("-"),
-                            escape(oneLine(each.getCommandSpec().usageMessage().description()[0])))));
+                            command.qualifiedName(),
+                            escape(oneLine(command.usageMessage().description())),
+                            synopsis(command)));
+            table(
+                    "argument | meaning",
+                    arguments(command).map(ReferencePagesTest::row).filter(row -> !shared.contains(row)),
+                    text);
+            footer(command, text);
         }
-        String footer =
-                String.format(String.join("\n", spec.usageMessage().footer())).strip();
+    }
+
+    private static Stream<CommandSpec> below(CommandSpec spec) {
+        return subcommands(spec).flatMap(each -> Stream.concat(Stream.of(each), below(each)));
+    }
+
+    /** Without each {@code list} that only repeats its noun, as the page's introduction says. */
+    private static Stream<CommandSpec> subcommands(CommandSpec spec) {
+        return spec.subcommands().values().stream()
+                .distinct()
+                .map(CommandLine::getCommandSpec)
+                .filter(each -> !each.usageMessage().hidden())
+                .filter(each -> !oneLine(each.usageMessage().description())
+                        .equals("The same as '" + spec.qualifiedName() + "'."));
+    }
+
+    private static String synopsis(CommandSpec spec) {
+        CommandSpec own = CommandSpec.create().name(spec.qualifiedName());
+        own.usageMessage().width(1_000);
+        arguments(spec)
+                .forEach(argument -> own.add(
+                        argument instanceof OptionSpec option
+                                ? option.toBuilder().build()
+                                : ((PositionalParamSpec) argument).toBuilder().build()));
+        return oneLine(new Help(own, Help.defaultColorScheme(Help.Ansi.OFF)).synopsis(0));
+    }
+
+    private static void table(String header, Stream<String> rows, StringBuilder text) {
+        String body = rows.collect(Collectors.joining());
+        if (!body.isEmpty()) {
+            text.append("\n| ").append(header).append(" |\n| --- | --- |\n").append(body);
+        }
+    }
+
+    /** The examples are left to the guides and to the command's own help. */
+    private static void footer(CommandSpec spec, StringBuilder text) {
+        String footer = String.format(String.join("\n", spec.usageMessage().footer()))
+                .replaceAll("(?m)^Examples?:(\n .*)*", "")
+                .strip();
         if (!footer.isEmpty()) {
             text.append("\n```text\n").append(footer).append("\n```\n");
         }
-        commands.forEach(each -> describe(each, isProgram ? Set.copyOf(rows) : listed, text));
     }
 
-    private static List<String> rows(CommandSpec spec) {
-        Stream<ArgSpec> options = spec.options().stream()
-                .sorted(Comparator.comparing(OptionSpec::longestName))
-                .map(ArgSpec.class::cast);
-        return Stream.concat(spec.positionalParameters().stream(), options)
-                .filter(argument -> !argument.hidden())
-                .map(argument -> "| `%s` | %s |\n"
-                        .formatted(label(argument).replace("|", "\\|"), escape(oneLine(argument.description()))))
-                .toList();
+    private static Stream<ArgSpec> arguments(CommandSpec spec) {
+        List<String> ofProgram =
+                spec.root().options().stream().map(ReferencePagesTest::row).toList();
+        Stream<OptionSpec> options = spec.options().stream()
+                .filter(option -> spec.parent() == null || !(option.usageHelp() || ofProgram.contains(row(option))))
+                .sorted(Comparator.comparing(OptionSpec::longestName));
+        return Stream.<ArgSpec>concat(spec.positionalParameters().stream(), options)
+                .filter(argument -> !argument.hidden());
+    }
+
+    private static String row(ArgSpec argument) {
+        return "| `%s` | %s |\n"
+                .formatted(label(argument).replace("|", "\\|"), escape(oneLine(argument.description())));
     }
 
     private static String label(ArgSpec argument) {

@@ -8,7 +8,7 @@ import dev.weft.lab.observe.Observation.StepReport;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Renders an observation as {@code docs/1-decide/observed.md}, with text, tables and diagrams. */
+/** Renders an observation as {@code docs/6-understand/observed.md}, with text, tables and diagrams. */
 public final class ObservedPage {
     private static final Pattern LOG = Pattern.compile("<details>.*?</details>\n", Pattern.DOTALL);
     private static final Pattern ORIGIN = Pattern.compile("^`.*` wrote this page .*\n(.+\n)*", Pattern.MULTILINE);
@@ -67,7 +67,7 @@ public final class ObservedPage {
                 # Observed behaviour
 
                 Three nodes with real agents, WireGuard and chats go through failures. This page compares their logs with the
-                [guarantees](guarantees.md).
+                [guarantees](../1-decide/guarantees.md).
 
                 `%s` wrote this page with Weft %s, in %d s.
                 All nodes shared one machine (%s).

@@ -185,7 +185,7 @@ class ObservedStoryTest {
     /** Whoever commits a page with a difference should also mend Weft or the promise. */
     @Test
     void committedPageReportsNoDifference() throws IOException {
-        assertThat(Files.readString(Path.of("../docs/1-decide/observed.md")))
+        assertThat(Files.readString(Path.of("../docs/6-understand/observed.md")))
                 .contains("## An agent is killed", "comparisons agree")
                 .doesNotContain("**differs:**");
     }
