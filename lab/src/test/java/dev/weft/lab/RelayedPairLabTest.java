@@ -78,7 +78,11 @@ class RelayedPairLabTest {
                 .contains(nat.address(OPEN), "direct, to 198.18.0.1:51820", "3 of 3, after ", "1420 bytes get through")
                 .doesNotContain("in vain");
         assertThat(ping("node5").output())
-                .contains("relayed by node1, which cannot read the traffic", "3 of 3", "1280 bytes get through")
+                .contains(
+                        "relayed by node1, which cannot read the traffic",
+                        "3 of 3",
+                        "1280 bytes get through",
+                        "Next: a direct path is tried again")
                 .containsPattern("in vain +" + NatLab.WAN_B);
         assertThat(ping("node5", "--json").output()).contains("\"relayCanRead\" : false", "\"roundTripsMillis\"");
         assertThat(nat.lab

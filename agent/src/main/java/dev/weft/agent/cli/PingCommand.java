@@ -184,8 +184,12 @@ final class PingCommand extends WeftCommand {
         printAnswers(
                 fields,
                 result.roundTripsMillis(),
-                "'" + command()
-                        + " status' names likely causes, and access rules or a firewall may refuse the requests");
+                result.tunnel().relay() == null
+                                && !result.tunnel().works()
+                                && !result.tunnel().account().isEmpty()
+                        ? "there is no tunnel"
+                        : "'" + command()
+                                + " status' names likely causes, and access rules or a firewall may refuse the requests");
         Integer bytes = result.tunnel().packetBytes();
         fields.print("packets", Style.PLAIN, bytes == null ? "size not measured" : bytes + " bytes get through");
         if (!result.triedInVain().isEmpty()) {

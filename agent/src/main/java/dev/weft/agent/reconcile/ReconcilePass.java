@@ -33,6 +33,7 @@ import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.rules.MemberNames;
 import java.net.InetAddress;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
@@ -204,8 +205,25 @@ public final class ReconcilePass {
         if (Derivation.isUnknown(snapshot) || before == null) {
             return !Derivation.isUnknown(snapshot);
         }
+        if (!enforcement.isUpToDate(snapshot.view())) {
+            return true;
+        }
+        // Verdicts and refutations come in bursts, and concern only the path core. The next poll derives all anew.
+        if (withoutVerdicts(snapshot)
+                .equals(withoutVerdicts(before.desired().routing().inputs().snapshot()))) {
+            return false;
+        }
         inputs.follow(snapshot);
-        return !enforcement.isUpToDate(snapshot.view()) || !isStillWanted(before, snapshot);
+        return !isStillWanted(before, snapshot);
+    }
+
+    private static List<?> withoutVerdicts(Snapshot snapshot) {
+        List<?> members = snapshot.view().members().stream()
+                .filter(MemberNames::isCurrent)
+                .map(member -> List.of(
+                        member.id(), member.name(), member.wireguardKey(), member.endpoints(), member.services()))
+                .toList();
+        return List.of(snapshot.standing(), snapshot.reach(), snapshot.view().withMembers(List.of()), members);
     }
 
     private boolean isStillWanted(PassResult before, Snapshot snapshot) {

@@ -8,7 +8,7 @@ import java.util.List;
 
 /** Which pairs {@code ./run bench matrix} has found direct with real agents and routers, as the manual records it. */
 final class MeasuredMatrix {
-    private static final Path PAGE = Path.of("../docs/1-decide/measurements.md");
+    private static final Path PAGE = Path.of("../docs/6-understand/benches.md");
 
     private final List<List<String>> rows;
 

@@ -1,0 +1,166 @@
+package dev.weft.agent.path;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.agent.kernel.InterfaceConfig;
+import dev.weft.agent.reconcile.Worlds;
+import dev.weft.agent.reconcile.desired.MeshInterface;
+import dev.weft.agent.reconcile.desired.Paths;
+import dev.weft.agent.routing.Topology;
+import dev.weft.agent.testing.FakeKernel;
+import dev.weft.agent.wireguard.PeerState;
+import dev.weft.agent.wireguard.WireGuardState;
+import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.identity.PublicKey32;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The core's limits, and what only certain counters provoke, with peers whose state the test writes. */
+class PathCoreTest {
+    private static final Endpoint ELSEWHERE = Endpoint.parse("203.0.113.9:4000");
+    private static final PublicKey32 PEER = Worlds.key(2);
+
+    private final PathCore core = new PathCore(() -> new SplittableRandom(1));
+    private final List<Member> members = new ArrayList<>(List.of(Worlds.member(1, MemberStatus.ALIVE)));
+    private final SortedMap<PublicKey32, PeerState> peers = new TreeMap<>();
+    private final Map<PublicKey32, List<Endpoint>> unproven = new HashMap<>();
+    private final Uplinks uplinks;
+    private long millis;
+
+    PathCoreTest() {
+        FakeKernel kernel = FakeKernel.withTwoNetworks();
+        uplinks = new Uplinks(
+                kernel.links(),
+                kernel.routes(),
+                kernel.routes(),
+                any -> Optional.of(Endpoint.parseAddress("192.168.1.1")));
+    }
+
+    private Member add(int number, Endpoint at, long handshakeSeconds, long receivedBytes) {
+        Member member = Worlds.member(
+                number, MemberStatus.ALIVE, Worlds.key(number), Endpoint.parse("192.0.2." + number + ":51820"));
+        members.add(member);
+        set(member, at, handshakeSeconds, receivedBytes);
+        return member;
+    }
+
+    private void set(Member member, Endpoint at, long handshakeSeconds, long receivedBytes) {
+        SortedSet<IpPrefix> addresses = new TreeSet<>(Set.of(IpPrefix.host(Objects.requireNonNull(member.meshIp4()))));
+        peers.put(
+                member.wireguardKey(),
+                new PeerState(
+                        member.wireguardKey(), Optional.of(at), addresses, handshakeSeconds, receivedBytes, 148, 25));
+    }
+
+    private Orders after(long passedMillis) {
+        millis += passedMillis;
+        long seconds = Worlds.NOW_SECONDS + millis / 1_000;
+        Snapshot snapshot = Worlds.snapshot(1, members.toArray(Member[]::new));
+        InterfaceConfig config = Worlds.config(1);
+        return core.step(
+                new Situation(
+                        snapshot,
+                        Topology.of(snapshot.view(), snapshot.self(), seconds),
+                        MeshInterface.of(snapshot.view(), snapshot.self(), config, Set.of(), Paths.NONE),
+                        new WireGuardState(Optional.of(config.ownKey()), 51_820, peers, List.of()),
+                        uplinks,
+                        millis,
+                        seconds,
+                        seconds,
+                        false),
+                unproven);
+    }
+
+    @Test
+    void searchMakesSevenQuickTriesAndThenWaitsEverLongerAtTheBestEndpoint() {
+        Member member = add(2, ELSEWHERE, 0, 0);
+        int restarts = 0;
+        List<Long> turnSeconds = new ArrayList<>();
+        for (long second = 0, last = 0; second < 1_500; second++) {
+            Orders orders = after(1_000);
+            restarts += orders.restarts().size();
+            if (orders.points().containsKey(PEER)) {
+                turnSeconds.add(second - last);
+                last = second;
+            }
+            Stream.of(orders.restarts(), orders.points())
+                    .flatMap(all -> all.values().stream())
+                    .forEach(at -> set(member, at, 0, 0));
+        }
+
+        assertThat(restarts).isEqualTo(7);
+        assertThat(turnSeconds).containsSequence(22L, 11L, 44L, 11L, 88L, 11L, 176L, 11L, 300L, 11L, 300L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"240, true", "92, false", "272, false"})
+    void handshakesThatHaveCrossedWithoutDataAreRepeated(long receivedBytes, boolean isRepeated) {
+        Member member = add(2, ELSEWHERE, 0, 0);
+        after(0);
+        set(member, ELSEWHERE, Worlds.NOW_SECONDS, 92);
+        after(100);
+        set(member, ELSEWHERE, Worlds.NOW_SECONDS, receivedBytes);
+        after(100);
+
+        assertThat(after(500).restarts()).isEqualTo(isRepeated ? Map.of(PEER, ELSEWHERE) : Map.of());
+    }
+
+    private static Endpoint portOn(Member relay) {
+        return new Endpoint(Objects.requireNonNull(relay.meshIp4()), 61_000);
+    }
+
+    @Test
+    void tunnelsThatRunInsideEachOtherAreEnded() {
+        Member one = add(2, ELSEWHERE, Worlds.NOW_SECONDS, 1_000);
+        Member two = add(3, portOn(one), Worlds.NOW_SECONDS, 1_000);
+        assertThat(after(0).restarts()).isEmpty();
+
+        set(one, portOn(two), Worlds.NOW_SECONDS, 1_000);
+
+        assertThat(after(100).restarts().values())
+                .containsExactly(one.endpoints().get(0), two.endpoints().get(0));
+    }
+
+    @Test
+    void relayedPeersAreKnockedAtInTurns() {
+        Member relay = add(2, ELSEWHERE, Worlds.NOW_SECONDS, 1_000);
+        IntStream.rangeClosed(0, PeerPath.MAX_KNOCKS_AT_ONCE)
+                .forEach(count -> add(3 + count, portOn(relay), Worlds.NOW_SECONDS, 1_000));
+
+        assertThat(after(0).knocks()).hasSize(PeerPath.MAX_KNOCKS_AT_ONCE);
+        assertThat(after(1_500).knocks()).hasSize(1);
+    }
+
+    @Test
+    void trialsAreLimitedAndTakenBackWhenTheAgentStops() {
+        for (int number = 2; number <= 2 + PathCore.MAX_TRIALS; number++) {
+            Member member = add(number, ELSEWHERE, Worlds.NOW_SECONDS, 1_000);
+            unproven.put(member.wireguardKey(), member.endpoints());
+        }
+        after(0);
+        core.carriedOut(peers, millis);
+
+        assertThat(after(100).points()).hasSize(PathCore.MAX_TRIALS).doesNotContainValue(ELSEWHERE);
+        assertThat(core.stop().points().values()).hasSize(PathCore.MAX_TRIALS).containsOnly(ELSEWHERE);
+        assertThat(core.decisions().moves()).isEmpty();
+    }
+}
