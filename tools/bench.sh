@@ -17,12 +17,12 @@ Usage: ./run bench NAME [OPTION…]
                   the chat over a real mesh: messages a second, latency beside a TCP echo, recovery, memory
   membership [--nodes 3,10] [--runs 5] [--serf-profile matched] [--json FILE]
                   how fast members are seen to come, go and fail, and what it costs; beside Serf if that is here
-  fleet [--nodes 10,100] [--parts rest,join,kill,split,restart] [--settle 180] [--rest 60] [--earlier] [--json FILE]
+  fleet [--nodes 10,100] [--parts rest,join,kill,loss,silence,split,restart] [--settle 180] [--rest 60] [--earlier] [--mixed] [--json FILE]
                   a large mesh of whole agents: coming up, rest, a join, a kill, a split, a restart of all; beside Serf if that is here,
-                  and with --earlier beside version 0.3
+                  with --earlier beside version 0.5, and with --mixed beside a mesh that is half 0.5
   waiting [--nodes 4] [--cases up,half,offline,metered] [--settle 180] [--rest 80] [--runs 3] [--beside FILE] [--json FILE]
                   traffic, CPU and wake-ups of idle agents: all up, half switched off, without a network, and metered; beside Serf
-  strain [--only starved|far] [--minutes 10] [--json FILE]
+  strain [--only starved|far] [--minutes 10] [--mixed] [--json FILE]
                   whether agents stay calm with a tenth of the CPU, and with 300 ms and packet loss between them
   scale [--nodes 100,1000] [--loss 0,20] [--faults | --soak] [--json FILE]
                   failure detection in simulated meshes of up to 10,000 nodes, beside SWIM's and memberlist's rules
@@ -101,9 +101,7 @@ bench() {
     [[ $class != *.StrainBench ]] || hash vde_switch wirefilter 2>/dev/null || install_programs vde-switch vde-wirefilter
     [[ $class != *.PathsBench ]] || tool versions
     [[ $class != *.ResolverBench ]] || require_programs dnsmasq:dnsmasq-base
-    if [[ " ${absolute[*]-} " == *" --earlier "* ]]; then
-        if [[ $class == *.ResolverBench ]]; then tool versions --previous; else require_earlier; fi
-    fi
+    [[ " ${absolute[*]-} " != *" --"@(earlier|mixed)" "* ]] || tool versions --previous
     [[ " ${absolute[*]-} " != *" --serf-profile"[\ =]"matched "* ]] || require_matched_serf
     compile_tool bench
     folder=$(mktemp -d)
@@ -126,14 +124,6 @@ bench() {
     as_root rm -rf "$folder"
     trap - EXIT
     return "$code"
-}
-
-# With its archive of classes, as it was shipped.
-require_earlier() {
-    local agent=target/version-0.3/agent
-    tool versions
-    [[ ! -d $agent ]] || step "Preparing quick starts of version 0.3" prepare-0.3 "see the lines above" \
-        "$agent/src/main/dist/prepare" "$agent/src/main/dist/weft" "$agent/target/weft.jar" "$agent/src/main/dist/classes"
 }
 
 # Serf has profiles but no settings for its timers, so Debian's source is built with one more profile. With it, a probe and the

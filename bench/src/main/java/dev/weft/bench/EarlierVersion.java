@@ -7,7 +7,6 @@ import java.nio.file.Path;
 /** The versions that {@code ./run} builds from the repository's history. */
 public enum EarlierVersion {
     V0_2("0.2"),
-    V0_3("0.3"),
     V0_5("0.5");
 
     private final String number;

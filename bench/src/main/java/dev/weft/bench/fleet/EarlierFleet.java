@@ -5,18 +5,22 @@ import dev.weft.lab.Lab;
 import dev.weft.lab.process.LabException;
 import dev.weft.lab.process.LabTool;
 import java.util.List;
+import java.util.stream.Collectors;
 
-/** Complete agents of version 0.3, whose own commands create the state folders. */
+/** Whole agents of version 0.5, whose own commands create the state folders. */
 final class EarlierFleet extends WeftFleet {
-    private final Lab earlier = lab.runBy(EarlierVersion.V0_3.launcher());
+    private final Lab earlier = lab.runBy(EarlierVersion.V0_5.launcher());
+    private final boolean isMixed;
 
-    EarlierFleet(int hosts) {
+    /** @param isMixed whether the hosts with even numbers run today's version */
+    EarlierFleet(int hosts, boolean isMixed) {
         super(hosts);
+        this.isMixed = isMixed;
     }
 
     @Override
     String name() {
-        return "Weft 0.3";
+        return isMixed ? "Half 0.5" : "Weft 0.5";
     }
 
     @Override
@@ -31,19 +35,20 @@ final class EarlierFleet extends WeftFleet {
 
     @Override
     void enrol(int number) {
-        run(number, "weft", "join", run(1, "weft", "invite").strip());
+        run(number, "weft", "join", lab.agents().invite(lab.node(1), 1));
     }
 
     @Override
     void restart(List<Integer> nodes) {
-        earlier.start(nodes);
+        nodes.stream()
+                .collect(Collectors.groupingBy(number -> isMixed && number % 2 == 0))
+                .forEach((isToday, numbers) -> (isToday ? lab : earlier).start(numbers));
     }
 
-    private String run(int number, String... command) {
+    private void run(int number, String... command) {
         LabTool.Outcome outcome = earlier.attempt(number, List.of(command));
         if (outcome.exitCode() != 0) {
-            throw new LabException("weft %s of version 0.3 failed: %s".formatted(command[1], outcome.errors()));
+            throw new LabException("weft %s of version 0.5 failed: %s".formatted(command[1], outcome.errors()));
         }
-        return outcome.output();
     }
 }

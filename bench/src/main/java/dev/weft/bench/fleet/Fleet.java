@@ -70,6 +70,11 @@ abstract class Fleet implements AutoCloseable {
     /** The processes that work for these nodes. */
     abstract List<Long> pids(List<Integer> nodes);
 
+    /** The lines of these nodes' metrics, if the program has any. */
+    List<String> metrics(List<Integer> nodes) {
+        return List.of();
+    }
+
     protected abstract void read(String node, String line);
 
     /** Given when the logs agreed, waits for any further condition of a common view; returns when it held. */

@@ -35,11 +35,19 @@ final class FleetBench extends BenchCommand {
     private static final Duration PING_LIMIT = Duration.ofMinutes(10);
     private static final Duration SPLIT_HELD = Duration.ofSeconds(10);
 
+    /** An agent's counters are up to a second old, and its last pass follows the view. */
+    private static final Duration COUNTED_AFTER = Duration.ofSeconds(2);
+
+    /** On each of the two links of a path, which together lose 21 %. */
+    private static final int LINK_LOSS_PERCENT = 11;
+
     /** What can be measured after the mesh has come up. */
     enum Part {
         REST,
         JOIN,
         KILL,
+        LOSS,
+        SILENCE,
         SPLIT,
         RESTART
     }
@@ -58,14 +66,17 @@ final class FleetBench extends BenchCommand {
             names = "--parts",
             split = ",",
             defaultValue = "rest,join,kill,split,restart",
-            description = "What to measure once it is up (default: ${DEFAULT-VALUE}).")
+            description = "What to measure once it is up; there are also silence and loss (default: ${DEFAULT-VALUE}).")
     private List<Part> parts;
 
     @Option(names = "--only", paramLabel = "NAME", description = "Measure only weft, or only serf.")
     private String only = "";
 
-    @Option(names = "--earlier", description = "Also measure version 0.3.")
+    @Option(names = "--earlier", description = "Also measure version 0.5.")
     private boolean earlier;
+
+    @Option(names = "--mixed", description = "Also measure a mesh in which every other agent is of version 0.5.")
+    private boolean mixed;
 
     @Option(
             names = "--settle",
@@ -74,7 +85,10 @@ final class FleetBench extends BenchCommand {
                     "Seconds until an agent counts as at rest: Java is still compiling, and the sessions of the first members lapse (default: ${DEFAULT-VALUE}).")
     private int settleSeconds;
 
-    @Option(names = "--rest", defaultValue = "60", description = "Seconds at rest (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--rest",
+            defaultValue = "60",
+            description = "Seconds at rest, and with loss (default: ${DEFAULT-VALUE}).")
     private int restSeconds;
 
     private final Figures figures = new Figures();
@@ -95,7 +109,9 @@ final class FleetBench extends BenchCommand {
         require(List.of("", "weft", "serf").contains(only), "--only takes weft or serf");
         require(settleSeconds >= 0 && restSeconds > 0, "--settle and --rest take a number of seconds");
         require(!only.equals("serf") || SerfFleet.isInstalled(), "serf is not installed: apt-get install serf");
-        require(!earlier || EarlierVersion.V0_3.isBuilt(), "--earlier needs version 0.3, which a shallow clone lacks");
+        require(
+                !(earlier || mixed) || EarlierVersion.V0_5.isBuilt(),
+                "--earlier and --mixed need version 0.5, which a shallow clone lacks");
         for (int size : sizes) {
             if (!only.equals("serf")) {
                 try (WeftFleet fleet = new WeftFleet(size + 2 * RUNS)) {
@@ -108,7 +124,12 @@ final class FleetBench extends BenchCommand {
                 }
             }
             if (earlier) {
-                try (EarlierFleet fleet = new EarlierFleet(size + RUNS)) {
+                try (EarlierFleet fleet = new EarlierFleet(size + RUNS, false)) {
+                    new Run(fleet, size).all();
+                }
+            }
+            if (mixed) {
+                try (EarlierFleet fleet = new EarlierFleet(size + RUNS, true)) {
                     new Run(fleet, size).all();
                 }
             }
@@ -139,7 +160,9 @@ final class FleetBench extends BenchCommand {
                     case REST -> atRest();
                     case JOIN -> joins();
                     case KILL -> kills();
+                    case SILENCE -> silences();
                     case SPLIT -> split();
+                    case LOSS -> loss();
                     case RESTART -> restartAll();
                 }
             }
@@ -236,6 +259,39 @@ final class FleetBench extends BenchCommand {
             }
         }
 
+        /** Two members only, since a third that refutes would make the agents patient, and the next part slow. */
+        private void silences() {
+            for (int number : List.of(2, 3)) {
+                List<Integer> victim = List.of(number);
+                List<Integer> others =
+                        nodes.stream().filter(other -> other != number).toList();
+                long start = Fleet.nowMillis();
+                fleet.lab.changeFaults(faults -> faults.withGroups(List.of(victim)));
+                addSeconds(
+                        "silence",
+                        "silence -> dead everywhere",
+                        start,
+                        fleet.await(others, victim, Beliefs.State.DEAD));
+                // Left running, it would accuse all the others.
+                fleet.kill(victim);
+                fleet.lab.changeFaults(faults -> Faults.NONE);
+                fleet.restart(victim);
+                fleet.await(nodes, nodes, Beliefs.State.ALIVE);
+                rest(Duration.ofSeconds(3));
+            }
+        }
+
+        private void loss() {
+            fleet.readLogs();
+            long verdicts = fleet.beliefs.verdictsShown();
+            nodes.forEach(number -> fleet.lab.changeFaults(faults -> faults.withLoss(number, LINK_LOSS_PERCENT)));
+            rest(Duration.ofSeconds(restSeconds));
+            fleet.lab.changeFaults(faults -> Faults.NONE);
+            fleet.awaitOneView(nodes);
+            add("lossFalseVerdicts", "false verdicts shown at 21 % loss", 0, (double)
+                    (fleet.beliefs.verdictsShown() - verdicts));
+        }
+
         /** Each node of one half pings one of the other throughout. */
         private void split() {
             int half = nodes.size() / 2;
@@ -261,6 +317,7 @@ final class FleetBench extends BenchCommand {
             long written = entriesHeldBy(one) + entriesHeldBy(other) - 2 * entries;
             fleet.readLogs();
             long verdicts = fleet.beliefs.verdictsShown();
+            List<String> metrics = fleet.metrics(nodes);
             Cost healCost = new Cost();
             long healed = Fleet.nowMillis();
             fleet.lab.changeFaults(faults -> Faults.NONE);
@@ -279,6 +336,15 @@ final class FleetBench extends BenchCommand {
                 add("splitEntries", "entries written for the split", 0, (double) written);
                 add("healEntries", "entries written for the heal", 0, (double)
                         (entriesHeldBy(one) - entries - written));
+                rest(COUNTED_AFTER);
+                List<String> after = fleet.metrics(nodes);
+                for (Work work : Work.values()) {
+                    add(
+                            "heal" + work.key,
+                            work.words + " per member for the heal",
+                            1,
+                            (work.sum(after) - work.sum(metrics)) / nodes.size());
+                }
             }
         }
 

@@ -1,6 +1,7 @@
 package dev.weft.bench.fleet;
 
 import dev.weft.bench.BenchCommand;
+import dev.weft.bench.EarlierVersion;
 import dev.weft.bench.Figures;
 import dev.weft.lab.process.Deadline;
 import dev.weft.lab.process.LabException;
@@ -54,6 +55,9 @@ final class StrainBench extends BenchCommand {
             description = "How long the agents stay far apart (default: ${DEFAULT-VALUE}).")
     private int minutes;
 
+    @Option(names = "--mixed", description = "Let every other agent be of version 0.5.")
+    private boolean mixed;
+
     private final Figures figures = new Figures();
 
     public static void main(String[] arguments) {
@@ -65,6 +69,7 @@ final class StrainBench extends BenchCommand {
     public Integer call() throws IOException {
         require(List.of("", "starved", "far").contains(only), "--only takes starved or far");
         require(minutes > 0, "--minutes takes 1 or more");
+        require(!mixed || EarlierVersion.V0_5.isBuilt(), "--mixed needs version 0.5, which a shallow clone lacks");
         if (!only.equals("far")) {
             starved();
         }
@@ -73,6 +78,10 @@ final class StrainBench extends BenchCommand {
         }
         figures.table().forEach(System.out::println);
         return end(figures, Map.of("cores", Runtime.getRuntime().availableProcessors(), "minutes", minutes));
+    }
+
+    private WeftFleet fleet(int hosts) {
+        return mixed ? new EarlierFleet(hosts, true) : new WeftFleet(hosts);
     }
 
     /** Each node pings the next. */
@@ -85,7 +94,7 @@ final class StrainBench extends BenchCommand {
     }
 
     private void starved() {
-        try (WeftFleet fleet = new WeftFleet(STARVED_NODES)) {
+        try (WeftFleet fleet = fleet(STARVED_NODES)) {
             fleet.found(STARVED_NODES);
             List<Pings> pings = ring(fleet, STARVED_NODES, STARVED.multipliedBy(2));
             rest(Duration.ofSeconds(10));
@@ -124,7 +133,7 @@ final class StrainBench extends BenchCommand {
     }
 
     private void farApart() {
-        try (WeftFleet fleet = new WeftFleet(FAR_NODES)) {
+        try (WeftFleet fleet = fleet(FAR_NODES)) {
             DelayedLinks.lay(fleet.lab, LINK_MILLIS, LINK_JITTER_MILLIS, LINK_LOSS_PERCENT);
             fleet.found(FAR_NODES);
             Duration duration = Duration.ofMinutes(minutes);

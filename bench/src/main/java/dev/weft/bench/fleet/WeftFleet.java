@@ -1,5 +1,6 @@
 package dev.weft.bench.fleet;
 
+import dev.weft.agent.http.client.AgentClient;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.nodeplane.Enrolment;
 import dev.weft.lab.MeshStart;
@@ -139,6 +140,14 @@ class WeftFleet extends Fleet {
         return Stream.of(events)
                 .mapToLong(event -> counts.getOrDefault(event, 0L))
                 .sum();
+    }
+
+    @Override
+    List<String> metrics(List<Integer> nodes) {
+        return nodes.stream()
+                .map(number -> lab.folder().node(LabState.nameOf(number)).socket())
+                .flatMap(socket -> new AgentClient(socket).text("/metrics").lines())
+                .toList();
     }
 
     long entriesHeldBy(int number) {
