@@ -1,8 +1,8 @@
 package dev.weft.controlplane;
 
 /**
- * A small mesh does everything at once. In a large one that would cost the square of its size, so it gathers changes,
- * repeats less, and keeps only the tunnels that it needs.
+ * What all members do for each other costs the square of their number. So the larger a mesh is, the longer it gathers
+ * work, and a large one keeps only the tunnels that it needs.
  */
 public final class MeshSize {
     /** The most members of a small mesh. */
@@ -11,11 +11,22 @@ public final class MeshSize {
     /** With this many suspects at once, the mesh may have split, and the other side is not suspected one by one. */
     public static final int SUSPECTS_OF_A_SPLIT = 3;
 
+    private static final int MAX_THRIFT = 16;
+
     private MeshSize() {}
 
     /** Counts the dead too, so that a partition changes nothing. */
     public static int of(View view) {
         return (int) (view.members().size() - view.count(MemberStatus.LEFT) - view.count(MemberStatus.REVOKED));
+    }
+
+    /**
+     * The factor by which the repair of lost entries is put off among so many members: (n / 20)³, from 1 to 16. In a
+     * storm each member repairs the entries of each other one, with work that grows with their number too.
+     */
+    public static double thrift(int members) {
+        double ratio = members / (double) SMALL;
+        return Math.max(1, Math.min(MAX_THRIFT, ratio * ratio * ratio));
     }
 
     public static boolean isLarge(View view) {

@@ -1,6 +1,7 @@
 package dev.weft.controlplane.detector;
 
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.MeshSize;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event.Evidence;
 import dev.weft.controlplane.ledger.event.Event.Incarnation;
@@ -216,7 +217,7 @@ public final class FailureDetector {
         long overdueMillis = now - nextWakeMillis();
         if (overdueMillis >= 0) {
             // A small mesh cannot overload its machines, and should stay quick on a busy one.
-            strain.woke(members.isLarge() ? overdueMillis : 0);
+            strain.woke(members.size() > MeshSize.SMALL ? overdueMillis : 0);
         }
         long lateMillis = Math.max(overdueMillis, asleepMillis);
         if (lateMillis < config.stallMillis()) {

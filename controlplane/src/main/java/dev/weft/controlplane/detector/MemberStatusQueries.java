@@ -50,15 +50,19 @@ final class MemberStatusQueries {
 
     /** If news is slow, all members of a large mesh would otherwise accuse before they hear that others have. */
     private boolean defersToNearest(NodeId target) {
-        return members.present().size() >= MeshSize.SMALL && !isEagerConfirmer(target);
+        int accusers = (int) (MeshSize.SMALL / MeshSize.thrift(members.present().size() + 1));
+        return !isAmongNearest(target, Math.max(config.eagerConfirmers(), accusers));
     }
 
     /**
      * Whether this node is among the members nearest to the suspect by hash, which each member can determine locally.
      */
     boolean isEagerConfirmer(NodeId suspect) {
+        return isAmongNearest(suspect, config.eagerConfirmers());
+    }
+
+    private boolean isAmongNearest(NodeId suspect, int count) {
         List<NodeId> present = members.present();
-        return present.size() <= config.eagerConfirmers()
-                || Nearest.includes(present, self, suspect, config.eagerConfirmers());
+        return present.size() <= count || Nearest.includes(present, self, suspect, count);
     }
 }

@@ -1,7 +1,6 @@
 package dev.weft.controlplane.detector;
 
 import dev.weft.controlplane.MemberStatus;
-import dev.weft.controlplane.MeshSize;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event.Incarnation;
 import java.util.List;
@@ -26,11 +25,9 @@ public interface Membership {
     /** All members that are dead. */
     List<NodeId> dead();
 
-    /**
-     * See {@link MeshSize}. The dead count too: the halves of a large mesh are at their busiest when they meet again.
-     */
-    default boolean isLarge() {
-        return present().size() + dead().size() >= MeshSize.SMALL;
+    /** Counts this node, and the dead too: the halves of a mesh are at their busiest when they meet again. */
+    default int size() {
+        return present().size() + dead().size() + 1;
     }
 
     /** The node's status; empty if it is not a member. */

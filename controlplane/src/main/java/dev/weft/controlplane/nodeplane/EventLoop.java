@@ -2,6 +2,7 @@ package dev.weft.controlplane.nodeplane;
 
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.LocalFacts;
+import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.MeshSize;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.feed.FeedStore;
@@ -273,7 +274,7 @@ final class EventLoop {
         }
         Step step = core.get().takeStep();
         carryOut(step);
-        if (viewNews && (now.millis() >= publishAt() || mayClose(step))) {
+        if (viewNews && (now.millis() >= publishAt() || mayClose(step) || showsDeath())) {
             publish();
         }
         if (core.get().phase() == Phase.GONE) {
@@ -375,6 +376,11 @@ final class EventLoop {
     private boolean mayClose(Step step) {
         Snapshot.Standing standing = core.get().standing();
         return standing != publisher.snapshot().standing() || (step.sync() && standing == Snapshot.Standing.MEMBER);
+    }
+
+    private boolean showsDeath() {
+        return PublishPace.isUrgent(
+                publisher.snapshot().view().count(MemberStatus.DEAD), core.get().shownDead());
     }
 
     private void publish() {

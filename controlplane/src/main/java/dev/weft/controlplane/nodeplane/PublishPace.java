@@ -1,11 +1,10 @@
 package dev.weft.controlplane.nodeplane;
 
-import dev.weft.controlplane.MeshSize;
 import dev.weft.controlplane.Snapshot.Standing;
 
 /**
- * Spaces out the snapshots of a large mesh. Each costs every listener work for every member, so changes that come close
- * together must share one. The first few, such as a suspicion and its verdict, go out at once.
+ * Spaces out the snapshots. Each costs every listener work for every member, so changes that come close together must
+ * share one. The first few, such as a suspicion and its verdict, go out at once.
  */
 final class PublishPace {
     static final int AT_ONCE = 3;
@@ -16,6 +15,9 @@ final class PublishPace {
      * Nothing acts on a newcomer's view, so it is rebuilt only now and then, to show how far the first sync has come.
      */
     static final long JOINING_GAP_MILLIS = 1_000;
+
+    /** With more dead members than this, a further death waits like any change. */
+    static final int MAX_URGENT_DEATHS = 20;
 
     /** When all earlier snapshots are paid for. */
     private long paidAt = Long.MIN_VALUE / 2;
@@ -35,9 +37,14 @@ final class PublishPace {
         return standing == Standing.JOINING ? Math.max(next, publishedAt + JOINING_GAP_MILLIS) : next;
     }
 
+    /** Whether a change in the number of dead members is published at once. */
+    static boolean isUrgent(long deadBefore, long dead) {
+        return dead > deadBefore && dead <= MAX_URGENT_DEATHS;
+    }
+
     void published(int members, long now) {
         publishedAt = now;
-        gapMillis = members <= MeshSize.SMALL ? 0 : Math.min(MAX_GAP_MILLIS, members * MILLIS_PER_MEMBER);
+        gapMillis = Math.min(MAX_GAP_MILLIS, members * MILLIS_PER_MEMBER);
         // A command's snapshot does not wait, and must not make the others wait longer than one gap.
         paidAt = Math.min(Math.max(paidAt, now) + gapMillis, now + AT_ONCE * gapMillis);
     }

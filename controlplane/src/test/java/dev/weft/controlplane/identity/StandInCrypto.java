@@ -15,6 +15,13 @@ public final class StandInCrypto implements Crypto {
 
     private final AtomicLong agreements = new AtomicLong();
 
+    private final AtomicLong verifications = new AtomicLong();
+
+    /** The number of signatures checked. */
+    public long verifications() {
+        return verifications.get();
+    }
+
     /** The number of key agreements performed. */
     public long agreements() {
         return agreements.get();
@@ -32,6 +39,7 @@ public final class StandInCrypto implements Crypto {
 
     @Override
     public boolean verify(PublicKey32 publicKey, byte[] message, byte[] signature) {
+        verifications.incrementAndGet();
         return Arrays.equals(signature, signature(publicKey, message));
     }
 

@@ -2,7 +2,6 @@ package dev.weft.controlplane.nodeplane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.controlplane.MeshSize;
 import dev.weft.controlplane.Snapshot.Standing;
 import org.junit.jupiter.api.Test;
 
@@ -10,12 +9,12 @@ class PublishPaceTest {
     private final PublishPace pace = new PublishPace(0);
 
     @Test
-    void aSmallMeshNeverWaits() {
-        for (int snapshot = 0; snapshot < 100; snapshot++) {
-            pace.published(MeshSize.SMALL, 0);
-        }
-
-        assertThat(pace.nextMillis(Standing.MEMBER)).isNotPositive();
+    void aFurtherDeathNeverWaitsUnlessManyAreDead() {
+        assertThat(PublishPace.isUrgent(0, 1)).isTrue();
+        assertThat(PublishPace.isUrgent(19, 20)).isTrue();
+        assertThat(PublishPace.isUrgent(20, 21)).isFalse();
+        assertThat(PublishPace.isUrgent(4, 4)).isFalse();
+        assertThat(PublishPace.isUrgent(4, 3)).isFalse();
     }
 
     @Test

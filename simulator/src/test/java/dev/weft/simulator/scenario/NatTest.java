@@ -277,7 +277,8 @@ class NatTest {
         Map<NodeId, Endpoint> all = Map.of(near.id, Endpoint.of(near.address), relay.id, Endpoint.of(relay.address));
         mesh.see(open, sessions(all));
         mesh.see(relay, sessions(Map.of(open.id, Endpoint.of(open.address), near.id, Endpoint.of(near.address))));
-        mesh.run(TunnelProbes.PERIOD_MILLIS);
+        // A request that closely follows a routine probe causes no further one.
+        mesh.run(TunnelProbes.PERIOD_MILLIS + 2 * TunnelProbes.MIN_GAP_MILLIS);
 
         mesh.tunnel(open, near, false);
         mesh.see(

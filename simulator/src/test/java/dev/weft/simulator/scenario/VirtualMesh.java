@@ -39,6 +39,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -69,6 +70,7 @@ final class VirtualMesh {
     private final Map<Integer, Queue<Runnable>> sockets = new HashMap<>();
     private @Nullable SharedProcessors processors;
     private List<Long> replayDelays = List.of();
+    private Consumer<Step> watcher = step -> {};
     private double now;
     private double loss;
     private long planned;
@@ -391,6 +393,11 @@ final class VirtualMesh {
         nodes.stream().filter(SimulatedNode::isRunning).forEach(shared::admit);
     }
 
+    /** From now on, the watcher is shown every step of every node. */
+    void watch(Consumer<Step> steps) {
+        watcher = steps;
+    }
+
     private void turn(SimulatedNode node) {
         Queue<Runnable> socket = socket(node);
         for (int read = 0; read < DATAGRAMS_PER_TURN && !socket.isEmpty(); read++) {
@@ -423,6 +430,7 @@ final class VirtualMesh {
     }
 
     private void carryOut(SimulatedNode node, Step step) {
+        watcher.accept(step);
         node.disk.write(step.store(), step.prunings(), step.sync());
         for (Step.Send send : step.sends()) {
             byte[] address = send.address().getAddress().getAddress();

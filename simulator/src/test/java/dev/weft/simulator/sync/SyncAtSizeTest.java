@@ -161,7 +161,7 @@ class SyncAtSizeTest {
         SyncStage.Node here = stage.node().holds(entries);
         SyncStage.Node there = stage.node().holds(entries.subList(0, 40));
         there.at(stage.now);
-        there.dialogue.ledgerChanged(false);
+        there.dialogue.ledgerChanged(1);
         stage.sendDigest(here, there);
         assertThat(stage.datagrams).as("news that gossip may carry").isZero();
         there.dead.add(here.id);

@@ -205,7 +205,7 @@ final class SyncStage {
         switch (node.feeds.check(entry)) {
             case NEXT, AHEAD, FORK -> {
                 node.feeds.add(entry);
-                node.dialogue.ledgerChanged(false);
+                node.dialogue.ledgerChanged(1);
             }
             case GAP, DETACHED -> node.dialogue.missing(entry.author(), entry.sequence(), from.id, from.address);
             default -> node.duplicates++;

@@ -258,6 +258,11 @@ public final class NodeCore {
         return ShownView.of(ledger.view(), detector::isShownDead);
     }
 
+    /** How many members {@link #shownView} has as dead, without the cost of building it. */
+    public long shownDead() {
+        return members.dead().stream().filter(detector::isShownDead).count();
+    }
+
     public Ledger ledger() {
         return ledger;
     }
@@ -760,7 +765,7 @@ public final class NodeCore {
             followOwnKey();
             members.changed();
             gossip.membersChanged();
-            dialogue.ledgerChanged(news.isFrugal() && members.isSynced());
+            dialogue.ledgerChanged(members.isSynced() ? news.thrift() : 1);
             reachability.ledgerChanged();
             expulsion.recheck();
             if (expulsion.isExpelled()) {
@@ -838,7 +843,6 @@ public final class NodeCore {
         @Override
         public void isEqual() {
             retention.feedConfirmed();
-            gossip.peerIsEqual();
         }
 
         @Override
@@ -857,7 +861,7 @@ public final class NodeCore {
             }
             leaveAnnouncement.reported(sender, introduced.headSequence());
             renewal.introduced(sender);
-            transmitter.welcomed(clock.millis());
+
             if (phase == Phase.RUNNING && introduced.digest() != ledger.digest() && joining.asksAtOnce()) {
                 dialogue.startJoined(sender, from, introduced.digest());
             } else {

@@ -1,5 +1,6 @@
 package dev.weft.controlplane.nodeplane.delivery;
 
+import dev.weft.controlplane.MeshSize;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.ledger.event.EventCodec;
@@ -27,9 +28,6 @@ public final class GossipQueue {
     /** Added to each entry's send count when a peer already holds everything. */
     private static final int IN_SYNC_CREDIT = 2;
 
-    /** How often a routine entry rides on other packets. */
-    private static final int ROUTINE_SENDS = 1;
-
     /** With more entries than this waiting, all are routine. */
     private static final int CROWD = 8;
 
@@ -51,23 +49,30 @@ public final class GossipQueue {
 
     private List<Entry> own = new ArrayList<>();
     private boolean urgent;
-    private boolean isFrugal;
+    private boolean broadcastReachesAll = true;
+    private double thrift = 1;
 
     /**
-     * Sets whether the mesh is large, but still so small that every author tells all members. Then announcements, which
-     * are most entries, are routine: they get no rounds of their own, and those who missed one fetch it by sync.
+     * Sets whether every author tells all members. Then announcements, which are most entries, are routine: they get no
+     * rounds of their own, and those who missed one fetch it by sync.
      */
-    public void setFrugal(boolean frugal) {
-        isFrugal = frugal;
+    public void setMesh(boolean reachesAll, int members) {
+        broadcastReachesAll = reachesAll;
+        thrift = reachesAll ? MeshSize.thrift(members) : 1;
     }
 
-    public boolean isFrugal() {
-        return isFrugal;
+    /** See {@link MeshSize#thrift}; 1 where gossip and sync have to spread entries, and not only repair losses. */
+    public double thrift() {
+        return thrift;
+    }
+
+    public boolean broadcastReachesAll() {
+        return broadcastReachesAll;
     }
 
     /** Queues a newcomer's first announcement, which its author has sent to this node and cannot send to all. */
     public void addForNewcomer(Entry entry) {
-        if (isFrugal) {
+        if (broadcastReachesAll) {
             put(entry, true);
             own.add(entry);
         } else {
@@ -101,7 +106,7 @@ public final class GossipQueue {
     }
 
     private boolean isRoutine(Entry entry) {
-        return isFrugal && (entry.kind() == EventCodec.ANNOUNCED || entry.kind() == EventCodec.ADMISSION);
+        return broadcastReachesAll && (entry.kind() == EventCodec.ANNOUNCED || entry.kind() == EventCodec.ADMISSION);
     }
 
     private void put(Entry entry, boolean isRoutine) {
@@ -117,7 +122,7 @@ public final class GossipQueue {
 
     /** Whether an entry is waiting that is worth a round. */
     public boolean needsRound() {
-        return items.values().stream().anyMatch(item -> !isRoutine(item.entry));
+        return items.values().stream().anyMatch(item -> !item.isRoutine);
     }
 
     /** Whether any entry that peers may be waiting for was added since the last call. */
@@ -149,7 +154,7 @@ public final class GossipQueue {
     }
 
     private int limit(Item item, int sendLimit) {
-        return item.isRoutine || (isFrugal && items.size() > CROWD) ? ROUTINE_SENDS : sendLimit;
+        return item.isRoutine || items.size() > CROWD ? (int) Math.ceil(sendLimit / thrift) : sendLimit;
     }
 
     /**

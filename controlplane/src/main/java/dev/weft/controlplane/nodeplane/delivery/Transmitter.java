@@ -34,12 +34,6 @@ public final class Transmitter {
     /** Minimum interval between the introductions that accompany packets to a peer that may not know this node. */
     private static final long INTRODUCTION_PERIOD_MILLIS = 1_000;
 
-    /**
-     * How long a newcomer relies on the member that admitted it to spread the news, before introducing itself to
-     * others.
-     */
-    private static final long WELCOME_MILLIS = 1_000;
-
     /** Maximum peers whose last introduction time is tracked; an evicted peer may get the next one sooner. */
     private static final int MAX_INTRODUCED = 1_024;
 
@@ -62,8 +56,6 @@ public final class Transmitter {
     private long rebuilds;
     /** Whether another member holds all of this node's entries: then they spread by themselves. */
     private boolean isKnown;
-    /** Until this time, the member that admitted this node is relied on to tell the others. */
-    private long welcomeUntil = Long.MIN_VALUE;
 
     public Transmitter(
             NodeId self,
@@ -141,9 +133,6 @@ public final class Transmitter {
             Function<PublicKey32, Optional<byte[]>> shortForm,
             Step.@Nullable Probe probe,
             long now) {
-        if (!isKnown && !isLeftToOthers(now) && !addresses.wasHeard(peer)) {
-            introduce(peer, now);
-        }
         List<InetSocketAddress> to = addresses.addressesOf(peer, now);
         if (!to.isEmpty()) {
             // With several addresses to try, a refusal by one says nothing about the node.
@@ -157,21 +146,14 @@ public final class Transmitter {
         }
     }
 
-    /**
-     * Whether this node can count on being known without an introduction. In a large mesh, one for every member would
-     * take seconds, and a member that does not know it gets one when a probe goes unanswered.
-     */
-    private boolean isLeftToOthers(long now) {
-        return now < welcomeUntil || news.isFrugal();
-    }
-
     /** Sends an ack to the ping's source address. */
     public void acknowledge(NodeId peer, InetSocketAddress to, Ping ping) {
         long digest = ledger.digest();
+        Ack ack = new Ack(ping.probeId(), digest);
         sendPacket(
                 peer,
                 List.of(to),
-                withNews(peer, new Ack(ping.probeId(), digest)),
+                ping.digest() == digest ? new Packet(ack, List.of()) : withNews(peer, ack),
                 key -> sealed.shortForm().answer(peer, key, ping, digest),
                 null);
     }
@@ -312,11 +294,16 @@ public final class Transmitter {
     }
 
     private Packet withNews(NodeId peer, Message message) {
-        if (news.isEmpty()
-                && ledger.record(peer).filter(NodeRecord::hasSuspicions).isEmpty()) {
+        boolean isAccused =
+                ledger.record(peer).filter(NodeRecord::hasSuspicions).isPresent();
+        if (news.isEmpty() && !isAccused) {
             return new Packet(message, List.of());
         }
         List<Entry> riding = new ArrayList<>(accusationsOf(peer));
+        if (isAccused && message instanceof Ping && members.isPresent(peer)) {
+            // The few sends that an entry gets would be lost to the members that can hear it.
+            return Packet.of(message, riding);
+        }
         int left = SealedDatagrams.MAX_PACKET_BYTES - MESSAGE_BYTES;
         for (Entry entry : riding) {
             left -= entry.wireLength() + 3;
@@ -340,11 +327,6 @@ public final class Transmitter {
     public void peerIsInSync() {
         isKnown = true;
         news.peerIsInSync();
-    }
-
-    /** A member has answered the introduction. */
-    public void welcomed(long now) {
-        welcomeUntil = now + WELCOME_MILLIS;
     }
 
     /** Whether any peer has turned out to hold everything that is held here. */

@@ -1,6 +1,7 @@
 package dev.weft.controlplane.nodeplane.replication;
 
 import dev.weft.controlplane.ControlPlaneException;
+import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.FeedSet;
@@ -313,7 +314,7 @@ public final class EntryIntake {
                     && entry.kind() == EventCodec.ANNOUNCED
                     && entry.author().equals(sender)) {
                 news.addForNewcomer(entry);
-            } else {
+            } else if (!isFromAcrossASplit(entry)) {
                 news.add(entry, knowsAuthor);
             }
             if (verdict == Verdict.JUMPED) {
@@ -355,6 +356,14 @@ public final class EntryIntake {
             listener.revokedBy(entry, appointments);
         }
         return verdict;
+    }
+
+    /** Such an accusation is about to be refuted, and each member fetches it when it meets the other side. */
+    private boolean isFromAcrossASplit(Entry entry) {
+        return (entry.kind() == EventCodec.SUSPECTED || entry.kind() == EventCodec.DEAD)
+                && ledger.record(entry.author())
+                        .filter(author -> author.status() == MemberStatus.DEAD)
+                        .isPresent();
     }
 
     private void missing(NodeId author, long sequence, @Nullable NodeId sender, @Nullable InetSocketAddress from) {

@@ -33,12 +33,10 @@ public final class GossipRounds {
     public static final int MAX_BROADCAST_PEERS = 256;
 
     /**
-     * In a large mesh, rounds only repair what a broadcast has lost. That is worth it for a rare verdict, but in a
-     * storm of entries the rounds would be most of the load, and sync repairs as well.
+     * Rounds only repair what a broadcast has lost. That is worth it for a rare verdict, but in a storm of entries the
+     * rounds would be most of the load, and sync repairs as well.
      */
     private static final int ROUNDS_AT_ONCE = 6;
-
-    private static final long ROUND_EARNED_MILLIS = 3_000;
 
     /** A large broadcast lets probes pass between its parts. */
     private static final int PEERS_PER_STEP = 64;
@@ -59,7 +57,7 @@ public final class GossipRounds {
     private final Transmitter transmitter;
     private final RandomGenerator random;
     private final RepeatSchedule<Entry> repeatSchedule = new RepeatSchedule<>();
-    private final GrowthComparison growthComparison = new GrowthComparison();
+
     private final Queue<Share> pendingShares = new ArrayDeque<>();
 
     /** A part of a broadcast. */
@@ -95,45 +93,36 @@ public final class GossipRounds {
         for (Entry own : news.takeOwn()) {
             broadcast(own, now);
         }
-        if (!activeRole.isTaken()) {
+        if (!activeRole.isTaken() || !news.needsRound()) {
             return;
         }
-        growthComparison.members(members.present().size(), now);
-        if (news.isFrugal()) {
-            growthComparison.stop();
-            if (!news.needsRound()) {
-                return;
-            }
-        }
-        boolean urgent = news.takeUrgency() || members.present().size() > MAX_BROADCAST_PEERS;
+        boolean urgent = news.takeUrgency() || !news.broadcastReachesAll();
         long at = urgent ? Math.max(now, lastAt + GAP_MILLIS) : now + config.gossipPeriodMillis();
         nextAt = Math.min(nextAt, at);
     }
 
     private void broadcast(Entry own, long now) {
         List<NodeId> peers = audience(own);
-        if (!news.isFrugal() || pendingShares.size() >= MAX_PENDING_SHARES) {
+        int peersPerStep = hasKeys || own.kind() != EventCodec.ANNOUNCED ? PEERS_PER_STEP : FIRST_PEERS_PER_STEP;
+        hasKeys = true;
+        if (pendingShares.isEmpty() ? peers.size() <= peersPerStep : pendingShares.size() >= MAX_PENDING_SHARES) {
             sendOwn(own, peers, now);
             return;
         }
-        int peersPerStep = hasKeys || own.kind() != EventCodec.ANNOUNCED ? PEERS_PER_STEP : FIRST_PEERS_PER_STEP;
-        hasKeys = true;
         for (int from = 0; from < peers.size(); from += peersPerStep) {
             pendingShares.add(new Share(own, peers.subList(from, Math.min(peers.size(), from + peersPerStep)), now));
         }
     }
 
     /**
-     * A refutation at the end of a split can come before this side's outage is retracted. The other side would then get
-     * it only by sync, seconds later.
+     * At the end of a split, the verdicts of both sides together leave hardly anybody present. The others would get a
+     * refutation only by a sync each.
      */
     private List<NodeId> audience(Entry own) {
-        Stream<NodeId> listed = own.kind() == EventCodec.ANNOUNCED
-                ? members.outages().dead().stream().filter(transmitter::wasHeard)
+        Stream<NodeId> dead = own.kind() == EventCodec.ANNOUNCED
+                ? members.dead().stream().filter(transmitter::wasHeard)
                 : Stream.empty();
-        return Stream.concat(somePeers(MAX_BROADCAST_PEERS).stream(), listed)
-                .limit(MAX_BROADCAST_PEERS)
-                .toList();
+        return Stream.concat(shuffledPeers(), dead).limit(MAX_BROADCAST_PEERS).toList();
     }
 
     private void sendNextShare(long now) {
@@ -145,8 +134,7 @@ public final class GossipRounds {
 
     /** Called when the number of members may have changed. */
     public void membersChanged() {
-        int present = members.present().size();
-        news.setFrugal(members.isLarge() && present <= MAX_BROADCAST_PEERS);
+        news.setMesh(members.present().size() <= MAX_BROADCAST_PEERS, members.size());
     }
 
     public void stop() {
@@ -158,19 +146,11 @@ public final class GossipRounds {
     /** Stops unsolicited gossip until there are new entries. */
     public void pause() {
         nextAt = Long.MAX_VALUE;
-        growthComparison.stop();
-    }
-
-    /** A peer holds everything that is held here, and nothing else. */
-    public void peerIsEqual() {
-        growthComparison.stop();
     }
 
     public long nextWakeMillis() {
         Share share = pendingShares.peek();
-        return share != null
-                ? share.dueAt
-                : Math.min(nextAt, Math.min(repeatSchedule.nextWakeMillis(), growthComparison.nextWakeMillis()));
+        return share != null ? share.dueAt : Math.min(nextAt, repeatSchedule.nextWakeMillis());
     }
 
     /** Schedules quick repeats of an entry that this node has just written and sent. */
@@ -186,31 +166,32 @@ public final class GossipRounds {
     public void wake(long now) {
         repeatSchedule.due(now).ifPresent(own -> broadcast(own, now));
         sendNextShare(now);
-        boolean compares = growthComparison.isDue(now);
         if (now < nextAt) {
-            if (compares) {
-                somePeers(1).forEach(peer -> transmitter.send(peer, new Gossip(ledger.digest()), now));
-            }
             return;
         }
         lastAt = now;
         news.forget(transmitter.sendLimit());
-        if (news.isFrugal() && !(news.needsRound() && takeRound(now))) {
+        if (!news.needsRound() || (news.broadcastReachesAll() && !takeRound(now))) {
             nextAt = Long.MAX_VALUE;
             return;
         }
-        for (NodeId peer : somePeers(config.gossipPeers())) {
+        List<NodeId> unsuspected = shuffledPeers()
+                .filter(peer -> members.accusers(peer).isEmpty())
+                .limit(config.gossipPeers())
+                .toList();
+        for (NodeId peer : unsuspected) {
             if (!news.isEmpty()) {
                 transmitter.send(peer, new Gossip(ledger.digest()), now);
             }
         }
-        boolean done = news.isEmpty() || members.present().isEmpty();
+        boolean done = news.isEmpty() || unsuspected.isEmpty();
         nextAt = done ? Long.MAX_VALUE : now + config.gossipPeriodMillis();
     }
 
     private boolean takeRound(long now) {
-        long paidAt = Math.max(roundsPaidAt, now) + ROUND_EARNED_MILLIS;
-        boolean isAffordable = paidAt - now <= ROUNDS_AT_ONCE * ROUND_EARNED_MILLIS;
+        long priceMillis = Math.round(config.gossipPeriodMillis() * news.thrift());
+        long paidAt = Math.max(roundsPaidAt, now) + priceMillis;
+        boolean isAffordable = paidAt - now <= ROUNDS_AT_ONCE * priceMillis;
         roundsPaidAt = isAffordable ? paidAt : roundsPaidAt;
         return isAffordable;
     }
@@ -234,9 +215,9 @@ public final class GossipRounds {
         }
     }
 
-    private List<NodeId> somePeers(int maximum) {
+    private Stream<NodeId> shuffledPeers() {
         List<NodeId> peers = new ArrayList<>(members.present());
         Shuffle.inPlace(peers, random);
-        return peers.subList(0, Math.min(peers.size(), maximum));
+        return peers.stream();
     }
 }

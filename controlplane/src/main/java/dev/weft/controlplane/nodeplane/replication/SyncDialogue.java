@@ -68,9 +68,9 @@ public final class SyncDialogue implements EntryIntake.Needs {
         this.outbox = outbox;
     }
 
-    /** @param isPatient see {@link SyncStarts#setPatient} */
-    public void ledgerChanged(boolean isPatient) {
-        starts.setPatient(isPatient);
+    /** @param thrift see {@link SyncStarts#setThrift} */
+    public void ledgerChanged(double thrift) {
+        starts.setThrift(thrift);
         starts.ledgerChanged(clock.millis());
     }
 
@@ -89,8 +89,9 @@ public final class SyncDialogue implements EntryIntake.Needs {
 
     /** Compares a peer's digest with the local one, and may start a sync. */
     public void compare(NodeId peer, InetSocketAddress from, long digest) {
-        boolean free = !pull.isActive() || starts.hasReturned(peer);
-        if (free && starts.shouldStart(peer, engine.digest(), digest, clock.millis()) && mayBegin.getAsBoolean()) {
+        if (!pull.isActive()
+                && starts.shouldStart(peer, engine.digest(), digest, clock.millis())
+                && mayBegin.getAsBoolean()) {
             start(peer, from, digest);
         }
     }
@@ -174,7 +175,10 @@ public final class SyncDialogue implements EntryIntake.Needs {
     /** An entry depends on the author's entries up to that number, which the sender has. */
     @Override
     public void missing(NodeId author, long sequence, NodeId sender, InetSocketAddress from) {
-        offered(sender, from, new Head(author, sequence, 0), true);
+        // After a split nearly every entry has a gap, which the answer that is on its way fills.
+        if (!starts.awaitsReturned(clock.millis())) {
+            offered(sender, from, new Head(author, sequence, 0), true);
+        }
     }
 
     /** Called for every entry received, whatever message carried it. */

@@ -35,12 +35,11 @@ public final class SyncStarts {
 
     static final long NEWCOMER_MILLIS = 1_000;
 
-    static final long PATIENT_ANSWER_MILLIS = 3_000;
-    static final long PATIENT_STILL_MILLIS = 5_000;
-    static final long PATIENT_DIFFERS_MILLIS = 3_000;
+    /** The longest wait for an answer, and for a difference to end by itself. */
+    private static final long MAX_WAIT_MILLIS = 3_000;
 
     private final CoreConfig config;
-    private boolean isPatient;
+    private double thrift = 1;
     private final LruMap<NodeId, Peer> peers = new LruMap<>(MAX_PEERS);
     private final TokenBucket allAnswers = new TokenBucket(PACKETS_PER_SECOND, PACKETS_AT_ONCE);
     private long newcomerUntil = Long.MIN_VALUE / 2;
@@ -70,8 +69,8 @@ public final class SyncStarts {
      * In a large mesh some entry is nearly always on its way to somebody. So a difference is worth a sync only if all
      * peers have shown one for a while, or the ledger has long been still.
      */
-    void setPatient(boolean patient) {
-        isPatient = patient;
+    void setThrift(double factor) {
+        thrift = factor;
     }
 
     void ledgerChanged(long now) {
@@ -88,8 +87,9 @@ public final class SyncStarts {
         peer(peer).returned = true;
     }
 
-    boolean hasReturned(NodeId peer) {
-        return peer(peer).returned;
+    /** Whether the answer of a peer that has returned is about to come. */
+    boolean awaitsReturned(long now) {
+        return asked != null && peer(asked).returned && !isOverdue(now);
     }
 
     /** Whether a peer's differing digest should start a sync with it now. */
@@ -103,8 +103,8 @@ public final class SyncStarts {
         Peer state = peer(peer);
         long stillness = now < newcomerUntil ? config.syncQuietMillis() / NEWCOMER_SPEEDUP : config.syncQuietMillis();
         boolean quiet = state.returned
-                || now - lastChangeAt >= (isPatient ? PATIENT_STILL_MILLIS : stillness)
-                || now - differsSince >= (isPatient ? PATIENT_DIFFERS_MILLIS : 2 * stillness);
+                || now - lastChangeAt >= stillness * thrift
+                || now - differsSince >= Math.min(MAX_WAIT_MILLIS, 2 * thrift * stillness);
         boolean stands = state.ownDigest == ownDigest && state.theirDigest == theirDigest;
         long gap = config.syncRetryMillis() << (stands ? state.doublings : 0);
         return quiet && !isAsking(now) && now - state.startedAt >= gap;
@@ -137,7 +137,7 @@ public final class SyncStarts {
     /** Whether a request is outstanding. */
     boolean isAsking(long now) {
         // Under load an answer takes seconds, and a second request would fetch everything twice.
-        return asked != null && now - askedAt < (isPatient ? PATIENT_ANSWER_MILLIS : config.syncRetryMillis());
+        return asked != null && now - askedAt < Math.min(MAX_WAIT_MILLIS, thrift * config.syncRetryMillis());
     }
 
     /** Whether the last request would have been answered by now, were it not for load or loss. */

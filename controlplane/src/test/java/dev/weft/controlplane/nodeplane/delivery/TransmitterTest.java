@@ -79,15 +79,13 @@ class TransmitterTest {
     }
 
     @Test
-    void aPeerThatWasNeverHeardGetsPeriodicIntroductions() {
+    void aPeerGetsOneIntroductionASecondAndIsAnsweredWhereItWasHeard() {
         peerIsAt(first);
-        transmitter.send(peer.id, new Gossip(1), START);
-        assertThat(sent()).containsExactly(SealedDatagrams.INTRODUCTION, SealedDatagrams.SEALED);
-        transmitter.send(peer.id, new Gossip(1), START + 999);
+        transmitter.introduce(peer.id, START);
         transmitter.introduce(peer.id, START + 999);
-        assertThat(sent()).containsExactly(SealedDatagrams.SEALED);
-        transmitter.send(peer.id, new Gossip(1), START + 1_000);
-        assertThat(sent()).containsExactly(SealedDatagrams.INTRODUCTION, SealedDatagrams.SEALED);
+        assertThat(sent()).containsExactly(SealedDatagrams.INTRODUCTION);
+        transmitter.introduce(peer.id, START + 1_000);
+        assertThat(sent()).containsExactly(SealedDatagrams.INTRODUCTION);
         addresses.heardFrom(peer.id, second.toSocketAddress(), START + 1_500);
         transmitter.send(peer.id, new Gossip(1), START + 3_000);
         Step step = outbox.take();
@@ -144,23 +142,12 @@ class TransmitterTest {
     }
 
     @Test
-    void aNodeWhoseEntriesAMemberHoldsSendsNoIntroduction() {
+    void onlyAPeerThatDoesNotAnswerGetsAnIntroduction() {
         peerIsAt(first);
-        transmitter.peerIsInSync();
         transmitter.send(peer.id, new Gossip(1), START);
         assertThat(sent()).containsExactly(SealedDatagrams.SEALED);
         transmitter.introduce(peer.id, START);
         assertThat(sent()).as("when it does not answer").containsExactly(SealedDatagrams.INTRODUCTION);
-    }
-
-    @Test
-    void aNewcomerBrieflyReliesOnItsInviterToSpreadTheNews() {
-        peerIsAt(first);
-        transmitter.welcomed(START);
-        transmitter.send(peer.id, new Gossip(1), START + 999);
-        assertThat(sent()).containsExactly(SealedDatagrams.SEALED);
-        transmitter.send(peer.id, new Gossip(1), START + 1_000);
-        assertThat(sent()).containsExactly(SealedDatagrams.INTRODUCTION, SealedDatagrams.SEALED);
     }
 
     @Test
@@ -202,7 +189,7 @@ class TransmitterTest {
     void refusalIsWatchedOnlyForProbesOfAConfirmedAddress() {
         peerIsAt(first, second);
         transmitter.probeAgain(peer.id, new Ping(5, 1), false, START);
-        assertThat(outbox.take().sends()).hasSize(4).allMatch(send -> send.probe() == null);
+        assertThat(outbox.take().sends()).hasSize(2).allMatch(send -> send.probe() == null);
         addresses.heardFrom(peer.id, first.toSocketAddress(), START);
         transmitter.probeAgain(peer.id, new Ping(5, 1), false, START);
         assertThat(outbox.take().sends()).hasSize(1).allMatch(send -> new Step.Probe(peer.id, 5).equals(send.probe()));
