@@ -107,6 +107,11 @@ final class Probes {
             // member.
             open.values().forEach(each -> each.isBrief |= each.isCheck);
         }
+        if (probe.isCheck && !probe.isBrief && !probe.isCall && unanswered.containsKey(target)) {
+            // The same pings at even intervals, or all members could miss the moment between two stalls together.
+            long millis = directMillis(target, probe, now) + indirectMillis(target, probe, now);
+            probe.goIndirect(now, millis, config.pingRepeats() + 1);
+        }
         actions.ping(target, probe.id, false);
     }
 
