@@ -1,6 +1,7 @@
 package dev.weft.controlplane.detector;
 
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.MeshSize;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event.Evidence;
 import dev.weft.controlplane.ledger.event.Event.Incarnation;
@@ -216,7 +217,7 @@ public final class FailureDetector {
         long overdueMillis = now - nextWakeMillis();
         if (overdueMillis >= 0) {
             // A small mesh cannot overload its machines, and should stay quick on a busy one.
-            strain.woke(members.isLarge() ? overdueMillis : 0);
+            strain.woke(members.size() > MeshSize.SMALL ? overdueMillis : 0);
         }
         long lateMillis = Math.max(overdueMillis, asleepMillis);
         if (lateMillis < config.stallMillis()) {
@@ -358,6 +359,10 @@ public final class FailureDetector {
                 strain.accused(node, members.refusals(node) > 0, now);
             }
         } else if (status == MemberStatus.ALIVE) {
+            if (now < reunion.settledAt() && strain.slowness() == 1 && isStrained(now)) {
+                // The end of an outage brings a few refutations, which must not add up and delay the next one.
+                strain.forget(node);
+            }
             strain.cleared(node, now);
         }
         switch (status) {
