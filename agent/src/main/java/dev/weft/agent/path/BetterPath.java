@@ -185,7 +185,7 @@ public final class BetterPath {
     }
 
     /** When {@link #take} may have a move; {@link Long#MAX_VALUE} while only a change can bring one. */
-    public long dueMillis() {
+    long dueMillis() {
         return proofs.values().stream().mapToLong(Proof::dueMillis).reduce(betterPathMillis(), Math::min);
     }
 

@@ -181,12 +181,12 @@ final class PeerPath {
             case IDLE, SEARCHING, SILENT -> {
                 if (peer.hasSession() && !hasCrossed()) {
                     connect();
-                    keep(fresh.isPresent(), mayMove);
+                    keep(mayMove);
                 } else {
                     seek(fresh, hasVerdict && !peer.isDead());
                 }
             }
-            case UP -> keep(fresh.isPresent(), mayMove);
+            case UP -> keep(mayMove);
             case MOVING -> move(Objects.requireNonNull(trial));
             case DORMANT -> rest(change, fresh, hasVerdict);
         }
@@ -320,7 +320,7 @@ final class PeerPath {
     }
 
     /** UP. */
-    private void keep(boolean hasFreshEndpoint, boolean mayMove) {
+    private void keep(boolean mayMove) {
         if (!peer.hasSession()) {
             seek(Optional.empty(), false);
         } else if (hasCrossed() && millis() - sinceMillis <= 2 * ROUND_TRIP_MILLIS) {
@@ -351,7 +351,7 @@ final class PeerPath {
             }
             probeIfDead();
             if (!followsDetour() && !(mayMove && moves())) {
-                knock(hasFreshEndpoint);
+                knock();
             }
         }
     }
@@ -411,11 +411,11 @@ final class PeerPath {
      * One packet of the session goes to each direct endpoint, which opens this machine's NAT. If it arrives, both
      * WireGuards follow it. A lost packet would make the tunnel to a dead member look silent.
      */
-    private void knock(boolean hasFreshEndpoint) {
+    private void knock() {
         if (!peer.isAt(peer.now()::isDetour) || peer.isDead()) {
             knocks = 0;
             knockMillis = millis() + FIRST_KNOCKS_MILLIS;
-        } else if ((hasFreshEndpoint || millis() >= knockMillis)
+        } else if ((millis() >= knockMillis || !known.containsAll(peer.directEndpoints()))
                 && orders.knocks().size() < MAX_KNOCKS_AT_ONCE) {
             knocks = Math.min(FIRST_KNOCKS, knocks + 1);
             knockMillis = millis() + (knocks < FIRST_KNOCKS ? FIRST_KNOCKS_MILLIS : KNOCK_MILLIS);

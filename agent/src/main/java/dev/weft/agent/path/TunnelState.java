@@ -65,7 +65,7 @@ public record TunnelState(
         Status status = path.map(known -> known.shown(bySession, isDead)).orElse(bySession);
         Optional<Endpoint> endpoint = path.map(known -> known.endpoint(peer)).orElse(peer.endpoint());
         Optional<PeerState> readable = Optional.ofNullable(now.wanted().relays().get(peer.key()))
-                .map(now.wireguard().peers()::get);
+                .map(key -> now.wireguard().peers().get(key));
         boolean isNested = readable.isEmpty() && endpoint.filter(now::isNested).isPresent();
         Optional<PublicKey32> relay = (isNested
                         ? endpoint.flatMap(now::relayAt)
