@@ -359,7 +359,7 @@ public final class FailureDetector {
                 strain.accused(node, members.refusals(node) > 0, now);
             }
         } else if (status == MemberStatus.ALIVE) {
-            if (now < reunion.settledAt() && strain.slowness() == 1 && isStrained(now)) {
+            if (strain.slowness() == 1 && isStrained(now) && now < reunion.settledAt()) {
                 // The end of an outage brings a few refutations, which must not add up and delay the next one.
                 strain.forget(node);
             }
