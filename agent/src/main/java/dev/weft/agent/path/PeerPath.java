@@ -445,20 +445,19 @@ final class PeerPath {
                 enter(State.MOVING);
             } else {
                 ask(move.to());
-                orders.note(
-                        Level.INFO,
-                        "path.lost",
-                        "peer",
-                        peer.wanted().label(),
-                        "from",
-                        move.from(),
-                        "to",
-                        move.to(),
-                        "source",
-                        move.source().getHostAddress());
+                note("path.lost", move);
             }
         });
         return due.isPresent();
+    }
+
+    private void note(String event, BetterPath.Move move, Object... more) {
+        Stream<Object> ends = Stream.of("peer", peer.wanted().label(), "from", move.from(), "to", move.to());
+        Stream<Object> source = Stream.of("source", move.source().getHostAddress());
+        orders.note(
+                Level.INFO,
+                event,
+                Stream.concat(Stream.concat(ends, source), Stream.of(more)).toArray());
     }
 
     /** MOVING. */
@@ -474,19 +473,7 @@ final class PeerPath {
             }
             case ASKING -> {
                 boolean isAnswered = running.isAnswered(peer.present());
-                orders.note(
-                        Level.INFO,
-                        "path.tried",
-                        "peer",
-                        peer.wanted().label(),
-                        "from",
-                        move.from(),
-                        "to",
-                        move.to(),
-                        "source",
-                        move.source().getHostAddress(),
-                        "answered",
-                        isAnswered);
+                note("path.tried", move, "answered", isAnswered);
                 if (isAnswered) {
                     better.answered();
                     running.enter(Trial.Phase.DRAINING);
