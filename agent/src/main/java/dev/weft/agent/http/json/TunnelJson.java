@@ -1,5 +1,6 @@
 package dev.weft.agent.http.json;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,7 @@ public record TunnelJson(
         long receivedBytes,
         long sentBytes,
         boolean overTcp,
-        List<String> account) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> account) {
     public static final String UP = "up";
     public static final String DOWN = "down";
     public static final String RELAYED = "relayed";
@@ -44,7 +45,7 @@ public record TunnelJson(
     /** All possible states. */
     public static final List<String> STATES = List.of(UP, RELAYED, DOWN, IDLE, UNKNOWN, NONE.state());
 
-    /** An older agent gives no account. */
+    /** An empty account is left out of the JSON. */
     public TunnelJson {
         account = Objects.requireNonNullElse(account, List.of());
     }
