@@ -149,6 +149,8 @@ class RemediesTest {
         network.run("anna", "name add photos --to anna");
         network.run("router", "config set name photos");
         mend("anna", Code.NAME_RESERVED, 0, "router");
+        // Which of two namesakes was asked to give way depends on their ids.
+        network.run("bob", "config set name bob");
 
         List<MatchResult> own = steps(network.run("anna", "dns add . bob").out());
         network.run("anna", "domain set home.example.org");
