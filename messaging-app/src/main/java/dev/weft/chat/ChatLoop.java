@@ -1,5 +1,6 @@
 package dev.weft.chat;
 
+import dev.weft.chat.agent.AgentException;
 import dev.weft.chat.agent.AgentView;
 import dev.weft.chat.conversation.ChatIdentity;
 import dev.weft.chat.conversation.ChatRefusedException;
@@ -58,7 +59,7 @@ final class ChatLoop {
     private volatile @Nullable Session session;
     private volatile @Nullable ChatListener listener;
     private @Nullable AgentView agentView;
-    private String agentProblem = "the agent has not been asked yet";
+    private String agentProblem = AgentException.NOT_ASKED;
     private String announceProblem = "";
     private String sessionProblem = "waiting for the agent to report which network this machine is in";
     private final Counts counts = new Counts();

@@ -1,6 +1,7 @@
 package dev.weft.chat.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weft.chat.agent.AgentException;
 import dev.weft.chat.cli.command.ChatCommand;
 import dev.weft.chat.cli.command.ChatFolders;
 import dev.weft.chat.cli.command.DaemonFile;
@@ -165,7 +166,7 @@ final class SetupCommand extends ChatCommand {
                 continue;
             }
             String problem = status.at("/agent/problem").asText();
-            if (!problem.isEmpty()) {
+            if (!problem.isEmpty() && !problem.equals(AgentException.NOT_ASKED)) {
                 throw new CliException("the chat runs, and waits for the agent: " + SafeText.line(problem));
             } else if (status.at("/agent/reachable").asBoolean()) {
                 return status;
