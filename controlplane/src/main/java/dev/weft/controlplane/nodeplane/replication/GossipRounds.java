@@ -189,7 +189,7 @@ public final class GossipRounds {
     }
 
     private boolean takeRound(long now) {
-        long priceMillis = Math.round(config.gossipPeriodMillis() * news.thrift());
+        long priceMillis = Math.round(config.gossipPeriodMillis() * (1 + news.thrift()) / 2);
         long paidAt = Math.max(roundsPaidAt, now) + priceMillis;
         boolean isAffordable = paidAt - now <= ROUNDS_AT_ONCE * priceMillis;
         roundsPaidAt = isAffordable ? paidAt : roundsPaidAt;
