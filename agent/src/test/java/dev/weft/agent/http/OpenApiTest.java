@@ -220,7 +220,20 @@ class OpenApiTest {
     /** What is there only behind a NAT, or when something is wrong. */
     private void showEverything() {
         NamedNodeJson relay = new NamedNodeJson(Samples.node(3).toString(), "node3");
-        agent.tunnels = Map.of(Samples.key(2), new TunnelJson("relayed", relay, "2026-01-02T03:04:06Z", 3L, 10, 20));
+        agent.tunnels = Map.of(
+                Samples.key(2),
+                new TunnelJson(
+                        "relayed",
+                        relay,
+                        false,
+                        null,
+                        null,
+                        "2026-01-02T03:04:06Z",
+                        3L,
+                        10,
+                        20,
+                        false,
+                        List.of("198.18.0.2:51820 has not answered.")));
         agent.findings = List.of(
                 new Finding(Code.TUNNEL_SILENT, Samples.node(3), relay.name(), "its tunnel is dead"),
                 Code.EXIT_IN_USE.found("all leaves at node2"));
