@@ -41,7 +41,6 @@ class NatLab extends TestLab {
     private static final int HOSTS = 6;
     private static final String ROUTER_INSIDE = "198.19.7.1";
     private static final String NODE_INSIDE = "198.19.7.2";
-    private static final String NODE_ELSEWHERE = "198.19.7.3";
 
     private static final String SENDER = """
             use IO::Socket::IP; alarm 25; $| = 1;
@@ -89,19 +88,6 @@ class NatLab extends TestLab {
                     insert rule ip nat out oifname "eth0" udp sport 51821 snat to %1$s:41821
                     """.formatted(wan), "nft", "-f", "-");
         }
-    }
-
-    /** Moves node3 behind a different NAT: its internal address and external ports change. */
-    void moveBehindAnotherNat() {
-        run(BEHIND_A, "ip", "address", "delete", NODE_INSIDE + "/24", "dev", "eth0");
-        feed(2, """
-                flush chain ip nat out
-                add rule ip nat out oifname "eth0" udp sport 51820 snat to %1$s:43820
-                add rule ip nat out oifname "eth0" udp sport 51821 snat to %1$s:43821
-                add rule ip nat out oifname "eth0" masquerade
-                """.formatted(WAN_A), "nft", "-f", "-");
-        run(BEHIND_A, "ip", "address", "add", NODE_ELSEWHERE + "/24", "dev", "eth0");
-        run(BEHIND_A, "ip", "route", "replace", "default", "via", ROUTER_INSIDE);
     }
 
     /** Has a host drop what it should forward, as the policy that Docker sets does. */

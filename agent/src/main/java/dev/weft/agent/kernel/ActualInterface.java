@@ -89,9 +89,4 @@ public record ActualInterface(
                 && failure.equals(other.failure)
                 && !others.hasNext();
     }
-
-    public boolean hasHandshake(PublicKey32 key) {
-        PeerState peer = peers().get(key);
-        return peer != null && peer.hasHandshake();
-    }
 }

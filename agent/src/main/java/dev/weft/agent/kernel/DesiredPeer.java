@@ -1,6 +1,5 @@
 package dev.weft.agent.kernel;
 
-import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.PublicKey32;
@@ -12,7 +11,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The desired state of a peer.
@@ -69,13 +67,6 @@ public record DesiredPeer(
     /** The endpoint to try first. */
     public Optional<Endpoint> endpoint() {
         return endpoints.stream().findFirst();
-    }
-
-    /**
-     * Whether the peer still has the desired addresses. Manual changes are left to the next pass, which reports them.
-     */
-    public boolean isUndisturbed(@Nullable PeerState present) {
-        return present != null && present.allowedIps().equals(allowedIps);
     }
 
     public List<InetAddress> meshAddresses() {
