@@ -41,6 +41,9 @@ public final class FeatureLevel {
     /** From this level on, a gateway tells an owner who asks which of its guests are connected. */
     public static final int GUEST_CONTACTS = 9;
 
+    /** From this level on, an agent also calls the roll, and waits for its outage, among 20 members or fewer. */
+    public static final int ROLL_CALLS = 9;
+
     /** The level of this version. */
     public static final int CURRENT = 9;
 

@@ -29,7 +29,11 @@ public final class MeshSize {
         return Math.max(1, Math.min(MAX_THRIFT, ratio * ratio * ratio));
     }
 
-    public static boolean isLarge(View view) {
-        return of(view) > SMALL;
+    /**
+     * How much of the load on their machines so many members may cause themselves: 0 up to 20, and rising with the
+     * {@link #thrift} to 1 at 26. Whatever waits for that load to pass waits in proportion.
+     */
+    public static double crowding(int members) {
+        return Math.min(1, thrift(members) - 1);
     }
 }

@@ -39,6 +39,7 @@ final class StrainBench extends BenchCommand {
     private static final int LINK_LOSS_PERCENT = 1;
 
     private static final String[] INTERFACE_EVENTS = {"plan.applied", "handshake.again"};
+    private static final String[] VERDICT_EVENTS = {"verdict.written", "outage.written"};
     private static final String[] INSTABILITY_EVENTS = {
         "member-suspected", "member-dead", "member-recovered", "plan.applied", "handshake.again"
     };
@@ -119,8 +120,8 @@ final class StrainBench extends BenchCommand {
                     (fleet.count(INTERFACE_EVENTS) - touches));
             figures.add("starvedSuspicions", "starved: false suspicions written", 0, (double)
                     (fleet.count("suspicion.written") - suspicions));
-            figures.add("starvedVerdicts", "starved: false verdicts written", 0, 0, (double)
-                    fleet.count("verdict.written"));
+            figures.add(
+                    "starvedVerdicts", "starved: false verdicts written", 0, 0, (double) fleet.count(VERDICT_EVENTS));
             figures.add("starvedLost", "starved: pings lost", 0, (double)
                     pings.stream().mapToLong(Pings::stop).sum());
             figures.add(
@@ -152,7 +153,7 @@ final class StrainBench extends BenchCommand {
             figures.add("farTouches", "far: changes to peers afterwards", 0, 0, (double)
                     (fleet.count(INTERFACE_EVENTS) - touches));
             figures.add("farSuspicions", "far: false suspicions written", 0, (double) fleet.count("suspicion.written"));
-            figures.add("farVerdicts", "far: false verdicts written", 0, 0, (double) fleet.count("verdict.written"));
+            figures.add("farVerdicts", "far: false verdicts written", 0, 0, (double) fleet.count(VERDICT_EVENTS));
             long lost = pings.stream().mapToLong(Pings::stop).sum();
             figures.add(
                     "farLostPercent",

@@ -1,7 +1,5 @@
 package dev.weft.controlplane.detector;
 
-import dev.weft.controlplane.MeshSize;
-
 /**
  * The settings of failure detection. {@link #DEFAULT} suits machines both in one building and across the internet.
  *
@@ -44,8 +42,6 @@ import dev.weft.controlplane.MeshSize;
  *     them writes an entry. 0 to 10,000
  * @param isolationMillis how long a node that hears from no member makes no accusations based on silence alone: see
  *     {@link Isolation}. 0 to 600,000
- * @param outageMembers the size from which a mesh treats a mass failure as one event: see {@link RollCall}. In a
- *     smaller one, a verdict for each member is cheap and comes sooner. 3 to 100,000
  */
 public record DetectorConfig(
         long probePeriodMillis,
@@ -65,10 +61,9 @@ public record DetectorConfig(
         int eagerConfirmers,
         long stallMillis,
         long startQuietMillis,
-        long isolationMillis,
-        int outageMembers) {
+        long isolationMillis) {
     public static final DetectorConfig DEFAULT = new DetectorConfig(
-            1_000, 300, 150, 1_500, 400, 3, 7, 1_750, 3_000, 3, 1_000, 100, 60, 100, 4, 150, 2_000, 5_000, 21);
+            1_000, 300, 150, 1_500, 400, 3, 7, 1_750, 3_000, 3, 1_000, 100, 60, 100, 4, 150, 2_000, 5_000);
 
     /** A refusal can be forged, so a single one does not shorten a suspicion. */
     public static final int REFUSALS_NEEDED = 2;
@@ -142,31 +137,6 @@ public record DetectorConfig(
         within("probeTimeoutMinMillis", probeTimeoutMinMillis, 10, 10_000);
         within("probeTimeoutMaxMillis", probeTimeoutMaxMillis, probeTimeoutMinMillis, 60_000);
         within("eagerConfirmers", eagerConfirmers, 1, 64);
-        within("outageMembers", outageMembers, 3, 100_000);
-    }
-
-    /** The same settings for another size from which a mass failure is one event. */
-    public DetectorConfig withOutageMembers(int members) {
-        return new DetectorConfig(
-                probePeriodMillis,
-                probeTimeoutMillis,
-                probeTimeoutMinMillis,
-                probeTimeoutMaxMillis,
-                indirectTimeoutMillis,
-                helpers,
-                pingRepeats,
-                suspicionMinMillis,
-                suspicionMaxMillis,
-                confirmers,
-                deadContactPeriodMillis,
-                verdictStaggerMillis,
-                refusedTimeoutMillis,
-                refusedSuspicionMillis,
-                eagerConfirmers,
-                stallMillis,
-                startQuietMillis,
-                isolationMillis,
-                members);
     }
 
     private static void within(String name, long value, long minimum, long maximum) {
@@ -212,13 +182,6 @@ public record DetectorConfig(
     /** The minimum duration of a suspicion without refusals, for the given mesh size. */
     long suspicionMinMillis(int members) {
         return Math.round(suspicionMinMillis * Math.max(1.0, Math.log10(members) / 2));
-    }
-
-    /** How many silent suspects make a mass failure among this many present members. */
-    int massFailureSuspects(int members) {
-        return members < outageMembers
-                ? Integer.MAX_VALUE
-                : Math.max(2, Math.min(MeshSize.SUSPECTS_OF_A_SPLIT, members / 4));
     }
 
     /** How long a silent member may be merely stalled: three quarters of the minimum suspicion time. */

@@ -47,7 +47,8 @@ import java.util.random.RandomGenerator;
  *
  *   of a mass failure
  *   several are suspected of silence at once        no further accusation or verdict: see {@link RollCall}
- *   an outage of another member lists the target    a verdict of others, checked once a stall would be over
+ *   a verdict of others, after a call of its own    shown as dead, if the target did not answer that
+ *   else, an outage of another lists the target     a verdict of others, checked once a stall would be over
  *   any verdict of others while a split heals       checked later: see {@link Reunion#settledAt}
  *   a member that this node has listed answers      see {@link Reunion}
  * </pre>
@@ -93,7 +94,7 @@ public final class FailureDetector {
         this.isolation = new Isolation(config);
         this.queries = new MemberStatusQueries(self, config, members, suspicions);
         this.contacts = new DeadContacts(self, config, members, random);
-        this.rollCall = new RollCall(self, config, members, suspicions, probes, strain, startQuiet, random);
+        this.rollCall = new RollCall(self, config, members, suspicions, queries, probes, strain, startQuiet, random);
         this.reunion = new Reunion(config, members, actions, strain, random);
     }
 
@@ -216,8 +217,8 @@ public final class FailureDetector {
         wallAhead = wallMillis - now;
         long overdueMillis = now - nextWakeMillis();
         if (overdueMillis >= 0) {
-            // A small mesh cannot overload its machines, and should stay quick on a busy one.
-            strain.woke(members.size() > MeshSize.SMALL ? overdueMillis : 0);
+            // Load that the mesh has not caused must not slow it down.
+            strain.woke(Math.round(overdueMillis * MeshSize.crowding(members.size())));
         }
         long lateMillis = Math.max(overdueMillis, asleepMillis);
         if (lateMillis < config.stallMillis()) {
@@ -377,7 +378,8 @@ public final class FailureDetector {
             }
             case DEAD -> {
                 boolean isAgreed = (queries.isAccuser(node) && !wasHeard) || deaths.isConfirmed(node, life);
-                if (isAgreed && couldRefute(node, now) && !deaths.isOpen(node)) {
+                if (rollCall.takeSilence(node, life, now)
+                        || (isAgreed && couldRefute(node, now) && !deaths.isOpen(node))) {
                     deaths.confirm(node, life);
                 } else if (!deaths.isOpen(node)) {
                     scheduleCheck(node, now, now);

@@ -45,13 +45,13 @@ final class MemberStatusQueries {
         boolean enough = accusers.size() > config.confirmers()
                 || suspicions.areMany()
                 || members.refusals(target) >= DetectorConfig.REFUSALS_NEEDED;
-        return accusers.stream().anyMatch(this::isPresent) && (enough || defersToNearest(target));
+        return accusers.stream().anyMatch(this::isPresent) && (enough || !isNearEnoughToAccuse(target));
     }
 
     /** If news is slow, all members of a large mesh would otherwise accuse before they hear that others have. */
-    private boolean defersToNearest(NodeId target) {
+    boolean isNearEnoughToAccuse(NodeId target) {
         int accusers = (int) (MeshSize.SMALL / MeshSize.thrift(members.present().size() + 1));
-        return !isAmongNearest(target, Math.max(config.eagerConfirmers(), accusers));
+        return isAmongNearest(target, Math.max(config.eagerConfirmers(), accusers));
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.weft.controlplane.detector;
 
+import dev.weft.controlplane.MeshSize;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event.Evidence;
 import dev.weft.controlplane.ledger.event.Event.Incarnation;
@@ -17,7 +18,8 @@ import java.util.random.RandomGenerator;
  * Treats a mass failure as one event. Several silent suspects at once have a common cause, and accusing each of its
  * victims would cost every member three entries for each. So all members hold back, and one of them probes everybody
  * twice and lists the silent ones in an outage. The accusers take turns at this in id order, and the other members
- * follow them; nearly always the first ends the wait of the rest.
+ * follow them; nearly always the first ends the wait of the rest. The nearest members make their first pass at once, so
+ * that they have evidence of their own when the outage arrives.
  */
 final class RollCall {
     private static final long NEVER = Long.MAX_VALUE;
@@ -38,22 +40,27 @@ final class RollCall {
     /** After its own call, a node accuses as usual for this many turns, so that no suspicion is held for ever. */
     private static final int TURNS_OF_REST = 3;
 
+    /** A first pass counts as this node's own check for so many turns. */
+    private static final int TURNS_OF_EVIDENCE = 2;
+
     private final NodeId self;
     private final DetectorConfig config;
     private final Membership members;
     private final Suspicions suspicions;
+    private final MemberStatusQueries queries;
     private final Probes probes;
     private final Strain strain;
     private final StartupGrace grace;
     private final RandomGenerator random;
 
-    /** The members that have not answered the present call. */
+    /** The members that have not answered the latest call. */
     private final Map<NodeId, Incarnation> silent = new TreeMap<>();
 
     private final Queue<NodeId> uncalled = new ArrayDeque<>();
     private final Set<NodeId> called = new HashSet<>();
     private Phase phase = Phase.CALM;
     private long nextAt = NEVER;
+    private long turnAt;
     private long beganAt;
     private long lastAnswerAt;
 
@@ -73,6 +80,7 @@ final class RollCall {
             DetectorConfig config,
             Membership members,
             Suspicions suspicions,
+            MemberStatusQueries queries,
             Probes probes,
             Strain strain,
             StartupGrace grace,
@@ -81,6 +89,7 @@ final class RollCall {
         this.config = config;
         this.members = members;
         this.suspicions = suspicions;
+        this.queries = queries;
         this.probes = probes;
         this.strain = strain;
         this.grace = grace;
@@ -95,17 +104,33 @@ final class RollCall {
     /** Called when the suspicions may have changed. */
     void review(long now) {
         if (phase == Phase.CALM && isMassFailure()) {
+            turnAt = NEVER;
             enter(Phase.ALARMED, now + config.verdictStaggerMillis() * strain.patience(now));
-        } else if ((phase == Phase.ALARMED || phase == Phase.WAITING) && !isMassFailure()) {
+        } else if (mayEndEarly(now) && !isMassFailure()) {
             enter(Phase.CALM, NEVER);
         }
     }
 
+    /** A node whose call has led to an outage needs no rest, in which it would miss its turn at the next split. */
+    private boolean mayEndEarly(long now) {
+        return phase == Phase.RESTING ? !members.outages().listedBySelf().isEmpty() : holdsBack() && now < turnAt;
+    }
+
     private boolean isMassFailure() {
-        int needed = config.massFailureSuspects(members.present().size() + 1);
-        return suspicions.count() >= needed
-                && members.outages().areUnderstood()
-                && suspicions.silent().size() >= needed;
+        return suspicions.count() >= MeshSize.SUSPECTS_OF_A_SPLIT
+                && members.outages().areDeclared()
+                && suspicions.silent().size() >= MeshSize.SUSPECTS_OF_A_SPLIT;
+    }
+
+    /**
+     * Whether the member has not answered a recent call of this node, and a mere stall would be over by now. That
+     * counts for one verdict only.
+     */
+    boolean takeSilence(NodeId node, Incarnation life, long now) {
+        return now - beganAt >= config.standstillMillis(members.present().size() + 1)
+                && now - beganAt < TURNS_OF_EVIDENCE * turnMillis(now)
+                && !uncalled.contains(node)
+                && silent.remove(node, life);
     }
 
     void heardFrom(NodeId node, long now) {
@@ -116,8 +141,6 @@ final class RollCall {
 
     void clear() {
         silent.clear();
-        uncalled.clear();
-        called.clear();
         enter(Phase.CALM, NEVER);
     }
 
@@ -134,33 +157,41 @@ final class RollCall {
         if ((phase != Phase.FIRST_PASS && phase != Phase.SECOND_PASS) || !finishesPass(now)) {
             return List.of();
         }
-        if (phase == Phase.FIRST_PASS && !silent.isEmpty()) {
+        if (phase == Phase.FIRST_PASS && (!silent.isEmpty() || now < turnAt)) {
             enter(Phase.PAUSE, Math.max(now, secondPassAt(now)));
             return List.of();
         }
         List<NodeId> listed = silent.keySet().stream()
                 .filter(node -> members.outages().areUnderstood() && mayList(node, now))
                 .toList();
-        silent.clear();
         enter(Phase.RESTING, now + TURNS_OF_REST * turnMillis(now));
         // A few may merely be slow, and get the full time of a suspicion.
-        return listed.size() < config.massFailureSuspects(members.present().size() + 1) ? List.of() : listed;
+        return listed.size() < MeshSize.SUSPECTS_OF_A_SPLIT ? List.of() : listed;
     }
 
     /**
-     * A member that merely stands still gets as long as it would to refute a suspicion. In a starved mesh, answers keep
-     * trickling in and put the second pass off; after a split, they come promptly or never.
+     * The call ends when the suspicion that caused it would have, so members that stall together get as long as a
+     * single one. In a starved mesh, answers keep trickling in and put the second pass off; after a split, they come
+     * promptly or never.
      */
     private long secondPassAt(long now) {
         long atLeast = suspicionMillis() * Math.min(MAX_PATIENCE, strain.patience(now));
         long atMost = suspicionMillis() * strain.patience(now);
-        return beganAt + Math.max(atLeast, Math.min(atMost, SLOWEST_ANSWERS * (lastAnswerAt - beganAt)));
+        long slowest = SLOWEST_ANSWERS * (lastAnswerAt - beganAt);
+        long passMillis = config.probeTimeoutMinMillis() + config.indirectTimeoutMillis();
+        return Math.max(turnAt, beganAt)
+                + Math.max(atLeast - config.verdictStaggerMillis() - passMillis, Math.min(atMost, slowest));
     }
 
     private void timeIsUp(long now) {
         switch (phase) {
-            case ALARMED -> enter(Phase.WAITING, now + waitMillis(now));
+            case ALARMED -> {
+                turnAt = now + waitMillis(now);
+                boolean isNear = suspicions.silent().stream().limit(1).anyMatch(queries::isNearEnoughToAccuse);
+                enter(Phase.WAITING, isNear ? now : turnAt);
+            }
             case WAITING -> {
+                silent.clear();
                 members.present().forEach(node -> members.incarnation(node).ifPresent(life -> silent.put(node, life)));
                 beganAt = now;
                 lastAnswerAt = now;
@@ -201,6 +232,8 @@ final class RollCall {
     }
 
     private void beginPass(Phase pass) {
+        called.clear();
+        uncalled.clear();
         uncalled.addAll(silent.keySet());
         enter(pass, NEVER);
     }

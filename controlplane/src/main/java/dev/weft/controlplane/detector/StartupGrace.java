@@ -25,7 +25,7 @@ final class StartupGrace {
 
     static final long JOINING_MILLIS = 30_000;
 
-    /** How long a node of a large mesh waits for members that may be starting with it, times its own slowness. */
+    /** How long a node waits for members that may be starting with it, times the crowding and its own slowness. */
     private static final long OTHERS_STARTING_MILLIS = 30_000;
 
     private final NodeId self;
@@ -36,7 +36,7 @@ final class StartupGrace {
     /** Newcomers, and when they were first missed. */
     private final Map<NodeId, Long> missedAt = bounded();
 
-    /** Members of a large mesh that were seen joining, and when they finished; {@link Long#MAX_VALUE} until then. */
+    /** Members that were seen joining, and when they finished; {@link Long#MAX_VALUE} until then. */
     private final Map<NodeId, Long> joinedAt = bounded();
 
     private long startedAt;
@@ -61,17 +61,21 @@ final class StartupGrace {
 
     /** Called when the ledger's information about the member has changed. */
     void review(NodeId node, long now) {
-        if (members.isJoining(node) && members.present().size() >= MeshSize.SMALL) {
+        if (members.isJoining(node)) {
             joinedAt.put(node, Long.MAX_VALUE);
         } else {
             joinedAt.computeIfPresent(node, (same, at) -> Math.min(at, now));
         }
     }
 
-    /** Whether it has just joined a large mesh, and is busy setting up a peer and a key for every member. */
+    /** Whether it has just joined, and may still be busy setting up a peer and a key for every member. */
     private boolean isSettlingIn(NodeId node, long now) {
         Long at = joinedAt.get(node);
-        return at != null && at <= now && now - at < JOINING_MILLIS;
+        return at != null && at <= now && now - at < JOINING_MILLIS * crowding();
+    }
+
+    private double crowding() {
+        return MeshSize.crowding(members.present().size() + 1);
     }
 
     boolean isNewcomer(NodeId node, long now) {
@@ -97,9 +101,9 @@ final class StartupGrace {
      * Members that have been running for longer do not wait, so a single start delays no verdict.
      */
     private boolean mayBeStartingToo(NodeId node, long now) {
-        return members.present().size() >= MeshSize.SMALL
-                && !heard.contains(node)
-                && now - startedAt < Math.min(Strain.MAX_PATIENCE, strain.slowness()) * OTHERS_STARTING_MILLIS;
+        return !heard.contains(node)
+                && now - startedAt
+                        < Math.min(Strain.MAX_PATIENCE, strain.slowness()) * OTHERS_STARTING_MILLIS * crowding();
     }
 
     boolean mayAccuse(NodeId node, Evidence evidence, long now) {

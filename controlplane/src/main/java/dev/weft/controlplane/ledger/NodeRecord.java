@@ -7,6 +7,7 @@ import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.EntryRef;
+import dev.weft.controlplane.feed.HybridTime;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.Ipv6Range;
 import dev.weft.controlplane.identity.JoinTerms;
@@ -59,7 +60,7 @@ public final class NodeRecord {
     private boolean left;
     private @Nullable Entry revocation;
     private @Nullable Announced announced;
-    private boolean followsOutages;
+    private int level = FeatureLevel.UNANNOUNCED;
     private @Nullable Entry outage;
     /** The cached result of {@code shown}; null after a change. */
     private @Nullable Member shown;
@@ -90,7 +91,7 @@ public final class NodeRecord {
         left = event instanceof Left;
         if (event instanceof Announced facts) {
             announced = facts;
-            followsOutages = FeatureLevel.of(facts.services()) >= FeatureLevel.OUTAGES;
+            level = FeatureLevel.of(facts.services());
         }
         suspicions.settle(entry.sequence());
         verdicts.settle(entry.sequence());
@@ -128,7 +129,12 @@ public final class NodeRecord {
 
     /** Whether the node knows outages. One that does not would never refute them, so none counts against it. */
     public boolean followsOutages() {
-        return followsOutages;
+        return level >= FeatureLevel.OUTAGES;
+    }
+
+    /** The {@link FeatureLevel} that it last announced. */
+    public int level() {
+        return level;
     }
 
     /** Whether an outage counts against the node. */
@@ -245,6 +251,14 @@ public final class NodeRecord {
         return charges.min(Accusations.EARLIEST)
                 .map(Charge::entry)
                 .orElse(outage == null || left ? newestSelf : outage);
+    }
+
+    /** When a dead node was lost, by its accuser's clock. A later list or verdict about the same outage is no news. */
+    public long diedAtMillis() {
+        long byCause = HybridTime.wallMillis(cause().time());
+        return outage != null && EventCodec.decode(outage) instanceof Event.Outage listing
+                ? Math.min(byCause, HybridTime.wallMillis(outage.time()) - listing.lastedMillis())
+                : byCause;
     }
 
     /**

@@ -41,8 +41,7 @@ class DetectorConfigTest {
         "eagerConfirmers, 1, 64",
         "stallMillis, 10, 60000",
         "startQuietMillis, 0, 600000",
-        "isolationMillis, 0, 600000",
-        "outageMembers, 3, 100000"
+        "isolationMillis, 0, 600000"
     })
     void everyKnobHasItsBounds(String name, long minimum, long maximum) throws ReflectiveOperationException {
         with(name, minimum);

@@ -68,8 +68,7 @@ final class DetectorStage implements DetectorActions {
                 EAGER_CONFIRMERS,
                 config.stallMillis(),
                 0,
-                0,
-                config.outageMembers());
+                0);
     }
 
     DetectorStage(int count, int self, DetectorConfig config) {

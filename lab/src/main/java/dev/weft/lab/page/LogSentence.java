@@ -38,6 +38,14 @@ record LogSentence(String kind, String text, @Nullable String entry) {
                                 words.of("entry"));
                     case "verdict.written" ->
                         words.said("bad", "declares " + words.name("target") + " dead", words.of("entry"));
+                    case "outage.written" ->
+                        words.of("lastedMillis").equals("0")
+                                ? words.said(
+                                        "bad",
+                                        "has lost contact with %s members at once, and declares them dead"
+                                                .formatted(words.of("unreachable")),
+                                        words.of("entry"))
+                                : words.said("good", "reaches members again that it had lost", words.of("entry"));
                     case "refuted" ->
                         words.said("good", "hears the accusation and refutes it: it is alive", fields.get("entry"));
                     case "member-suspected" -> words.sees("doubt", "as suspect");

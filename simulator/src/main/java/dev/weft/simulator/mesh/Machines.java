@@ -23,8 +23,6 @@ final class Machines {
     private static final List<Detail> DEATHS = List.of(
             Detail.DIED_BETWEEN_WRITE_AND_SYNC, Detail.DIED_BETWEEN_SYNC_AND_SENDING, Detail.DIED_WHILE_SENDING);
 
-    private static final int OUTAGE_MEMBERS = 4;
-
     private final World world;
     private final Oracles oracles;
     private final ReachabilityOracle reachability;
@@ -43,7 +41,7 @@ final class Machines {
     private static CoreConfig configOf(World world) {
         CoreConfig usual = CoreConfig.DEFAULT;
         return new CoreConfig(
-                world.hasOutages ? usual.detector().withOutageMembers(OUTAGE_MEMBERS) : usual.detector(),
+                usual.detector(),
                 usual.gossipPeriodMillis(),
                 usual.gossipPeers(),
                 usual.gossipFactor(),

@@ -56,7 +56,7 @@ final class World {
     /** Whether the network has a recovery phrase, and its owners set roles; see {@link OwnerFaults}. */
     final boolean isGoverned;
 
-    /** Whether even a mesh of four treats a mass failure as one event. */
+    /** Whether its machines announce their level, and so treat a mass failure as one event. */
     final boolean hasOutages;
 
     /** The one machine of such a run that knows no outages; in three of four runs, none. */

@@ -22,9 +22,9 @@ class HealCostTest {
 
     /** The limits are for one member, and leave about a tenth of room. */
     private enum Work {
-        ENTRIES_RECEIVED(112),
-        DATAGRAMS(76),
-        SIGNATURES_VERIFIED(30),
+        ENTRIES_RECEIVED(60),
+        DATAGRAMS(55),
+        SIGNATURES_VERIFIED(14),
         COMMITS(6),
         /** The steps that ask for one. The runtime lets those that come close together share it. */
         SNAPSHOTS(6);

@@ -2,10 +2,12 @@ package dev.weft.simulator.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.LongForm;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Service;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.inquiry.Explanation;
@@ -15,12 +17,15 @@ import dev.weft.simulator.mesh.SimulatedNode;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A split or another mass failure costs a handful of entries, and ends in one view whatever else goes wrong. */
 @Tag("slow")
@@ -74,6 +79,40 @@ public class MassFailureTest {
         before = written();
         heal("halves", 3_000);
         assertThat(written() - before).as("seed %d", seed).isLessThanOrEqualTo(FEW_ENTRIES);
+    }
+
+    /** The limit is the mean time in which version 0.5, with a verdict for each, shows a split of eight. */
+    @ParameterizedTest
+    @ValueSource(ints = {8, 13, 20})
+    void aSmallMeshIsNoSlowerForItsOutages(int size) {
+        start(size);
+        split(0, size / 2, size);
+        await(size + " members, split", () -> sidesShowEachOtherDead(size / 2), 3_000);
+        assertThat(mesh.counted("outages.written")).as("seed %d", seed).isEqualTo(2);
+        assertThat(mesh.counted("verdicts.written")).as("seed %d", seed).isZero();
+        run(10_000);
+        heal(size + " members", 2_000);
+    }
+
+    @Test
+    void membersThatStallTogetherGetAsLongAsOne() {
+        start(8);
+        mesh.nodes.subList(0, 4).forEach(node -> mesh.suspend(node, 2_000));
+        heal("four stalls", 5_000);
+        assertThat(mesh.counted("outages.written")).as("seed %d", seed).isZero();
+    }
+
+    @Test
+    void aSmallMeshWithAnAgentOfVersion05WritesVerdicts() {
+        start(8);
+        SimulatedNode old = mesh.nodes.get(0);
+        old.announcesLevel = false;
+        old.services = List.of(new Service(Service.MESH, 51_820, Map.of(FeatureLevel.ATTRIBUTE, "8")));
+        mesh.announce(old, old.facts());
+        run(5_000);
+        mesh.nodes.subList(5, 8).forEach(mesh::losePower);
+        await("three of eight, off", () -> allShow(5, 3), 3_500);
+        assertThat(mesh.counted("outages.written")).as("seed %d", seed).isZero();
     }
 
     @Test
@@ -393,6 +432,12 @@ public class MassFailureTest {
 
     private List<SimulatedNode> running() {
         return mesh.nodes.stream().filter(SimulatedNode::isRunning).toList();
+    }
+
+    private boolean sidesShowEachOtherDead(int bound) {
+        int rest = mesh.nodes.size() - bound;
+        return running().stream()
+                .allMatch(node -> node.index < bound ? shows(node, bound, rest) : shows(node, rest, bound));
     }
 
     private boolean allShow(int alive, int dead) {

@@ -400,6 +400,10 @@ final class VirtualMesh {
 
     private void turn(SimulatedNode node) {
         Queue<Runnable> socket = socket(node);
+        if (!node.isRunning()) {
+            socket.clear();
+            return;
+        }
         for (int read = 0; read < DATAGRAMS_PER_TURN && !socket.isEmpty(); read++) {
             socket.remove().run();
         }

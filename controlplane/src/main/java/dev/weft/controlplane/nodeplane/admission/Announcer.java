@@ -3,6 +3,7 @@ package dev.weft.controlplane.nodeplane.admission;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.MeshSize;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
@@ -37,8 +38,11 @@ public final class Announcer {
 
     /**
      * How long a node that an outage lists waits for the author to take it off the list, times its machine's slowness.
+     * The author of a short list is done sooner, and its members' refutations cost little.
      */
-    private static final long RETRACTION_MILLIS = 8_000;
+    private static final long RETRACTION_MILLIS_PER_MEMBER = 400;
+
+    private static final long MAX_RETRACTION_MILLIS = 8_000;
 
     private final TokenBucket refutations = new TokenBucket(REFUTATIONS_PER_SECOND, REFUTATIONS_AT_ONCE);
     private final NodeId self;
@@ -164,12 +168,17 @@ public final class Announcer {
      */
     private boolean awaitsRetraction(boolean isListed) {
         listedSince = isListed ? Math.min(listedSince, clock.millis()) : Long.MAX_VALUE;
-        long until = isListed ? listedSince + RETRACTION_MILLIS * slowness.getAsInt() : Long.MIN_VALUE;
+        long until = isListed ? listedSince + retractionMillis() : Long.MIN_VALUE;
         if (clock.millis() >= until) {
             return false;
         }
         refuteAt = until;
         return true;
+    }
+
+    private long retractionMillis() {
+        return Math.min(MAX_RETRACTION_MILLIS, RETRACTION_MILLIS_PER_MEMBER * MeshSize.of(ledger.view()))
+                * slowness.getAsInt();
     }
 
     /** An announcement with this node's key came from outside. */

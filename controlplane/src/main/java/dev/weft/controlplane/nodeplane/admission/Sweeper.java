@@ -2,7 +2,6 @@ package dev.weft.controlplane.nodeplane.admission;
 
 import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.MemberStatus;
-import dev.weft.controlplane.feed.HybridTime;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.MeshAddresses;
 import dev.weft.controlplane.identity.MeshAddresses.Claim;
@@ -155,7 +154,7 @@ public final class Sweeper {
         MemberStatus status = record.status();
         return status == MemberStatus.LEFT
                 || status == MemberStatus.REVOKED
-                || (status == MemberStatus.DEAD && seesEnough(permanent, diedAt(record) - EARLIER_DEATH_MILLIS));
+                || (status == MemberStatus.DEAD && seesEnough(permanent, record.diedAtMillis() - EARLIER_DEATH_MILLIS));
     }
 
     /** @param since permanent members that died before this time are left out of the count */
@@ -165,16 +164,12 @@ public final class Sweeper {
                 .count();
         long missing = permanent.stream()
                 .filter(record -> record.status() == MemberStatus.SUSPECT
-                        || (record.status() == MemberStatus.DEAD && diedAt(record) >= since))
+                        || (record.status() == MemberStatus.DEAD && record.diedAtMillis() >= since))
                 .count();
         return !activeRole.isPassive()
                 && alive > missing
                 && members.present().stream()
                         .anyMatch(other -> members.status(other).orElseThrow() == MemberStatus.ALIVE);
-    }
-
-    private static long diedAt(NodeRecord record) {
-        return HybridTime.wallMillis(record.cause().time());
     }
 
     /** A judge that is cut off needs a round of probes to find that out, which is long in a large network. */

@@ -142,9 +142,7 @@ public final class LanSearch {
         }
         missing.removeIf(member -> !members.isPresent(member));
         // Every beacon wakes every neighbour, and in a large mesh somebody is always starting.
-        boolean leavesItToOthers = !isAlone
-                && gap < MAX_GAP_MILLIS
-                && MeshSize.isLarge(directory.ledger().view());
+        boolean leavesItToOthers = !isAlone && gap < MAX_GAP_MILLIS * MeshSize.crowding(members.size());
         awaited = activeRole.isTaken() && !leavesItToOthers ? someSilent() : List.of();
         if (!awaited.isEmpty()) {
             lastBeacon = beacons.write(awaited, clock.wallMillis());

@@ -2,6 +2,7 @@ package dev.weft.controlplane.nodeplane.delivery;
 
 import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.MeshSize;
 import dev.weft.controlplane.Metered;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.detector.KnownOutages;
@@ -177,19 +178,20 @@ public final class LedgerMembership implements Membership {
         return all.stream().limit(maximum).toList();
     }
 
-    /** An older agent would keep them in its schedule, and schedules that differ find every failure later. */
     private Set<NodeId> findMetered() {
-        Set<NodeId> found = Stream.concat(Stream.of(self), present.stream())
+        return Stream.concat(Stream.of(self), present.stream())
                 .filter(node -> meshAttribute(node, Metered.ATTRIBUTE).isPresent())
                 .collect(Collectors.toUnmodifiableSet());
-        return found.isEmpty() || present.stream().anyMatch(this::ignoresMetered) ? Set.of() : found;
     }
 
-    private boolean ignoresMetered(NodeId node) {
-        return ledger.record(node)
-                .flatMap(NodeRecord::announced)
-                .filter(announced -> FeatureLevel.of(announced.services()) < FeatureLevel.METERED)
-                .isPresent();
+    /** Among this node and the present members that have announced themselves. */
+    private int lowestLevel() {
+        return Stream.concat(Stream.of(self), present.stream())
+                .flatMap(node -> ledger.record(node).stream())
+                .filter(record -> record.announced().isPresent() || record.id().equals(self))
+                .mapToInt(NodeRecord::level)
+                .min()
+                .orElse(FeatureLevel.UNANNOUNCED);
     }
 
     private void refresh() {
@@ -199,8 +201,6 @@ public final class LedgerMembership implements Membership {
         List<NodeId> nowPresent = new ArrayList<>();
         List<NodeId> nowDead = new ArrayList<>();
         Set<NodeId> deadByOutage = new LinkedHashSet<>();
-        boolean areUnderstood =
-                ledger.record(self).filter(NodeRecord::followsOutages).isPresent();
         for (NodeRecord record : ledger.records()) {
             if (record.id().equals(self)) {
                 continue;
@@ -208,7 +208,6 @@ public final class LedgerMembership implements Membership {
             MemberStatus status = record.status();
             if (status.isPresent()) {
                 nowPresent.add(record.id());
-                areUnderstood &= record.followsOutages() || record.announced().isEmpty();
             } else if (status == MemberStatus.DEAD) {
                 nowDead.add(record.id());
                 if (record.isDeadByOutage()) {
@@ -218,12 +217,15 @@ public final class LedgerMembership implements Membership {
         }
         present = List.copyOf(nowPresent);
         dead = List.copyOf(nowDead);
-        metered = findMetered();
+        int level = lowestLevel();
+        // An older agent would keep them in its schedule, and schedules that differ find every failure later.
+        metered = level < FeatureLevel.METERED ? Set.of() : findMetered();
         unmetered = metered.isEmpty()
                 ? present
                 : present.stream().filter(node -> !metered.contains(node)).toList();
         outages = new KnownOutages(
-                areUnderstood,
+                level >= FeatureLevel.OUTAGES,
+                level >= (present.size() < MeshSize.SMALL ? FeatureLevel.ROLL_CALLS : FeatureLevel.OUTAGES),
                 deadByOutage,
                 new LinkedHashSet<>(ledger.outages().listedBySelf()),
                 ledger.outages().listingSelf().stream()
