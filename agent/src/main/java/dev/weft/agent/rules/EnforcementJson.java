@@ -59,12 +59,17 @@ public record EnforcementJson(int machines, int inForce, List<WaitingJson> waiti
         return of(view, reasons(view));
     }
 
-    /** The same after a change of guests, routes or roles, which an agent of version 0.3 cannot confirm. */
+    /**
+     * The same after a change of guests, routes or roles, which an agent of version 0.3 cannot confirm. Neither can a
+     * dead member: taking something back restores an earlier digest, which may be the last that was heard of it.
+     */
     public static EnforcementJson ofAll(View view) {
         Function<Member, Optional<String>> reasons = reasons(view);
         return of(
                 view,
-                member -> confirmsFacts(member) ? reasons.apply(member) : Optional.of(silence(member, UNREPORTED)));
+                member -> confirmsFacts(member) && member.status() != MemberStatus.DEAD
+                        ? reasons.apply(member)
+                        : Optional.of(silence(member, UNREPORTED)));
     }
 
     /** @param aware the members that have confirmed that this machine has left */

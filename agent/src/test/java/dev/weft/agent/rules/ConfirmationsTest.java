@@ -81,6 +81,17 @@ class ConfirmationsTest {
     }
 
     @Test
+    void memberThatWasCutOffDoesNotConfirmARemovalByWhatItSaidBeforeTheGuestCame() {
+        mesh.confirm(FeatureLevel.CURRENT, 1, second);
+        mesh.add(phone);
+        mesh.kill(1, second);
+        mesh.state(1, Guest.TOPIC, "phone", null);
+        mesh.confirm(FeatureLevel.CURRENT, 1);
+
+        assertThat(waiting(EnforcementJson.ofAll(mesh.view()))).containsExactly("node2 " + EnforcementJson.OFFLINE);
+    }
+
+    @Test
     void agentOfVersion03ConfirmsRulesButNoGuests() {
         mesh.add(phone);
         mesh.applyRules("allow phone to node2");
