@@ -36,7 +36,7 @@ ping_seconds=0.2
 start_pings() { # FROM-TO…
     local pair
     for pair; do
-        on "${pair%-*}" "nohup ping -n -i $ping_seconds ${pair#*-}.weft >/tmp/pings-${pair#*-} 2>&1 & echo \$! >/tmp/pings-${pair#*-}.pid"
+        on "${pair%-*}" "nohup ping -n -D -i $ping_seconds ${pair#*-}.weft >/tmp/pings-${pair#*-} 2>&1 & echo \$! >/tmp/pings-${pair#*-}.pid"
     done
 }
 
@@ -65,6 +65,22 @@ none_lost() { # FROM-TO…
         read -r sent lost most < <(end_pings "$pair")
         figure "${pair/-/ → }: pings sent" "$sent" "" ">= 5"
         figure "${pair/-/ → }: pings lost" "$lost" "" "= 0"
+        ((lost == 0)) || explain_loss "$pair" >&2
+    done
+}
+
+# Tells an agent's doing from the emulator's: what both agents logged around the first gap, and where packets were dropped.
+explain_loss() { # FROM-TO
+    local node second
+    second=$(awk -F '[][.=]' '/bytes from/ && match($0, /icmp_seq=[0-9]+/) {
+        second = $2
+        if (substr($0, RSTART + 9, RLENGTH - 9) + 0 > ++expected) exit
+    } END { print second + 0 }' "$work/pings-$1")
+    echo "--- the first gap ended at $second; the links of the emulator:"
+    ip -s link
+    for node in "${1%-*}" "${1#*-}"; do
+        echo "--- $node"
+        on "$node" "journalctl --no-pager -o short-unix --since @$((second - 30)) --until @$((second + 5)); ip -s link; nstat -as" || true
     done
 }
 
