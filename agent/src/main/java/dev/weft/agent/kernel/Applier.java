@@ -130,10 +130,10 @@ public final class Applier {
     private static Channel channel(Step step) {
         return switch (step.kind()) {
             case SET_KEY_AND_PORT, ADD_PEER, CHANGE_PEER, REMOVE_PEER -> Channel.WIREGUARD;
-            case SET_MTU, ADD_ADDRESS, REMOVE_ADDRESS, LINK_UP, ADD_ROUTE, ADD_TABLE_ROUTE, REMOVE_TABLE_ROUTE ->
-                Channel.IP;
+            case SET_MTU, ADD_ADDRESS, REMOVE_ADDRESS, LINK_UP, ADD_ROUTE -> Channel.IP;
             case ADD_RULE, REMOVE_RULE -> ((Step.OfRule) step).rule().ipv4() ? Channel.IPV4_RULES : Channel.IPV6_RULES;
             case SET_ACCESS, SET_TABLE -> Channel.NFT;
+            case ADD_TABLE_ROUTE, REMOVE_TABLE_ROUTE -> Channel.ALONE;
             case CREATE_INTERFACE, REMOVE_INTERFACE, LINK_DOWN, SET_FORWARDING, SET_SOURCE_MARK -> Channel.ALONE;
         };
     }
@@ -199,6 +199,10 @@ public final class Applier {
                 case FORWARDING -> machine.setForwarding(set.setting().device(), set.on());
                 case SOURCE_MARK -> machine.setSourceMark(set.setting().device(), set.on());
             }
+        } else if (step instanceof Step.AddTableRoute add) {
+            machine.setRoute(add.route(), add.source());
+        } else if (step instanceof Step.RemoveTableRoute remove) {
+            machine.removeRoute(remove.route());
         } else if (step instanceof Step.CreateInterface) {
             machine.createInterface(device);
         } else if (step instanceof Step.RemoveInterface) {

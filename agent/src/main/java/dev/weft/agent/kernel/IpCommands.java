@@ -21,12 +21,6 @@ final class IpCommands {
             return "addr del " + remove.address() + " dev lo";
         } else if (step instanceof Step.AddRoute add) {
             return connectedRoute(add.address(), device);
-        } else if (step instanceof Step.AddTableRoute add) {
-            // systemd-networkd removes the routes and rules that are not marked as the kernel's own.
-            return "route replace " + add.route().words() + " proto kernel"
-                    + add.source().map(own -> " src " + own.getHostAddress()).orElse("");
-        } else if (step instanceof Step.RemoveTableRoute remove) {
-            return "route del " + remove.route().words();
         } else if (step instanceof Step.AddRule add) {
             return "rule add " + add.rule().words() + Rule.OWNER;
         }

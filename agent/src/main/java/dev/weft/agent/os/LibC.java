@@ -61,7 +61,7 @@ public final class LibC {
 
     static native int eventfd(int value, int flags);
 
-    static native String strerror(int error);
+    public static native String strerror(int error);
 
     /** @param descriptors each a {@code struct pollfd}: fd, events, revents */
     public static native int poll(byte[] descriptors, NativeLong count, int timeoutMillis);

@@ -253,6 +253,11 @@ public final class PathCore {
                 .reduce(Math.min(punching.wakeMillis(), routers.wakeMillis()), Math::min);
     }
 
+    /** Whether the regular steps may be further apart. */
+    public boolean isAtRest() {
+        return paths.values().stream().allMatch(PeerPath::isAtRest);
+    }
+
     /**
      * The tunnels as users should see them. It changes nothing.
      *

@@ -576,6 +576,11 @@ final class PeerPath {
         };
     }
 
+    /** Whether nothing that WireGuard may do next would need a prompt step. */
+    boolean isAtRest() {
+        return state == State.SILENT || (state == State.UP && !peer.isDead() && traffic.isAtRest());
+    }
+
     State state() {
         return state;
     }

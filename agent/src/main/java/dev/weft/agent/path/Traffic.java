@@ -21,6 +21,8 @@ final class Traffic {
     private long sentBytes;
     private long countedMillis;
     private long heardMillis;
+    private boolean hadSentData;
+    private boolean isInUse;
 
     /** When unanswered traffic may have begun. */
     private long askedMillis = NEVER;
@@ -63,7 +65,15 @@ final class Traffic {
         receivedBytes = peer.receivedBytes();
         sentBytes = peer.sentBytes();
         countedMillis = nowMillis;
-        return new Change(received > 0, isHeard, sent > 0, !isOwn(sent, keepalives, 1 + millis / REKEY_TIMEOUT_MILLIS));
+        boolean hasSentData = !isOwn(sent, keepalives, 1 + millis / REKEY_TIMEOUT_MILLIS);
+        isInUse = hasSentData && hadSentData;
+        hadSentData = hasSentData;
+        return new Change(received > 0, isHeard, sent > 0, hasSentData);
+    }
+
+    /** Whether all is answered, and no more was sent than a probe now and then. */
+    boolean isAtRest() {
+        return !isInUse && !owesAnswer();
     }
 
     private static boolean isOwn(long bytes, long keepalives, long initiations) {

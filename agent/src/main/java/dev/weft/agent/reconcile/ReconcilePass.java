@@ -459,6 +459,19 @@ public final class ReconcilePass {
         return texts;
     }
 
+    /** Whether nothing is expected, and the machine has no rules that drift or the clock could open. */
+    synchronized boolean isAtRest() {
+        PassResult before = last;
+        if (before == null || !before.failures().isEmpty()) {
+            return false;
+        }
+        KernelState kernel = before.desired().kernel();
+        String relayTable = before.desired().routing().names().relayTable();
+        return kernel.rules().isEmpty()
+                && kernel.tables().keySet().stream().allMatch(relayTable::equals)
+                && paths.core().isAtRest();
+    }
+
     /** When the path core wants its next {@link #look}. */
     synchronized long nextLookMillis() {
         return paths.core().wakeMillis();

@@ -37,8 +37,13 @@ import org.jspecify.annotations.Nullable;
  * snapshot matters, so nothing is queued.
  */
 public final class Reconciler implements AutoCloseable {
-    /** Drift must be repaired within 2 s. */
+    /** A firewall's reload must not leave the machine without its rules for more than 2 s. */
     public static final long DEFAULT_POLL_MILLIS = 1_500;
+
+    /** After so long without a snapshot or a change of the network, a machine at rest skips polls. */
+    static final long CALM_MILLIS = 20_000;
+
+    static final int MAX_SKIPPED_POLLS = 2;
 
     static final long FIRST_RETRY_MILLIS = 250;
     /** The cause of a failure may clear at any time, and not always with an event. */
@@ -82,6 +87,9 @@ public final class Reconciler implements AutoCloseable {
     private boolean looksFail;
 
     private long nextPassMillis = Long.MIN_VALUE / 2;
+
+    private volatile long stirredMillis;
+    private int skippedPolls;
 
     private final RepairPace pace = new RepairPace();
     private @Nullable AutoCloseable watch;
@@ -151,6 +159,7 @@ public final class Reconciler implements AutoCloseable {
     }
 
     private void changed(NetworkChange change) {
+        stirredMillis = clock.monotonicMillis();
         if (!reconcilePass.see(change)) {
             underlayListener.run();
             return;
@@ -171,6 +180,7 @@ public final class Reconciler implements AutoCloseable {
         }
         lock.lock();
         try {
+            stirredMillis = clock.monotonicMillis();
             given = snapshot;
             latest = hints.addTo(snapshot);
             hasUpdate = true;
@@ -361,6 +371,9 @@ public final class Reconciler implements AutoCloseable {
                     && reconcilePass.isEnforced(snapshot);
             if (rests) {
                 nextPassMillis = Math.min(nextPassMillis, restedMillis);
+            } else if (now >= nextPassMillis && maySkipPoll(now)) {
+                skippedPolls++;
+                nextPassMillis = now + pollMillis;
             } else if (now >= nextPassMillis || isDue(wake, snapshot, now)) {
                 attempt(snapshot);
             } else if (!looksFail && (wake.hasUpdate() || now >= reconcilePass.nextLookMillis())) {
@@ -369,6 +382,13 @@ public final class Reconciler implements AutoCloseable {
             long lookMillis = Math.max(now + MIN_LOOK_GAP_MILLIS, reconcilePass.nextLookMillis());
             return looksFail ? nextPassMillis : Math.min(nextPassMillis, lookMillis);
         }
+    }
+
+    private boolean maySkipPoll(long nowMillis) {
+        return skippedPolls < MAX_SKIPPED_POLLS
+                && nowMillis - stirredMillis >= CALM_MILLIS
+                && !looksFail
+                && reconcilePass.isAtRest();
     }
 
     /** The reasons for a wake-up. */
@@ -438,6 +458,7 @@ public final class Reconciler implements AutoCloseable {
         }
         long end = clock.monotonicMillis();
         looksFail = failure != null;
+        skippedPolls = 0;
         restedMillis = end + Math.min(restMillis(snapshot), REST_FACTOR * (end - start));
         nextPassMillis = failure != null ? end + retryMillis : Math.max(end + pollMillis, restedMillis);
         reportStatus();

@@ -117,4 +117,22 @@ class DeadMembersTest {
         assertThat(all).flatMap(Node::takeChanges).isEmpty();
         assertThat(here.passes() - passes).as("no pass but the regular polls").isLessThanOrEqualTo(11);
     }
+
+    @Test
+    void wireGuardIsPolledQuicklyOnlyWhileATunnelIsInUse() {
+        there.cutPower();
+        world.run(ofMinutes(5));
+        int passes = here.passes();
+        world.run(ofSeconds(90));
+        assertThat(here.passes() - passes)
+                .as("polls at rest, with one member off")
+                .isBetween(20, 26);
+
+        there.powerOn();
+        assertThat(world.reaches(here, there, ofSeconds(5))).isTrue();
+        world.lostPings(here, there, ofSeconds(60));
+        passes = here.passes();
+        assertThat(world.lostPings(here, there, ofSeconds(90))).isZero();
+        assertThat(here.passes() - passes).as("polls under traffic").isBetween(59, 61);
+    }
 }

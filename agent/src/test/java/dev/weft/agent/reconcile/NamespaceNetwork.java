@@ -152,6 +152,22 @@ final class NamespaceNetwork implements NetworkState, AutoCloseable {
     }
 
     @Override
+    public void setRoute(TableRoute route, Optional<InetAddress> source) {
+        call(() -> {
+            netlink.setRoute(route, source);
+            return route;
+        });
+    }
+
+    @Override
+    public void removeRoute(TableRoute route) {
+        call(() -> {
+            netlink.removeRoute(route);
+            return route;
+        });
+    }
+
+    @Override
     public Set<String> filterTables() {
         return call(netlink::filterTables);
     }

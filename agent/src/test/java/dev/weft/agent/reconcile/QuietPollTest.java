@@ -15,6 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Polls that find nothing new end early, and the others act as soon as a whole pass would. */
 class QuietPollTest {
@@ -83,6 +85,19 @@ class QuietPollTest {
         assertThat(path.quiet()).isEmpty();
         agent.poll(1);
         assertThat(path.quiet()).containsExactly(Role.SECOND);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"RESTRICTING", "ROUTER", "GATEWAY", "EXIT", "EXIT_USER"})
+    void machineWithRulesIsNeverAtRest(Role role) {
+        agent.run(1).shakeHands(kernel);
+        agent.poll(3);
+        assertThat(agent.pass.isAtRest()).isTrue();
+
+        agent.assume(Set.of(role)).run(1).shakeHands(kernel);
+        agent.poll(3);
+        assertThat(agent.pass.paths().core().isAtRest()).isTrue();
+        assertThat(agent.pass.isAtRest()).isFalse();
     }
 
     @Test

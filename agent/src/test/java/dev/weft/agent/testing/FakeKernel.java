@@ -517,6 +517,19 @@ public class FakeKernel implements NetworkState, CommandRunner {
     }
 
     @Override
+    public synchronized void setRoute(TableRoute route, Optional<InetAddress> source) {
+        String line = "route replace " + route.words()
+                + source.map(own -> " src " + own.getHostAddress()).orElse("");
+        change(line, () -> ip(line));
+    }
+
+    @Override
+    public synchronized void removeRoute(TableRoute route) {
+        String line = "route del " + route.words();
+        change(line, () -> ip(line));
+    }
+
+    @Override
     public synchronized AutoCloseable watch(Consumer<NetworkChange> listener) {
         watcher = listener;
         return () -> watch(change -> {});

@@ -126,6 +126,17 @@ public final class Machine {
         return network.unreachableRoutes();
     }
 
+    /** See {@link NetworkState#setRoute}. */
+    @ChangesKernel
+    public void setRoute(TableRoute route, Optional<InetAddress> source) {
+        network.setRoute(route, source);
+    }
+
+    @ChangesKernel
+    public void removeRoute(TableRoute route) {
+        network.removeRoute(route);
+    }
+
     /** The source address of packets to that address; empty if there is no route. Nothing is sent. */
     public Optional<InetAddress> sourceTo(InetAddress address) {
         return network.sourceTo(address);

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -195,11 +196,36 @@ public final class Netlink implements NetworkState {
     }
 
     private void set(String name, int ipv4Setting, boolean on) {
-        int index = list(() -> NetlinkRequest.link(name)).stream()
+        int index = indexOf(name);
+        list(() -> NetlinkRequest.ipv4Setting(index, ipv4Setting, on));
+    }
+
+    private int indexOf(String name) {
+        return list(() -> NetlinkRequest.link(name)).stream()
                 .mapToInt(RouteMessage::index)
                 .findFirst()
                 .orElse(0);
-        list(() -> NetlinkRequest.ipv4Setting(index, ipv4Setting, on));
+    }
+
+    @Override
+    @ChangesKernel
+    public synchronized void setRoute(TableRoute route, Optional<InetAddress> source) {
+        change("add", route, index -> NetlinkRequest.newRoute(route, index, source));
+    }
+
+    @Override
+    @ChangesKernel
+    public synchronized void removeRoute(TableRoute route) {
+        change("remove", route, index -> NetlinkRequest.deleteRoute(route, index));
+    }
+
+    private void change(String verb, TableRoute route, IntFunction<NetlinkRequest> request) {
+        try {
+            int index = route.isUnreachable() ? 0 : indexOf(route.device());
+            list(() -> request.apply(index));
+        } catch (NetlinkException e) {
+            throw new MachineException("cannot " + verb + " the route " + route.words() + ": " + e.getMessage(), e);
+        }
     }
 
     @Override

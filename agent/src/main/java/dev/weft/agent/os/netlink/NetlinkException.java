@@ -10,7 +10,7 @@ final class NetlinkException extends MachineException {
     private final int errorNumber;
 
     NetlinkException(int errorNumber) {
-        super("the kernel rejected the request (error " + errorNumber + ")"
+        super("the kernel rejected the request (" + LibC.strerror(errorNumber) + ")"
                 + (errorNumber == LibC.EPERM ? ": CAP_NET_ADMIN is missing" : ""));
         this.errorNumber = errorNumber;
     }

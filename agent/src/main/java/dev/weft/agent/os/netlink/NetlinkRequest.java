@@ -2,10 +2,13 @@ package dev.weft.agent.os.netlink;
 
 import dev.weft.agent.os.LibC;
 import dev.weft.agent.os.network.Rule;
+import dev.weft.agent.os.network.TableRoute;
+import dev.weft.controlplane.identity.IpPrefix;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 
 /** Builds one request to the kernel, in the layout of rtnetlink(7). */
 final class NetlinkRequest {
@@ -13,6 +16,8 @@ final class NetlinkRequest {
     static final int GET_LINK = 18;
     static final int GET_ADDRESS = 22;
     static final int SET_LINK = 19;
+    static final int NEW_ROUTE = 24;
+    static final int DELETE_ROUTE = 25;
     static final int GET_ROUTE = 26;
     static final int GET_RULE = 34;
     static final int GET_SETTINGS = 82;
@@ -24,6 +29,7 @@ final class NetlinkRequest {
     private static final int REQUEST = 0x1;
     private static final int ACKNOWLEDGE = 0x4;
     private static final int DUMP = 0x300;
+    private static final int REPLACE = 0x100;
     private static final int EXCLUSIVE = 0x200;
     private static final int CREATE = 0x400;
     private static final int MAX_BYTES = 512;
@@ -37,6 +43,10 @@ final class NetlinkRequest {
     private static final int ROUTE_TYPE_OFFSET = 7;
     private static final int ROUTE_MARK = 16;
     private static final int ROUTE_USER = 25;
+    private static final int SCOPE_UNIVERSE = 0;
+    private static final int SCOPE_LINK = 253;
+    private static final int ANY_SCOPE = 255;
+    private static final int ANY_PROTOCOL = 0;
     private static final int RULE_BYTES = 12;
     private static final int NESTED = 0x8000;
 
@@ -76,10 +86,7 @@ final class NetlinkRequest {
         request.buffer.put((byte) type);
         request.skip(Integer.BYTES);
         if (index != 0) {
-            request.buffer
-                    .putShort((short) (2 * Integer.BYTES))
-                    .putShort((short) RouteMessage.ROUTE_OUT)
-                    .putInt(index);
+            request.number(RouteMessage.ROUTE_OUT, index);
         }
         return request;
     }
@@ -90,16 +97,48 @@ final class NetlinkRequest {
     }
 
     private static NetlinkRequest routeTo(InetAddress address, int selector, int value) {
-        byte[] bytes = address.getAddress();
         NetlinkRequest request = new NetlinkRequest(GET_ROUTE, ACKNOWLEDGE);
-        request.buffer.put((byte) (bytes.length == Integer.BYTES ? LibC.AF_INET : LibC.AF_INET6));
-        request.buffer.put((byte) (bytes.length * Byte.SIZE));
+        request.routeHeader(IpPrefix.host(address));
         request.skip(ROUTE_BYTES - 2);
-        request.buffer.putShort((short) (2 * Short.BYTES + bytes.length)).putShort((short) RouteMessage.ROUTE_TO);
-        request.buffer.put(bytes);
-        request.buffer.putShort((short) (2 * Short.BYTES + Integer.BYTES)).putShort((short) selector);
-        request.buffer.putInt(value);
+        request.attribute(RouteMessage.ROUTE_TO, address.getAddress());
+        request.number(selector, value);
         return request;
+    }
+
+    /** It is marked as the kernel's own, since systemd-networkd removes all others. */
+    static NetlinkRequest newRoute(TableRoute route, int index, Optional<InetAddress> source) {
+        NetlinkRequest request = new NetlinkRequest(NEW_ROUTE, ACKNOWLEDGE | CREATE | REPLACE);
+        boolean isOnLink = route.destination().isIpv4() && !route.isUnreachable();
+        request.route(route, index, RouteMessage.KERNEL_PROTOCOL, isOnLink ? SCOPE_LINK : SCOPE_UNIVERSE);
+        source.ifPresent(own -> request.attribute(RouteMessage.ROUTE_SOURCE, own.getAddress()));
+        return request;
+    }
+
+    static NetlinkRequest deleteRoute(TableRoute route, int index) {
+        NetlinkRequest request = new NetlinkRequest(DELETE_ROUTE, ACKNOWLEDGE);
+        request.route(route, index, ANY_PROTOCOL, ANY_SCOPE);
+        return request;
+    }
+
+    /** struct rtmsg: family, destination length, source length, tos, table, protocol, scope, type, flags. */
+    private void route(TableRoute route, int index, int protocol, int scope) {
+        routeHeader(route.destination());
+        skip(3);
+        buffer.put((byte) protocol).put((byte) scope);
+        buffer.put((byte) (route.isUnreachable() ? RouteMessage.UNREACHABLE : RouteMessage.UNICAST));
+        skip(Integer.BYTES);
+        attribute(RouteMessage.ROUTE_TO, route.destination().address().getAddress());
+        number(RouteMessage.ROUTE_TABLE, route.table());
+        number(RouteMessage.ROUTE_OUT, index);
+        number(RouteMessage.ROUTE_METRIC, route.metric());
+        if (route.mtu() != 0) {
+            nest(3 * Integer.BYTES, RouteMessage.ROUTE_METRICS);
+            number(RouteMessage.METRIC_MTU, route.mtu());
+        }
+    }
+
+    private void routeHeader(IpPrefix destination) {
+        buffer.put((byte) (destination.isIpv4() ? LibC.AF_INET : LibC.AF_INET6)).put((byte) destination.prefixLength());
     }
 
     /** The route for other programs. The agent's user is exempt from its own routing rules, and root never is. */
@@ -130,10 +169,7 @@ final class NetlinkRequest {
         NetlinkRequest request = new NetlinkRequest(GET_SETTINGS, ACKNOWLEDGE);
         request.buffer.put((byte) family);
         request.skip(Integer.BYTES - 1);
-        request.buffer
-                .putShort((short) (2 * Integer.BYTES))
-                .putShort((short) SETTINGS_OF)
-                .putInt(ALL);
+        request.number(SETTINGS_OF, ALL);
         return request;
     }
 
@@ -149,8 +185,7 @@ final class NetlinkRequest {
         request.nest(4 * header + Integer.BYTES, RouteMessage.FAMILY_DETAILS);
         request.nest(3 * header + Integer.BYTES, LibC.AF_INET);
         request.nest(2 * header + Integer.BYTES, RouteMessage.IPV4_SETTINGS);
-        request.buffer.putShort((short) (header + Integer.BYTES)).putShort((short) setting);
-        request.buffer.putInt(on ? 1 : 0);
+        request.number(setting, on ? 1 : 0);
         return request;
     }
 
@@ -173,8 +208,15 @@ final class NetlinkRequest {
         return bytes;
     }
 
+    private void number(int type, int value) {
+        buffer.putShort((short) (2 * Integer.BYTES)).putShort((short) type).putInt(value);
+    }
+
     private void text(int type, String text) {
-        byte[] bytes = (text + '\0').getBytes(StandardCharsets.UTF_8);
+        attribute(type, (text + '\0').getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void attribute(int type, byte[] bytes) {
         buffer.putShort((short) (2 * Short.BYTES + bytes.length)).putShort((short) type);
         buffer.put(bytes);
         skip(NetlinkMessage.aligned(bytes.length) - bytes.length);

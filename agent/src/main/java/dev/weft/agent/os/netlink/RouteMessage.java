@@ -27,6 +27,10 @@ sealed interface RouteMessage {
     int ROUTE_GATEWAY = 5;
     int ROUTE_METRIC = 6;
     int ROUTE_SOURCE = 7;
+    int ROUTE_METRICS = 8;
+    int METRIC_MTU = 2;
+    int ROUTE_TABLE = 15;
+    int KERNEL_PROTOCOL = 2;
 
     /** RTN_UNICAST and RTN_UNREACHABLE. */
     int UNICAST = 1;
@@ -236,15 +240,15 @@ sealed interface RouteMessage {
 
     /** The header has only one byte for the table. */
     private static int table(NetlinkMessage message, Map<Integer, ByteBuffer> attributes) {
-        return NetlinkMessage.number(attributes, 15)
+        return NetlinkMessage.number(attributes, ROUTE_TABLE)
                 .orElse(Byte.toUnsignedInt(message.payload().get(4)));
     }
 
     /** RTA_METRICS with RTAX_MTU; 0 if the route has none. */
     private static int mtu(Map<Integer, ByteBuffer> attributes) {
-        return Optional.ofNullable(attributes.get(8))
+        return Optional.ofNullable(attributes.get(ROUTE_METRICS))
                 .map(metrics -> new NetlinkMessage(0, 0, 0, metrics).attributes(0))
-                .flatMap(metrics -> NetlinkMessage.number(metrics, 2))
+                .flatMap(metrics -> NetlinkMessage.number(metrics, METRIC_MTU))
                 .orElse(0);
     }
 
@@ -253,7 +257,7 @@ sealed interface RouteMessage {
      * passes.
      */
     private static boolean isKernelProtocol(@org.jspecify.annotations.Nullable ByteBuffer protocol) {
-        return protocol == null || protocol.remaining() == 0 || protocol.get(0) == 2;
+        return protocol == null || protocol.remaining() == 0 || protocol.get(0) == KERNEL_PROTOCOL;
     }
 
     /**

@@ -93,6 +93,13 @@ public interface NetworkState {
     /** The routes of type {@code unreachable}, in all tables. */
     List<TableRoute> unreachableRoutes();
 
+    /** Adds a route, in place of one with the same {@link TableRoute#key}. */
+    @ChangesKernel
+    void setRoute(TableRoute route, Optional<InetAddress> source);
+
+    @ChangesKernel
+    void removeRoute(TableRoute route);
+
     /** The names of the nftables tables of the family {@code inet}. */
     Set<String> filterTables();
 
