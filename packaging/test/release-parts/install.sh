@@ -33,7 +33,7 @@ start_chat() { # machine
         type_on "$1" "XDG_RUNTIME_DIR=/run/user/$user systemctl --user start weft-chat@weft" &&
         within 60 inside "$1" grep -q 'on http://127.0.0.1:.*/#' "/run/user/$user/weft-chat-weft.page"
 }
-chat() { type_on "$1" "WEFT_CHAT_STATE=~/.local/state/weft-chat/weft weft-chat $2"; }
+chat() { type_on "$1" "weft-chat $2"; }
 check "the chat is installed" paste_on old apt-chat
 check "the chat's unit keeps its page's address out of the journal" start_chat old
 
