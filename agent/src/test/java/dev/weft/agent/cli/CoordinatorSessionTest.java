@@ -18,6 +18,7 @@ import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.nodeplane.Enrolment;
+import dev.weft.controlplane.underlay.Underlay;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -90,6 +91,7 @@ class CoordinatorSessionTest {
                         new CoordinatorSettings(state, Optional.of(network), free, HeartbeatTimes.DEFAULT));
                 CoordinatorClient client = CoordinatorClient.start(
                         new CoordinatorAddress("127.0.0.1", service.address().getPort(), service.key()),
+                        Underlay.SYSTEM,
                         IdentityKeys.load(machine),
                         network,
                         new OneEntry(feeds),

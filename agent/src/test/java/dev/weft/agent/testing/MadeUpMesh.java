@@ -280,7 +280,7 @@ public final class MadeUpMesh {
 
     /** A member releases what it need not keep, and that is dropped. */
     public void checkpoint(int node) {
-        feed(node).write(Checkpoints.of(ledger, id(node), now.toEpochMilli()).orElseThrow());
+        feed(node).write(Checkpoints.parts(ledger, id(node), now.toEpochMilli()).get(0));
         ledger.prune(now.toEpochMilli() + 1, 0);
     }
 

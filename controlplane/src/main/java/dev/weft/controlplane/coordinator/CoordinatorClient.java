@@ -52,16 +52,6 @@ public final class CoordinatorClient implements AutoCloseable {
     /** Starts connecting and returns immediately. */
     public static CoordinatorClient start(
             CoordinatorAddress coordinator,
-            IdentityKeys keys,
-            NetworkId network,
-            LocalEntries entries,
-            Listener listener) {
-        return start(coordinator, Underlay.SYSTEM, keys, network, entries, listener);
-    }
-
-    /** The same, through the given underlay. */
-    public static CoordinatorClient start(
-            CoordinatorAddress coordinator,
             Underlay underlay,
             IdentityKeys keys,
             NetworkId network,
@@ -85,13 +75,6 @@ public final class CoordinatorClient implements AutoCloseable {
      *
      * @throws CoordinatorException if the coordinator is unreachable, is not the expected one, or refuses this machine
      */
-    public static Preview preview(
-            CoordinatorAddress coordinator, IdentityKeys keys, NetworkId network, LocalEntries entries)
-            throws CoordinatorException {
-        return preview(coordinator, Underlay.SYSTEM, keys, network, entries);
-    }
-
-    /** The same, through the given underlay. */
     public static Preview preview(
             CoordinatorAddress coordinator,
             Underlay underlay,

@@ -140,11 +140,6 @@ public final class FeedSet {
         }
     }
 
-    /** Stops counting the author's entries beyond {@code lastSequence}; with 0, none count. */
-    public void cut(NodeId author, long lastSequence) {
-        limit(author, Cut.at(lastSequence), false);
-    }
-
     /** Drops a feed in which no entry counts. */
     public void forget(NodeId author) {
         if (hidden.remove(author) != null) {

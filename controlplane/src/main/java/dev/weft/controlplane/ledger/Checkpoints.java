@@ -24,16 +24,6 @@ public final class Checkpoints {
     private Checkpoints() {}
 
     /**
-     * The checkpoint that the author would write now.
-     *
-     * @return empty if more entries matter than one checkpoint can list: see {@link #parts}
-     */
-    public static Optional<Checkpoint> of(Ledger ledger, NodeId author, long wallMillis) {
-        List<Long> kept = numbers(KeptEntries.of(ledger, author, wallMillis));
-        return kept.size() > Checkpoint.MAX_KEPT ? Optional.empty() : Optional.of(new Checkpoint(kept));
-    }
-
-    /**
      * The checkpoints that the author would write now, in order. The writer adds to each after the first the number of
      * the one before it.
      */

@@ -97,13 +97,9 @@ public final class PlaneSwitch implements ControlPlane {
     /**
      * Puts a plane in charge of a node that has not been started yet.
      *
+     * @param underlay through which it reaches a coordinator
      * @param clock for times shown to the user
      */
-    public static PlaneSwitch of(NodePlane node, PlaneChoice first, InstantSource clock) {
-        return of(node, first, Underlay.SYSTEM, clock);
-    }
-
-    /** The same, for a node that reaches a coordinator through the given underlay. */
     public static PlaneSwitch of(NodePlane node, PlaneChoice first, Underlay underlay, InstantSource clock) {
         return of(node, first, underlay, clock, READY_LIMIT, new ScheduledThreadPoolExecutor(1, task -> {
             Thread thread = new Thread(task, "weft-planes");

@@ -117,16 +117,7 @@ public final class KnownNames {
     }
 
     /**
-     * What the name stands for.
-     *
-     * @throws NameException if that is nothing, or several members
-     */
-    public Named find(String typed) {
-        return find(typed, named -> true);
-    }
-
-    /**
-     * The same among some of the candidates.
+     * What the name stands for among the wanted candidates.
      *
      * @throws NameException if none or several are left; the message says what else the name is, or suggests one
      */

@@ -17,6 +17,7 @@ import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.identity.SecretFiles;
 import dev.weft.controlplane.ledger.Author;
+import dev.weft.controlplane.underlay.Underlay;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -90,7 +91,7 @@ class CoordinatorServiceTest {
     }
 
     private CoordinatorClient connect(HeldEntries machine) {
-        return CoordinatorClient.start(address(), machine.author.keys, network, machine, machine);
+        return CoordinatorClient.start(address(), Underlay.SYSTEM, machine.author.keys, network, machine, machine);
     }
 
     private void waitUntil(BooleanSupplier condition) {
@@ -160,7 +161,7 @@ class CoordinatorServiceTest {
     private int lacking() {
         HeldEntries machine = machines.get(1);
         try {
-            return CoordinatorClient.preview(address(), machine.author.keys, network, machine)
+            return CoordinatorClient.preview(address(), Underlay.SYSTEM, machine.author.keys, network, machine)
                     .missingThere()
                     .size();
         } catch (CoordinatorException e) {
@@ -193,14 +194,15 @@ class CoordinatorServiceTest {
                     new CoordinatorAddress("127.0.0.1", fresh.address().getPort(), fresh.key());
             HeldEntries machine = machines.get(1);
             for (int i = 0; i < 2; i++) {
-                Preview preview = CoordinatorClient.preview(there, machine.author.keys, network, machine);
+                Preview preview =
+                        CoordinatorClient.preview(there, Underlay.SYSTEM, machine.author.keys, network, machine);
                 assertThat(preview.missingHere()).isEmpty();
                 assertThat(preview.missingThere()).hasSize(3);
                 assertThat(preview.members() + preview.heard()).isZero();
             }
         }
         HeldEntries fresh = new HeldEntries(machines.get(1).author, network, founder.feed.subList(0, 1));
-        Preview preview = CoordinatorClient.preview(address(), fresh.author.keys, network, fresh);
+        Preview preview = CoordinatorClient.preview(address(), Underlay.SYSTEM, fresh.author.keys, network, fresh);
         assertThat(preview.missingHere()).hasSize(3);
         assertThat(preview.missingThere()).isEmpty();
         assertThat(preview.heard()).isEqualTo(3);
@@ -212,11 +214,12 @@ class CoordinatorServiceTest {
         HeldEntries machine = machines.get(1);
         CoordinatorAddress other = new CoordinatorAddress(
                 "127.0.0.1", service.address().getPort(), "sha256//AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA=");
-        assertThatThrownBy(() -> CoordinatorClient.preview(other, machine.author.keys, network, machine))
+        assertThatThrownBy(
+                        () -> CoordinatorClient.preview(other, Underlay.SYSTEM, machine.author.keys, network, machine))
                 .isInstanceOf(CoordinatorException.class)
                 .hasMessageContaining("is not the coordinator");
-        assertThatThrownBy(
-                        () -> CoordinatorClient.preview(address(), machine.author.keys, new NetworkId(1, 2), machine))
+        assertThatThrownBy(() -> CoordinatorClient.preview(
+                        address(), Underlay.SYSTEM, machine.author.keys, new NetworkId(1, 2), machine))
                 .hasMessageContaining("serves network " + network);
     }
 

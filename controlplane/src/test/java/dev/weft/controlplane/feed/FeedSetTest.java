@@ -125,9 +125,9 @@ class FeedSetTest {
         assertThat(feeds.authorsBeginningWith(first.kind())).containsExactly(first.author());
         assertThat(feeds.authorsBeginningWith(first.kind() + 1)).isEmpty();
 
-        feeds.cut(first.author(), 0);
+        feeds.limit(first.author(), Cut.at(0), false);
         assertThat(feeds.authorsBeginningWith(first.kind())).isEmpty();
-        feeds.cut(first.author(), Feed.NO_CUT);
+        feeds.limit(first.author(), Cut.at(Feed.NO_CUT), false);
         assertThat(feeds.authorsBeginningWith(first.kind())).containsExactly(first.author());
     }
 
@@ -140,22 +140,22 @@ class FeedSetTest {
         long uncutDigest = whole.digest();
         FeedSet shorter = new FeedSet();
         chain.entries.subList(0, 3).forEach(shorter::add);
-        whole.cut(author, 3);
-        shorter.cut(author, 3);
+        whole.limit(author, Cut.at(3), false);
+        shorter.limit(author, Cut.at(3), false);
         assertThat(whole.digest()).isEqualTo(shorter.digest()).isNotEqualTo(uncutDigest);
         assertThat(whole.headSequence(author)).isEqualTo(3);
         assertThat(whole.entries()).isEqualTo(chain.entries.subList(0, 3)).isEqualTo(shorter.entries());
         assertThat(whole.entryCount()).isEqualTo(3);
         assertThat(shorter.check(chain.entries.get(3))).isEqualTo(EntryFit.BEYOND_CUT);
         assertThat(whole.heldSequence(author)).isEqualTo(5);
-        whole.cut(author, Feed.NO_CUT);
+        whole.limit(author, Cut.at(Feed.NO_CUT), false);
         assertThat(whole.digest()).isEqualTo(uncutDigest);
         assertThat(whole.entries()).isEqualTo(chain.entries);
-        whole.cut(author, 0);
+        whole.limit(author, Cut.at(0), false);
         assertThat(whole.digest()).isZero();
         assertThat(whole.authors()).isEmpty();
         assertThat(whole.check(chain.entries.get(0))).isEqualTo(EntryFit.DUPLICATE);
-        whole.cut(author, Feed.NO_CUT);
+        whole.limit(author, Cut.at(Feed.NO_CUT), false);
         assertThat(whole.entries()).isEqualTo(chain.entries);
     }
 

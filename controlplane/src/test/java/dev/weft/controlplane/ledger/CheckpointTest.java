@@ -34,7 +34,7 @@ class CheckpointTest extends LedgerStory {
     }
 
     private void checkpoint(Author author) {
-        add(author.at(now++).write(Checkpoints.of(ledger, author.id, now).orElseThrow()));
+        add(author.at(now++).write(Checkpoints.parts(ledger, author.id, now).get(0)));
     }
 
     /** Anna comes and goes; the founder sees it every time, and all of them write checkpoints. */
@@ -73,7 +73,7 @@ class CheckpointTest extends LedgerStory {
         for (int i = 0; i < 50; i++) {
             add(anna.announce("anna"));
         }
-        add(anna.write(Checkpoints.of(ledger, anna.id, now).orElseThrow()));
+        add(anna.write(Checkpoints.parts(ledger, anna.id, now).get(0)));
         assertThat(ledger.prune(Author.START_MILLIS - 1, RETENTION))
                 .as("with a clock set before the founding")
                 .isEmpty();
@@ -174,10 +174,10 @@ class CheckpointTest extends LedgerStory {
         Ledger alone = new Ledger(network, CRYPTO, founder.id);
         founder.feed.forEach(alone::offer);
         long expiry = invite.expiresAtMillis();
-        assertThat(Checkpoints.of(alone, founder.id, expiry + 1).orElseThrow().kept())
+        assertThat(Checkpoints.parts(alone, founder.id, expiry + 1).get(0).kept())
                 .contains(issued.sequence());
-        assertThat(Checkpoints.of(alone, founder.id, expiry + Checkpoints.LATE_INVITEE_GRACE_MILLIS)
-                        .orElseThrow()
+        assertThat(Checkpoints.parts(alone, founder.id, expiry + Checkpoints.LATE_INVITEE_GRACE_MILLIS)
+                        .get(0)
                         .kept())
                 .doesNotContain(issued.sequence());
     }

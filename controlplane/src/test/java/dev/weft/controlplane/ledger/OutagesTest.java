@@ -117,7 +117,7 @@ class OutagesTest extends LedgerStory {
     void aCheckpointKeepsTheNewestOfEachSlotAndMayReleaseIt() {
         take(anna.write(outage(0, boris, clara)));
         Entry newest = take(anna.write(outage(0, clara)));
-        assertThat(Checkpoints.of(ledger, anna.id, LATER).orElseThrow().kept()).containsExactly(2L, newest.sequence());
+        assertThat(Checkpoints.parts(ledger, anna.id, LATER).get(0).kept()).containsExactly(2L, newest.sequence());
 
         take(anna.write(new Checkpoint(List.of(2L))));
         assertThat(statuses()).containsOnly(MemberStatus.ALIVE);

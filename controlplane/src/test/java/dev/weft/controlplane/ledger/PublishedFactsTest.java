@@ -109,9 +109,7 @@ class PublishedFactsTest {
     }
 
     private List<Long> kept(Author author, long wallMillis) {
-        return Checkpoints.of(ledgerOf(all), author.id, wallMillis)
-                .orElseThrow()
-                .kept();
+        return Checkpoints.parts(ledgerOf(all), author.id, wallMillis).get(0).kept();
     }
 
     @Test
@@ -159,7 +157,7 @@ class PublishedFactsTest {
         assertThat(values(SHARED)).isEmpty();
         assertThat(kept(owner, YEARS_LATER)).contains(removal.sequence());
 
-        write(founder, Checkpoints.of(ledgerOf(all), founder.id, LATER).orElseThrow());
+        write(founder, Checkpoints.parts(ledgerOf(all), founder.id, LATER).get(0));
         assertThat(kept(owner, YEARS_LATER))
                 .as("an owner that was cut off may still bring an edit")
                 .contains(removal.sequence());

@@ -85,7 +85,7 @@ class PublishedRulesTest extends LedgerStory {
         take(sign(founder, longText, 0).toArray(Entry[]::new));
         take(sign(founder, "# trial\n", 60_000).toArray(Entry[]::new));
         long later = Author.START_MILLIS + 2 * DAY;
-        Checkpoint checkpoint = Checkpoints.of(ledger, founder.id, later).orElseThrow();
+        Checkpoint checkpoint = Checkpoints.parts(ledger, founder.id, later).get(0);
         View before = ledger.view();
 
         take(founder.at(later).write(checkpoint));
@@ -100,8 +100,8 @@ class PublishedRulesTest extends LedgerStory {
         List<Entry> parts = new ArrayList<>();
         for (AccessRules part : RulesText.split(longText, 0)) {
             parts.add(take(founder.write(part)));
-            take(founder.write(Checkpoints.of(ledger, founder.id, Author.START_MILLIS + 1_000)
-                    .orElseThrow()));
+            take(founder.write(Checkpoints.parts(ledger, founder.id, Author.START_MILLIS + 1_000)
+                    .get(0)));
         }
         assertThat(parts).hasSizeGreaterThan(2);
         assertThat(texts()).containsExactly(longText);
@@ -187,8 +187,8 @@ class PublishedRulesTest extends LedgerStory {
                 .toArray(Entry[]::new));
         assertThat(inForce()).containsExactly("merged beside []");
 
-        take(founder.write(Checkpoints.of(ledger, founder.id, Author.START_MILLIS + 2 * DAY)
-                .orElseThrow()));
+        take(founder.write(Checkpoints.parts(ledger, founder.id, Author.START_MILLIS + 2 * DAY)
+                .get(0)));
         assertThat(inForce()).containsExactly("merged beside []");
     }
 }

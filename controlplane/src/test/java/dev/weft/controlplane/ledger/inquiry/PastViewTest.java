@@ -44,7 +44,7 @@ class PastViewTest extends LedgerStory {
     }
 
     private Entry checkpoint(Author author) {
-        return take(next(author).write(Checkpoints.of(ledger, author.id, now).orElseThrow()));
+        return take(next(author).write(Checkpoints.parts(ledger, author.id, now).get(0)));
     }
 
     /** Anna dies and comes back. */
