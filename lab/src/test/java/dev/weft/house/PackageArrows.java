@@ -35,7 +35,7 @@ final class PackageArrows {
         PackageArrows arrows = new PackageArrows(root);
         arrows.rules.put("order", PackageOrder.below(root));
         arrows.mayKnowOnly("encoding", "controlplane.encoding");
-        arrows.mayKnowOnly("identity", "controlplane.identity", "controlplane.encoding");
+        arrows.mayKnowOnly("identity", "controlplane.identity", "controlplane.encoding", "controlplane.collection");
         arrows.mayKnowOnly("feed", "controlplane.feed", "controlplane.encoding", "controlplane.identity");
         arrows.mustNotKnow(
                 "nodeplane", "controlplane.nodeplane..", "controlplane.planes..", "controlplane.coordinator..");
@@ -54,6 +54,7 @@ final class PackageArrows {
                 "controlplane.feed",
                 "controlplane.identity",
                 "controlplane.time",
+                "controlplane.collection",
                 "controlplane.encoding");
         arrows.mustNotKnow("chat.core", "chat.core..", "chat.store.sqlite..", "chat.net..", "chat.agent..");
         arrows.mayKnowOnly(

@@ -16,6 +16,7 @@ import java.util.List;
  */
 public final class PackageOrder {
     static final List<String> PACKAGES = List.of(
+            "controlplane.collection",
             "controlplane.encoding",
             "controlplane.time",
             "controlplane.udp",

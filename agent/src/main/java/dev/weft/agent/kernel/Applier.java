@@ -169,18 +169,9 @@ public final class Applier {
         String device = batch.get(0).device();
         switch (channel) {
             case WIREGUARD -> configureWireGuard(device, plan);
-            case IP ->
-                machine.ip(
-                        List.of(),
-                        plan.steps().stream()
-                                .map(step -> IpCommands.of(step, device))
-                                .toList());
-            case IPV4_RULES, IPV6_RULES ->
-                machine.ip(
-                        List.of(channel == Channel.IPV4_RULES ? "-4" : "-6"),
-                        plan.steps().stream()
-                                .map(step -> IpCommands.of(step, device))
-                                .toList());
+            case IP -> machine.ip(List.of(), IpCommands.of(plan, device));
+            case IPV4_RULES -> machine.ip(List.of("-4"), IpCommands.of(plan, device));
+            case IPV6_RULES -> machine.ip(List.of("-6"), IpCommands.of(plan, device));
             case NFT ->
                 machine.filterTables()
                         .write(

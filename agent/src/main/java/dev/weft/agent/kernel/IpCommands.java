@@ -2,12 +2,17 @@ package dev.weft.agent.kernel;
 
 import dev.weft.agent.os.network.Rule;
 import dev.weft.controlplane.identity.IpPrefix;
+import java.util.List;
 
 /** Steps as lines for {@code ip -batch}. */
 final class IpCommands {
     private IpCommands() {}
 
-    static String of(Step step, String interfaceName) {
+    static List<String> of(Plan plan, String interfaceName) {
+        return plan.steps().stream().map(step -> of(step, interfaceName)).toList();
+    }
+
+    private static String of(Step step, String interfaceName) {
         String device = " dev " + interfaceName;
         if (step instanceof Step.SetMtu set) {
             return "link set" + device + " mtu " + set.mtu();

@@ -3,13 +3,13 @@ package dev.weft.agent.reconcile;
 import dev.weft.agent.kernel.Plan;
 import dev.weft.agent.kernel.Step;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.collection.LruMap;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,14 +31,7 @@ public final class PeerHistory {
      */
     public record Change(Instant time, String cause, String text) {}
 
-    private final Map<NodeId, Deque<Change>> changes = new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<NodeId, Deque<Change>> eldest) {
-            return size() > MAX_MEMBERS;
-        }
-    };
+    private final Map<NodeId, Deque<Change>> changes = new LruMap<>(MAX_MEMBERS);
 
     /** The most recent changes, oldest first. */
     public synchronized List<Change> of(NodeId member) {

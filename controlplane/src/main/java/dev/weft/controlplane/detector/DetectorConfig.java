@@ -1,5 +1,7 @@
 package dev.weft.controlplane.detector;
 
+import dev.weft.controlplane.MeshSize;
+
 /**
  * The settings of failure detection. {@link #DEFAULT} suits machines both in one building and across the internet.
  *
@@ -73,9 +75,6 @@ public record DetectorConfig(
      * outliers.
      */
     static final int TRUSTED_ANSWERS = 3;
-
-    /** With at least this many members, a round of the schedule lasts a full period. */
-    static final int WHOLE_ROUND_MEMBERS = 20;
 
     /** The shortest round, as a fraction of the period. */
     private static final double MIN_ROUND_FRACTION = 0.5;
@@ -153,7 +152,7 @@ public record DetectorConfig(
      * @param members how many present members there are, this node included
      */
     long roundMillis(int members) {
-        double share = Math.min(1, Math.max(MIN_ROUND_FRACTION, members / (double) WHOLE_ROUND_MEMBERS));
+        double share = Math.min(1, Math.max(MIN_ROUND_FRACTION, members / (double) MeshSize.SMALL));
         return Math.max(MIN_PERIOD_MILLIS, Math.round(probePeriodMillis * share));
     }
 

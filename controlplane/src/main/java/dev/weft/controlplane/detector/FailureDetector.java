@@ -144,7 +144,7 @@ public final class FailureDetector {
 
     /** The part of the patience that is due to this machine's own lack of CPU. */
     public int slowness() {
-        return Math.min(Strain.MAX_PATIENCE, strain.slowness());
+        return strain.slowness();
     }
 
     /** The time at which {@link #wake} is next due; {@link Long#MAX_VALUE} if never. */

@@ -61,8 +61,17 @@ final class MemberStatusQueries {
         return isAmongNearest(suspect, config.eagerConfirmers());
     }
 
+    /** Goes by the XOR of the first halves of the ids, which are hashes. */
     private boolean isAmongNearest(NodeId suspect, int count) {
-        List<NodeId> present = members.present();
-        return present.size() <= count || Nearest.includes(present, self, suspect, count);
+        long distance = self.high() ^ suspect.high();
+        int nearer = 0;
+        for (NodeId other : members.present()) {
+            if (!other.equals(suspect)
+                    && Long.compareUnsigned(other.high() ^ suspect.high(), distance) < 0
+                    && ++nearer == count) {
+                return false;
+            }
+        }
+        return true;
     }
 }

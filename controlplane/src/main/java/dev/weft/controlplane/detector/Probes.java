@@ -1,8 +1,8 @@
 package dev.weft.controlplane.detector;
 
+import dev.weft.controlplane.collection.LruMap;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event.Incarnation;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,14 +22,7 @@ final class Probes {
     private final RoundTripTimes roundTrips;
     private final Map<NodeId, Probe> open = new TreeMap<>();
     /** Recent probes that ended without a direct response, which may still arrive. */
-    private final Map<NodeId, Probe> unanswered = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<NodeId, Probe> eldest) {
-            return size() > DetectorConfig.MAX_PROBES;
-        }
-    };
+    private final Map<NodeId, Probe> unanswered = new LruMap<>(DetectorConfig.MAX_PROBES);
 
     Probes(
             DetectorConfig config,

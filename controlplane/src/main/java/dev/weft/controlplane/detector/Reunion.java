@@ -84,8 +84,7 @@ final class Reunion {
     }
 
     private void noteHealing(long now) {
-        settledAt =
-                now + SETTLING_PERIODS * config.probePeriodMillis() * Math.min(Strain.MAX_PATIENCE, strain.slowness());
+        settledAt = now + SETTLING_PERIODS * config.probePeriodMillis() * strain.slowness();
     }
 
     void acknowledged(NodeId node, long now) {

@@ -1,7 +1,7 @@
 package dev.weft.controlplane.detector;
 
+import dev.weft.controlplane.collection.LruMap;
 import dev.weft.controlplane.identity.NodeId;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -21,14 +21,7 @@ final class RoundTripTimes {
     static final int MAX_PEERS = 4_096;
 
     private final DetectorConfig config;
-    private final Map<NodeId, Estimate> estimates = new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<NodeId, Estimate> eldest) {
-            return size() > MAX_PEERS;
-        }
-    };
+    private final Map<NodeId, Estimate> estimates = new LruMap<>(MAX_PEERS);
 
     private static final class Estimate {
         double smoothedMillis;

@@ -1,7 +1,6 @@
 package dev.weft.controlplane.detector;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,13 +9,6 @@ import java.util.random.RandomGenerator;
 /** The Fisher–Yates shuffle with a given random source. */
 public final class Shuffle {
     private Shuffle() {}
-
-    /** Shuffles the list in place using {@code random}. */
-    public static void inPlace(List<?> list, RandomGenerator random) {
-        for (int last = list.size() - 1; last > 0; last--) {
-            Collections.swap(list, last, random.nextInt(last + 1));
-        }
-    }
 
     /**
      * Returns a uniform sample of up to {@code maximum} elements, in random order. The cost depends on the size of the

@@ -1,10 +1,10 @@
 package dev.weft.controlplane.detector;
 
 import dev.weft.controlplane.MeshSize;
+import dev.weft.controlplane.collection.LruMap;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event.Evidence;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
@@ -34,10 +34,10 @@ final class StartupGrace {
     private final Membership members;
     private final Set<NodeId> heard = new HashSet<>();
     /** Newcomers, and when they were first missed. */
-    private final Map<NodeId, Long> missedAt = bounded();
+    private final Map<NodeId, Long> missedAt = new LruMap<>(MAX_NODES);
 
     /** Members that were seen joining, and when they finished; {@link Long#MAX_VALUE} until then. */
-    private final Map<NodeId, Long> joinedAt = bounded();
+    private final Map<NodeId, Long> joinedAt = new LruMap<>(MAX_NODES);
 
     private long startedAt;
 
@@ -46,17 +46,6 @@ final class StartupGrace {
         this.strain = strain;
         this.config = config;
         this.members = members;
-    }
-
-    private static Map<NodeId, Long> bounded() {
-        return new LinkedHashMap<>() {
-            private static final long serialVersionUID = 1L;
-
-            @Override
-            protected boolean removeEldestEntry(Map.Entry<NodeId, Long> eldest) {
-                return size() > MAX_NODES;
-            }
-        };
     }
 
     /** Called when the ledger's information about the member has changed. */
@@ -101,9 +90,7 @@ final class StartupGrace {
      * Members that have been running for longer do not wait, so a single start delays no verdict.
      */
     private boolean mayBeStartingToo(NodeId node, long now) {
-        return !heard.contains(node)
-                && now - startedAt
-                        < Math.min(Strain.MAX_PATIENCE, strain.slowness()) * OTHERS_STARTING_MILLIS * crowding();
+        return !heard.contains(node) && now - startedAt < strain.slowness() * OTHERS_STARTING_MILLIS * crowding();
     }
 
     boolean mayAccuse(NodeId node, Evidence evidence, long now) {

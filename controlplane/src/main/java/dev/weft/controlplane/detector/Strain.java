@@ -1,7 +1,7 @@
 package dev.weft.controlplane.detector;
 
+import dev.weft.controlplane.collection.LruMap;
 import dev.weft.controlplane.identity.NodeId;
-import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
@@ -29,10 +29,10 @@ final class Strain {
     private static final int MAX_ACCUSED = 1_024;
     private static final int MAX_REFUTED = MAX_PATIENCE * MEMBERS_PER_STEP;
 
-    /** Since when each is accused, and when each refuted; both with the oldest first. */
-    private final Map<NodeId, Long> accused = new LinkedHashMap<>();
+    /** Since when each is accused, and when each refuted. */
+    private final Map<NodeId, Long> accused = new LruMap<>(MAX_ACCUSED);
 
-    private final Map<NodeId, Long> refuted = new LinkedHashMap<>();
+    private final Map<NodeId, Long> refuted = new LruMap<>(MAX_REFUTED);
 
     private double averageLatenessMillis;
 
@@ -42,7 +42,6 @@ final class Strain {
             accused.remove(member);
         } else {
             accused.putIfAbsent(member, now);
-            dropOldest(accused, MAX_ACCUSED);
         }
     }
 
@@ -52,18 +51,18 @@ final class Strain {
                 (Math.min(lateMillis, MAX_COUNTED_LATE_MILLIS) - averageLatenessMillis) / WAKES_AVERAGED;
     }
 
-    /** The factor by which this node's own machine is short of CPU: 1 if it is not. */
+    /**
+     * The factor by which this node's own machine is short of CPU: 1 if it is not, and at most {@link #MAX_PATIENCE}.
+     */
     int slowness() {
-        return 1 + (int) (averageLatenessMillis / LATE_PER_STEP_MILLIS);
+        return Math.min(MAX_PATIENCE, 1 + (int) (averageLatenessMillis / LATE_PER_STEP_MILLIS));
     }
 
     /** Records that the member is alive. */
     void cleared(NodeId member, long now) {
         Long since = accused.remove(member);
         if (since != null && now - since < PROMPT_MILLIS) {
-            refuted.remove(member);
             refuted.put(member, now);
-            dropOldest(refuted, MAX_REFUTED);
         }
     }
 
@@ -72,15 +71,9 @@ final class Strain {
         accused.remove(member);
     }
 
-    private static void dropOldest(Map<NodeId, Long> times, int maximum) {
-        if (times.size() > maximum) {
-            times.remove(times.keySet().iterator().next());
-        }
-    }
-
     /** The factor by which timeouts grow: 1 in a calm mesh, and at most {@link #MAX_PATIENCE}. */
     int patience(long now) {
         refuted.values().removeIf(at -> now - at >= REMEMBERED_MILLIS);
-        return Math.min(MAX_PATIENCE, Math.max(slowness(), (refuted.size() + 1) / MEMBERS_PER_STEP));
+        return Math.max(slowness(), (refuted.size() + 1) / MEMBERS_PER_STEP);
     }
 }

@@ -1,6 +1,6 @@
 package dev.weft.controlplane.identity;
 
-import java.util.LinkedHashMap;
+import dev.weft.controlplane.collection.LruMap;
 import java.util.Map;
 import org.bouncycastle.crypto.InvalidCipherTextException;
 import org.bouncycastle.crypto.digests.SHA256Digest;
@@ -18,14 +18,7 @@ public final class BouncyCastleCrypto implements Crypto {
     /** The number of authors' keys cached as curve points; decoding a point takes a fifth of a signature check. */
     private static final int MAX_POINTS = 1_024;
 
-    private final Map<PublicKey32, Ed25519.PublicPoint> points = new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<PublicKey32, Ed25519.PublicPoint> eldest) {
-            return size() > MAX_POINTS;
-        }
-    };
+    private final Map<PublicKey32, Ed25519.PublicPoint> points = new LruMap<>(MAX_POINTS);
 
     /** Cached because a signature also covers the public key, and deriving that key takes as long as signing. */
     private volatile @Nullable Signer lastSigner;

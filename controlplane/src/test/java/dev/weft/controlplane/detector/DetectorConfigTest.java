@@ -3,6 +3,7 @@ package dev.weft.controlplane.detector;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weft.controlplane.MeshSize;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
@@ -141,8 +142,8 @@ class DetectorConfigTest {
         assertThat(CONFIG.roundMillis(2)).isEqualTo(500);
         assertThat(CONFIG.roundMillis(12)).isEqualTo(600);
         assertThat(CONFIG.roundMillis(10)).isEqualTo(500);
-        assertThat(CONFIG.roundMillis(DetectorConfig.WHOLE_ROUND_MEMBERS)).isEqualTo(1_000);
-        assertThat(CONFIG.roundMillis(DetectorConfig.WHOLE_ROUND_MEMBERS + 1)).isEqualTo(1_000);
+        assertThat(CONFIG.roundMillis(MeshSize.SMALL)).isEqualTo(1_000);
+        assertThat(CONFIG.roundMillis(MeshSize.SMALL + 1)).isEqualTo(1_000);
     }
 
     @Test

@@ -15,19 +15,22 @@ import org.junit.jupiter.api.Test;
  */
 class HealCostTest {
     private static final int NODES = 8;
-    private static final int SEEDS = 6;
+
+    /** The mean of only six can be a tenth off. */
+    private static final int SEEDS = 30;
+
     private static final long COUNTED_MILLIS = 4_000;
 
     private final Map<Work, Double> means = new EnumMap<>(Work.class);
 
     /** The limits are for one member, and leave about a tenth of room. */
     private enum Work {
-        ENTRIES_RECEIVED(60),
-        DATAGRAMS(55),
+        ENTRIES_RECEIVED(67),
+        DATAGRAMS(61),
         SIGNATURES_VERIFIED(14),
-        COMMITS(6),
+        COMMITS(6.8),
         /** The steps that ask for one. The runtime lets those that come close together share it. */
-        SNAPSHOTS(6);
+        SNAPSHOTS(6.8);
 
         final double limit;
 

@@ -1,5 +1,6 @@
 package dev.weft.controlplane.nodeplane.admission;
 
+import dev.weft.controlplane.collection.LruMap;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
@@ -12,7 +13,6 @@ import dev.weft.controlplane.nodeplane.replication.EntryIntake;
 import dev.weft.controlplane.nodeplane.replication.SyncEngine;
 import dev.weft.controlplane.nodeplane.step.CoreClock;
 import dev.weft.controlplane.nodeplane.step.DropReason;
-import dev.weft.controlplane.nodeplane.step.LruMap;
 import dev.weft.controlplane.nodeplane.step.Outbox;
 import dev.weft.controlplane.nodeplane.step.ThrottledLog;
 import dev.weft.controlplane.nodeplane.wire.Introduction;
@@ -25,6 +25,7 @@ import dev.weft.controlplane.nodeplane.wire.Message.Want;
 import dev.weft.controlplane.nodeplane.wire.Packet;
 import dev.weft.controlplane.nodeplane.wire.PacketCodec;
 import dev.weft.controlplane.nodeplane.wire.SealedDatagrams;
+import dev.weft.controlplane.time.TokenBucket;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
@@ -66,8 +67,8 @@ public final class IntroductionHandler {
     private final LruMap<NodeId, Long> recoveryAt = new LruMap<>(MAX_ANSWERED);
     private final ThrottledLog refusals;
 
-    private long second;
-    private int inSecond;
+    private final TokenBucket introductions =
+            new TokenBucket(MAX_INTRODUCTIONS_PER_SECOND, MAX_INTRODUCTIONS_PER_SECOND);
 
     public IntroductionHandler(
             NodeId self,
@@ -93,7 +94,7 @@ public final class IntroductionHandler {
 
     /** Handles an introduction datagram. */
     public void receive(byte[] datagram, InetSocketAddress from) {
-        if (!isWithinRate()) {
+        if (!introductions.take(clock.millis())) {
             drop(DropReason.INTRODUCTION_RATE);
             return;
         }
@@ -138,15 +139,6 @@ public final class IntroductionHandler {
             outbox.count("introductions.vouched");
             intake.take(voucher, node, from);
         }
-    }
-
-    private boolean isWithinRate() {
-        long current = clock.millis() / 1_000;
-        if (current != second) {
-            second = current;
-            inSecond = 0;
-        }
-        return ++inSecond <= MAX_INTRODUCTIONS_PER_SECOND;
     }
 
     private void welcome(Entry admission, Introduction introduction, InetSocketAddress from) {

@@ -127,8 +127,7 @@ public final class Inviter {
      * Those that offer TCP are preferred, since a node without UDP reaches no other.
      */
     private List<Contact> contacts(NodeRecord own) {
-        List<NodeId> others = new ArrayList<>(members.present());
-        Shuffle.inPlace(others, random);
+        List<NodeId> others = Shuffle.some(members.present(), members.present().size(), random);
         List<Contact> contacts = new ArrayList<>();
         contacts.add(Contact.of(self, own.controlKey(), ownEndpoints(own), servicesOf(own)));
         others.stream()

@@ -11,11 +11,9 @@ import dev.weft.controlplane.nodeplane.delivery.Transmitter;
 import dev.weft.controlplane.nodeplane.wire.Message;
 import dev.weft.controlplane.nodeplane.wire.Packet;
 import dev.weft.controlplane.nodeplane.wire.SealedDatagrams;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 
 /**
  * Carries a recovery to machines that a thief has revoked, which have gone silent and cannot sync. Members send the
@@ -107,9 +105,8 @@ public final class RecoverySpread {
                 .filter(wanted)
                 .map(NodeRecord::id)
                 .filter(node -> !node.equals(self))
-                .collect(Collectors.toCollection(ArrayList::new));
-        Shuffle.inPlace(peers, random);
-        return peers.subList(0, Math.min(peers.size(), MAX_PEERS_AT_ONCE));
+                .toList();
+        return Shuffle.some(peers, MAX_PEERS_AT_ONCE, random);
     }
 
     /**

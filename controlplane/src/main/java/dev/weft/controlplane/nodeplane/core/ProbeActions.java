@@ -1,5 +1,6 @@
 package dev.weft.controlplane.nodeplane.core;
 
+import dev.weft.controlplane.collection.LruMap;
 import dev.weft.controlplane.detector.DetectorActions;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
@@ -12,7 +13,6 @@ import dev.weft.controlplane.nodeplane.delivery.Transmitter;
 import dev.weft.controlplane.nodeplane.replication.EntryIntake;
 import dev.weft.controlplane.nodeplane.replication.GossipRounds;
 import dev.weft.controlplane.nodeplane.step.CoreClock;
-import dev.weft.controlplane.nodeplane.step.LruMap;
 import dev.weft.controlplane.nodeplane.step.Outbox;
 import dev.weft.controlplane.nodeplane.wire.Message.Ping;
 import dev.weft.controlplane.nodeplane.wire.Message.PingRequest;

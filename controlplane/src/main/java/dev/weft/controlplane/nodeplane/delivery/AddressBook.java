@@ -1,9 +1,9 @@
 package dev.weft.controlplane.nodeplane.delivery;
 
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.collection.LruMap;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
-import dev.weft.controlplane.nodeplane.step.LruMap;
 import java.net.Inet4Address;
 import java.net.Inet6Address;
 import java.net.InetSocketAddress;
@@ -136,6 +136,6 @@ public final class AddressBook {
     }
 
     void retain(Predicate<NodeId> isKnown) {
-        heard.retain(isKnown);
+        heard.keySet().removeIf(isKnown.negate());
     }
 }

@@ -1,11 +1,11 @@
 package dev.weft.controlplane.nodeplane.delivery;
 
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.collection.LruMap;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event.Announced;
 import dev.weft.controlplane.ledger.event.EventCodec;
-import dev.weft.controlplane.nodeplane.step.LruMap;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -86,6 +86,6 @@ final class FormerAddresses {
     }
 
     void retain(Predicate<NodeId> isKnown) {
-        known.retain(isKnown);
+        known.keySet().removeIf(isKnown.negate());
     }
 }

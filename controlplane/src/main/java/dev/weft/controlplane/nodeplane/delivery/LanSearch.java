@@ -3,11 +3,11 @@ package dev.weft.controlplane.nodeplane.delivery;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.MeshSize;
+import dev.weft.controlplane.collection.LruMap;
 import dev.weft.controlplane.detector.Shuffle;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.nodeplane.step.CoreClock;
 import dev.weft.controlplane.nodeplane.step.DropReason;
-import dev.weft.controlplane.nodeplane.step.LruMap;
 import dev.weft.controlplane.nodeplane.step.Outbox;
 import dev.weft.controlplane.nodeplane.wire.Beacons;
 import dev.weft.controlplane.time.Backoff;
@@ -170,8 +170,7 @@ public final class LanSearch {
                     leases.forEach(address -> all.add(new InetSocketAddress(address, port)));
                 });
         // Only the first copy to arrive is answered, and the way back may be closed for one family.
-        Shuffle.inPlace(all, random);
-        return all;
+        return Shuffle.some(all, all.size(), random);
     }
 
     /** A node announces the endpoints of its own interfaces last. */

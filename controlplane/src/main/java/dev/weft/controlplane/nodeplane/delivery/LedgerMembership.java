@@ -168,12 +168,8 @@ public final class LedgerMembership implements Membership {
 
     /** Random peers: present members first, then dead ones, then {@code strangers}. */
     public List<NodeId> somePeers(Collection<NodeId> strangers, int maximum, RandomGenerator random) {
-        List<NodeId> shuffledPresent = new ArrayList<>(present());
-        Shuffle.inPlace(shuffledPresent, random);
-        List<NodeId> shuffledDead = new ArrayList<>(dead());
-        Shuffle.inPlace(shuffledDead, random);
-        Set<NodeId> all = new LinkedHashSet<>(shuffledPresent);
-        all.addAll(shuffledDead);
+        Set<NodeId> all = new LinkedHashSet<>(Shuffle.some(present(), maximum, random));
+        all.addAll(Shuffle.some(dead(), maximum, random));
         all.addAll(strangers);
         return all.stream().limit(maximum).toList();
     }

@@ -1,8 +1,8 @@
 package dev.weft.controlplane.nodeplane.delivery;
 
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.collection.LruMap;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.nodeplane.step.LruMap;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.weft.controlplane.nodeplane.delivery;
 
+import dev.weft.controlplane.collection.LruMap;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.NodeRecord;
 import dev.weft.controlplane.nodeplane.step.CoreConfig;
-import dev.weft.controlplane.nodeplane.step.LruMap;
 import dev.weft.controlplane.nodeplane.step.Outbox;
 import dev.weft.controlplane.nodeplane.step.Step;
 import dev.weft.controlplane.nodeplane.wire.Introduction;
@@ -190,7 +190,7 @@ public final class Transmitter {
             sealed.retain(isHeld);
             addresses.retain(isHeld);
             formerAddresses.retain(isHeld);
-            introducedAt.retain(isHeld);
+            introducedAt.keySet().removeIf(isHeld.negate());
         }
     }
 

@@ -1,10 +1,10 @@
 package dev.weft.controlplane.nodeplane.reach;
 
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.collection.LruMap;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.time.Backoff;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +26,7 @@ final class PortSightings {
 
     static final long MAX_HOLD_MILLIS = 600_000;
 
-    private final Map<NodeId, Endpoint> votes = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<NodeId, Endpoint> votes = new LruMap<>(MAX_REPORTERS);
     private final Backoff holds = new Backoff(FIRST_HOLD_MILLIS, MAX_HOLD_MILLIS);
     private @Nullable Endpoint elected;
     private long changedAt = Long.MIN_VALUE / 2;
@@ -34,9 +34,6 @@ final class PortSightings {
 
     void vote(NodeId reporter, Endpoint endpoint) {
         votes.put(reporter, endpoint);
-        if (votes.size() > MAX_REPORTERS) {
-            votes.remove(votes.keySet().iterator().next());
-        }
     }
 
     /** Discards all votes; the elected endpoint stays until a peer reports another. */

@@ -2,6 +2,7 @@ package dev.weft.controlplane.nodeplane.reach;
 
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.collection.LruMap;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.ledger.Ledger;
@@ -12,7 +13,6 @@ import dev.weft.controlplane.nodeplane.delivery.LedgerMembership;
 import dev.weft.controlplane.nodeplane.delivery.Transmitter;
 import dev.weft.controlplane.nodeplane.delivery.TunnelPaths;
 import dev.weft.controlplane.nodeplane.step.CoreClock;
-import dev.weft.controlplane.nodeplane.step.LruMap;
 import dev.weft.controlplane.nodeplane.wire.Message.Sighted;
 import java.util.List;
 import java.util.Map;

@@ -216,8 +216,6 @@ public final class GossipRounds {
     }
 
     private Stream<NodeId> shuffledPeers() {
-        List<NodeId> peers = new ArrayList<>(members.present());
-        Shuffle.inPlace(peers, random);
-        return peers.stream();
+        return Shuffle.some(members.present(), members.present().size(), random).stream();
     }
 }

@@ -20,7 +20,7 @@ public final class RepeatSchedule<T> {
     private int next = REPEAT_DELAYS_MILLIS.size();
 
     /** Starts the schedule for an item that was just sent, replacing the previous item. */
-    void on(T value, long now) {
+    public void on(T value, long now) {
         subject = value;
         sentAt = now;
         next = 0;
@@ -31,12 +31,12 @@ public final class RepeatSchedule<T> {
         next = REPEAT_DELAYS_MILLIS.size();
     }
 
-    long nextWakeMillis() {
+    public long nextWakeMillis() {
         return next < REPEAT_DELAYS_MILLIS.size() ? sentAt + REPEAT_DELAYS_MILLIS.get(next) : Long.MAX_VALUE;
     }
 
     /** The item to send now, if any; overdue repeats are merged into one. */
-    Optional<T> due(long now) {
+    public Optional<T> due(long now) {
         if (now < nextWakeMillis()) {
             return Optional.empty();
         }

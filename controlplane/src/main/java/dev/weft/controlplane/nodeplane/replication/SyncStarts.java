@@ -1,8 +1,8 @@
 package dev.weft.controlplane.nodeplane.replication;
 
+import dev.weft.controlplane.collection.LruMap;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.nodeplane.step.CoreConfig;
-import dev.weft.controlplane.nodeplane.step.LruMap;
 import dev.weft.controlplane.time.TokenBucket;
 import org.jspecify.annotations.Nullable;
 
@@ -50,15 +50,13 @@ public final class SyncStarts {
 
     private static final class Peer {
         final TokenBucket answers = new TokenBucket(PEER_PACKETS_PER_SECOND, PEER_PACKETS_AT_ONCE);
+        final TokenBucket questions = new TokenBucket(MAX_QUESTIONS_PER_SECOND, MAX_QUESTIONS_PER_SECOND);
         long startedAt = Long.MIN_VALUE / 2;
         long ownDigest;
         long theirDigest;
         int doublings;
         /** The peer was dead and has been heard from again. */
         boolean returned;
-
-        long second;
-        int questions;
     }
 
     SyncStarts(CoreConfig config) {
@@ -149,14 +147,9 @@ public final class SyncStarts {
         return peer.equals(asked) && isAsking(now);
     }
 
-    /** Whether another request from this peer may be answered in the current second. */
+    /** Whether another request from this peer may be answered now. */
     boolean mayAnswer(NodeId peer, long now) {
-        Peer state = peer(peer);
-        if (state.second != now / 1_000) {
-            state.second = now / 1_000;
-            state.questions = 0;
-        }
-        return ++state.questions <= MAX_QUESTIONS_PER_SECOND;
+        return peer(peer).questions.take(now);
     }
 
     /** How many response datagrams may be sent to the peer now. */
@@ -169,6 +162,6 @@ public final class SyncStarts {
     }
 
     private Peer peer(NodeId peer) {
-        return peers.getOrCreate(peer, node -> new Peer());
+        return peers.computeIfAbsent(peer, node -> new Peer());
     }
 }

@@ -1,5 +1,7 @@
 package dev.weft.controlplane.nodeplane.step;
 
+import dev.weft.controlplane.collection.LruMap;
+
 /** Limits a recurring event to one log line a minute: a rejected node retries every second for as long as it runs. */
 public final class ThrottledLog {
     public static final long REPEAT_INTERVAL_MILLIS = 60_000;

@@ -1,5 +1,6 @@
 package dev.weft.controlplane.nodeplane.wire;
 
+import dev.weft.controlplane.collection.LruMap;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
@@ -7,7 +8,6 @@ import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
 import dev.weft.controlplane.nodeplane.step.DropReason;
-import dev.weft.controlplane.nodeplane.step.LruMap;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -326,7 +326,7 @@ public final class SealedDatagrams {
     /** Drops the sessions with all other peers, which would otherwise take the places of new ones forever. */
     public void retain(Predicate<NodeId> isKnown) {
         incoming.keySet().removeIf(isKnown.negate());
-        outgoing.retain(isKnown);
+        outgoing.keySet().removeIf(isKnown.negate());
     }
 
     /** Forgets the sending key for a peer that is not a member. */

@@ -1,11 +1,11 @@
 package dev.weft.controlplane.nodeplane.wire;
 
+import dev.weft.controlplane.collection.LruMap;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.nodeplane.step.DropReason;
-import dev.weft.controlplane.nodeplane.step.LruMap;
 import dev.weft.controlplane.nodeplane.wire.Message.Ack;
 import dev.weft.controlplane.nodeplane.wire.Message.Ping;
 import dev.weft.controlplane.nodeplane.wire.SealedDatagrams.Incoming;

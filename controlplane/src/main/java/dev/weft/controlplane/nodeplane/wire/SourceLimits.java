@@ -1,6 +1,6 @@
 package dev.weft.controlplane.nodeplane.wire;
 
-import dev.weft.controlplane.nodeplane.step.LruMap;
+import dev.weft.controlplane.collection.LruMap;
 import dev.weft.controlplane.time.TokenBucket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -35,13 +35,13 @@ public final class SourceLimits {
         if (member != null) {
             return member.take(now);
         }
-        TokenBucket stranger = strangers.getOrCreate(
+        TokenBucket stranger = strangers.computeIfAbsent(
                 from.getAddress(), host -> new TokenBucket(STRANGER_PER_SECOND, STRANGER_AT_ONCE));
         return stranger.take(now) && allStrangers.take(now);
     }
 
     /** Records that a member's datagram from this address was opened. */
     public void isMember(InetSocketAddress from) {
-        members.getOrCreate(from, source -> new TokenBucket(MEMBER_PER_SECOND, MEMBER_AT_ONCE));
+        members.computeIfAbsent(from, source -> new TokenBucket(MEMBER_PER_SECOND, MEMBER_AT_ONCE));
     }
 }

@@ -98,11 +98,14 @@ class SyncStartsTest {
     @Test
     void answersToAPeerAreRateLimited() {
         for (int i = 0; i < SyncStarts.MAX_QUESTIONS_PER_SECOND; i++) {
-            assertThat(starts.mayAnswer(PEER, 5_000 + i)).isTrue();
+            assertThat(starts.mayAnswer(PEER, 5_000)).isTrue();
         }
-        assertThat(starts.mayAnswer(PEER, 5_999)).isFalse();
-        assertThat(starts.mayAnswer(OTHER_PEER, 5_999)).isTrue();
-        assertThat(starts.mayAnswer(PEER, 6_000)).isTrue();
+        assertThat(starts.mayAnswer(PEER, 5_000)).isFalse();
+        assertThat(starts.mayAnswer(OTHER_PEER, 5_000)).isTrue();
+        for (int i = 0; i < SyncStarts.MAX_QUESTIONS_PER_SECOND; i++) {
+            assertThat(starts.mayAnswer(PEER, 6_000)).isTrue();
+        }
+        assertThat(starts.mayAnswer(PEER, 6_000)).isFalse();
     }
 
     @Test

@@ -3,7 +3,7 @@ package dev.weft.controlplane.nodeplane.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.Endpoint;
-import dev.weft.controlplane.nodeplane.step.LruMap;
+import dev.weft.controlplane.collection.LruMap;
 import dev.weft.controlplane.time.TokenBucket;
 import java.net.InetSocketAddress;
 import org.junit.jupiter.api.Test;
@@ -66,10 +66,10 @@ class SourceLimitsTest {
         map.put("a", 1);
         map.put("b", 2);
         assertThat(map.get("a")).isEqualTo(1);
-        assertThat(map.getOrCreate("c", key -> 3)).isEqualTo(3);
+        assertThat(map.computeIfAbsent("c", key -> 3)).isEqualTo(3);
         assertThat(map.size()).isEqualTo(2);
         assertThat(map.containsKey("b")).isFalse();
-        assertThat(map.getOrCreate("a", key -> 9)).isEqualTo(1);
+        assertThat(map.computeIfAbsent("a", key -> 9)).isEqualTo(1);
         map.remove("a");
         assertThat(map.get("a")).isNull();
     }

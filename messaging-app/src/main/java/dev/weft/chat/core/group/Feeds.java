@@ -3,11 +3,11 @@ package dev.weft.chat.core.group;
 import dev.weft.chat.conversation.Ranges;
 import dev.weft.chat.store.ChatStore;
 import dev.weft.chat.store.StoredState;
+import dev.weft.controlplane.collection.LruMap;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -30,15 +30,7 @@ public final class Feeds {
     private final NavigableMap<EntryRef, Entry> fresh = new TreeMap<>();
 
     /** A cache of the most recently added entries, including stored ones. */
-    private final Map<EntryRef, Entry> recent = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        // Inside a map, newer compilers take a plain "Entry" for the inherited Map.Entry.
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<EntryRef, dev.weft.controlplane.feed.Entry> eldest) {
-            return size() > MAX_RECENT;
-        }
-    };
+    private final Map<EntryRef, Entry> recent = new LruMap<>(MAX_RECENT);
 
     public Feeds(ChatStore store, StoredState state) {
         this.store = store;

@@ -26,11 +26,10 @@ final class News {
 
     private List<Statement> own = new ArrayList<>();
     private int putInFront;
-    private boolean urgent;
 
     /** Adds one of this node's own entries, which it sends directly to all peers. */
     void addOwn(Statement statement) {
-        add(statement, true);
+        add(statement);
         own.add(statement);
     }
 
@@ -40,19 +39,11 @@ final class News {
         return taken;
     }
 
-    /** Queues an entry. It is urgent unless its author sends it directly to all peers. */
-    void add(Statement statement, boolean sentDirectly) {
-        urgent |= !sentDirectly;
+    void add(Statement statement) {
         if (places.size() >= ProductionSizes.MAX_NEWS) {
             dropMostSent();
         }
         put(statement, 0);
-    }
-
-    boolean takeUrgency() {
-        boolean was = urgent;
-        urgent = false;
-        return was;
     }
 
     private void put(Statement statement, int sent) {

@@ -16,7 +16,6 @@ import dev.weft.controlplane.ledger.event.Event.Incarnation;
 import dev.weft.controlplane.nodeplane.core.IndirectPings;
 import dev.weft.controlplane.nodeplane.delivery.GossipQueue;
 import dev.weft.controlplane.nodeplane.replication.GossipRounds;
-import dev.weft.controlplane.nodeplane.replication.RepeatSchedule;
 import dev.weft.controlplane.nodeplane.wire.Introduction;
 import dev.weft.controlplane.nodeplane.wire.Message;
 import dev.weft.controlplane.nodeplane.wire.Message.Gossip;
@@ -42,7 +41,6 @@ final class ProductionSizes {
     public static final int MAX_ENTRIES = PacketCodec.MAX_ENTRIES;
     public static final int MAX_NEWS = GossipQueue.MAX_ENTRIES;
     public static final int MAX_TOLD = GossipRounds.MAX_BROADCAST_PEERS;
-    public static final List<Long> INSIST_MILLIS = RepeatSchedule.REPEAT_DELAYS_MILLIS;
     public static final int MAX_RELAYS = IndirectPings.MAX_RELAYS;
     public static final long NACK_MILLIS = DetectorConfig.NACK_MILLIS;
     public static final long RELAY_MILLIS = DetectorConfig.RELAY_MILLIS;

@@ -5,6 +5,7 @@ import dev.weft.controlplane.detector.DetectorActions;
 import dev.weft.controlplane.detector.FailureDetector;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event.Evidence;
+import dev.weft.controlplane.nodeplane.replication.RepeatSchedule;
 import dev.weft.controlplane.nodeplane.step.CoreConfig;
 import dev.weft.simulator.scale.network.Datagram;
 import dev.weft.simulator.scale.network.Mesh;
@@ -40,7 +41,7 @@ public final class WeftPeer implements Peer, DetectorActions {
     private final FailureDetector detector;
     private final WeftSync sync;
     private final News news = new News();
-    private final RepeatedNews insist = new RepeatedNews();
+    private final RepeatSchedule<Statement> insist = new RepeatSchedule<>();
     private final WeftRelays relays = new WeftRelays();
     private final BitSet heard = new BitSet();
     private final Map<Integer, Long> introducedAt = new HashMap<>();
@@ -109,7 +110,7 @@ public final class WeftPeer implements Peer, DetectorActions {
         for (Statement own : news.takeOwn()) {
             sendOwn(own, somePeers(ProductionSizes.MAX_TOLD));
         }
-        boolean urgent = news.takeUrgency() || members.present().size() > ProductionSizes.MAX_TOLD;
+        boolean urgent = members.present().size() > ProductionSizes.MAX_TOLD;
         long at = urgent ? Math.max(now, lastGossipAt + GOSSIP_GAP_MILLIS) : now + config.gossipPeriodMillis();
         nextGossipAt = Math.min(nextGossipAt, at);
     }
@@ -187,7 +188,7 @@ public final class WeftPeer implements Peer, DetectorActions {
     private void take(Statement statement, int sender, long now) {
         Taken taken = ledger.offer(statement);
         if (taken == Taken.ACCEPTED) {
-            news.add(statement, true);
+            news.add(statement);
             touch(statement);
         } else if (taken == Taken.DUPLICATE) {
             news.heardAgain(statement);

@@ -1,17 +1,16 @@
 package dev.weft.controlplane.coordinator.service.core;
 
+import dev.weft.controlplane.collection.LruMap;
 import dev.weft.controlplane.coordinator.protocol.Reason;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
-import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Accepts each signed statement once, also from machines that only visit or have ended their session. */
 final class UsedNumbers {
     private static final int MAX_MACHINES = LedgerLimits.MAX_MEMBERS;
 
-    /** The least recently used come first. */
-    private final Map<NodeId, Long> highest = new LinkedHashMap<>();
+    private final Map<NodeId, Long> highest = new LruMap<>(MAX_MACHINES);
 
     /**
      * Notes the number of a statement.
@@ -27,10 +26,6 @@ final class UsedNumbers {
                     "machine " + node.shortText() + " has registered with number " + before + " before",
                     before);
         }
-        highest.remove(node);
         highest.put(node, number);
-        if (highest.size() > MAX_MACHINES) {
-            highest.remove(highest.keySet().iterator().next());
-        }
     }
 }
