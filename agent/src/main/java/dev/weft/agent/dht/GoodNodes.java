@@ -3,6 +3,7 @@ package dev.weft.agent.dht;
 import dev.weft.agent.os.LineFile;
 import dev.weft.agent.os.MachineException;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.collection.LruMap;
 import dev.weft.controlplane.identity.KeyFileException;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -18,7 +19,7 @@ final class GoodNodes {
 
     private record Known(DhtNode node, @Nullable Endpoint seenAs) {}
 
-    private final Map<InetAddress, Known> nodes = new LinkedHashMap<>();
+    private final Map<InetAddress, Known> nodes = new LruMap<>(MAX_NODES);
 
     /** A file that is damaged, or belongs to another DHT, costs only a longer first walk. */
     void load(LineFile file) {
@@ -35,11 +36,7 @@ final class GoodNodes {
     }
 
     void add(DhtNode node, @Nullable Endpoint seenAs) {
-        nodes.remove(node.endpoint().address());
         nodes.put(node.endpoint().address(), new Known(node, seenAs));
-        if (nodes.size() > MAX_NODES) {
-            nodes.remove(nodes.keySet().iterator().next());
-        }
     }
 
     void remove(Endpoint endpoint) {
