@@ -87,6 +87,8 @@ final class StrainBench extends BenchCommand {
 
     /** Each node pings the next. */
     private static List<Pings> ring(WeftFleet fleet, int nodes, Duration limit) {
+        // Ping ends at once on a machine that is still joining, and so has no route.
+        fleet.awaitOneView(Fleet.numbers(1, nodes));
         List<Pings> pings = Fleet.numbers(1, nodes).stream()
                 .map(number -> fleet.ping(number, number % nodes + 1, Duration.ofSeconds(1), limit))
                 .toList();
