@@ -96,6 +96,10 @@ final class ClientCore {
         return standing.state();
     }
 
+    CoordinatorStateTracker.Expiring expiringState() {
+        return standing.expiring();
+    }
+
     /** Whether the coordinator has confirmed that it no longer tracks this machine. */
     boolean isGone() {
         return isGone;
@@ -292,7 +296,7 @@ final class ClientCore {
                                 registerAt = now.millis() + RETRY_AT_ONCE_MILLIS;
                             }
                         });
-        standing.update(now, 0, entryExchange);
+        standing.update(now, reporting == null ? 0 : reporting.heartbeatMillis(), entryExchange);
     }
 
     /**

@@ -50,7 +50,7 @@ final class ClientLoop {
     private @Nullable DatagramChannel channel;
     private @Nullable InetSocketAddress connectedTo;
     private volatile boolean stopping;
-    private volatile CoordinatorState state;
+    private volatile CoordinatorStateTracker.Expiring published;
 
     private ClientLoop(HttpsLink https, Underlay underlay, ClientCore core, Listener listener, Selector selector) {
         this.https = https;
@@ -58,7 +58,7 @@ final class ClientLoop {
         this.core = core;
         this.listener = listener;
         this.selector = selector;
-        this.state = core.state();
+        this.published = core.expiringState();
         this.thread = new Thread(this::run, "weft-coordinator-client");
         this.asking = new Thread(this::answerAsks, "weft-coordinator-https");
         thread.setDaemon(true);
@@ -77,7 +77,7 @@ final class ClientLoop {
     }
 
     CoordinatorState state() {
-        return state;
+        return published.at(SystemTime.now());
     }
 
     /** Runs a command on the core's thread. Drops the command if the queue is full. */
@@ -143,7 +143,7 @@ final class ClientLoop {
     }
 
     private void run() {
-        listener.state(state);
+        listener.state(published.state());
         while (!stopping) {
             try {
                 turn();
@@ -182,7 +182,7 @@ final class ClientLoop {
         carryOut();
     }
 
-    private void receive() throws IOException {
+    private void receive() {
         DatagramChannel open = channel;
         while (open != null) {
             buffer.clear();
@@ -200,7 +200,7 @@ final class ClientLoop {
         }
     }
 
-    private void carryOut() throws IOException {
+    private void carryOut() {
         if (core.isGone()) {
             goodbye.countDown();
         }
@@ -222,8 +222,9 @@ final class ClientLoop {
             listener.statuses(
                     Map.copyOf(statuses), Instant.ofEpochMilli(SystemTime.now().wallMillis()));
         }
-        boolean isOther = now.phase() != state.phase() || !now.text().equals(state.text());
-        state = now;
+        CoordinatorState before = published.state();
+        boolean isOther = now.phase() != before.phase() || !now.text().equals(before.text());
+        published = core.expiringState();
         if (isOther) {
             LOG.atInfo()
                     .setMessage("coordinator."
@@ -237,16 +238,17 @@ final class ClientLoop {
         }
     }
 
-    private void send(byte[] datagram) throws IOException {
+    /** A datagram that cannot be sent is a lost one, and the rest of its step still has to be carried out. */
+    private void send(byte[] datagram) {
         InetSocketAddress address = https.reached();
         if (address == null) {
             return;
         }
-        DatagramChannel open = channel;
-        if (open == null || !address.equals(connectedTo)) {
-            open = connect(address);
-        }
         try {
+            DatagramChannel open = channel;
+            if (open == null || !address.equals(connectedTo)) {
+                open = connect(address);
+            }
             open.write(ByteBuffer.wrap(datagram));
         } catch (IOException e) {
             // No route, or this machine has lost the address: send the next report from a new socket.
@@ -255,15 +257,22 @@ final class ClientLoop {
     }
 
     private DatagramChannel connect(InetSocketAddress address) throws IOException {
-        if (channel != null) {
-            channel.close();
+        DatagramChannel former = channel;
+        channel = null;
+        if (former != null) {
+            former.close();
         }
         DatagramChannel open = underlay.udpChannel();
+        try {
+            open.configureBlocking(false);
+            open.setOption(StandardSocketOptions.SO_RCVBUF, SOCKET_BUFFER_BYTES);
+            open.connect(address);
+            open.register(selector, SelectionKey.OP_READ);
+        } catch (IOException | RuntimeException e) {
+            open.close();
+            throw e;
+        }
         channel = open;
-        open.configureBlocking(false);
-        open.setOption(StandardSocketOptions.SO_RCVBUF, SOCKET_BUFFER_BYTES);
-        open.connect(address);
-        open.register(selector, SelectionKey.OP_READ);
         connectedTo = address;
         return open;
     }

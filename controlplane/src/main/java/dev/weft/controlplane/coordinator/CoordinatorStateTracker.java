@@ -19,6 +19,10 @@ final class CoordinatorStateTracker {
     private long answeredAt;
 
     private boolean isOnlyRegistered;
+    /** The time of the last update. A registration brings no statuses, so it makes nothing fresh. */
+    private long heardAt;
+
+    private long patienceMillis;
     private long heardWallMillis;
     private Notice notice = Notice.NONE;
     /** Why the coordinator cannot be used, according to the last registration. */
@@ -29,6 +33,20 @@ final class CoordinatorStateTracker {
     private boolean wasEqual;
     private long differentSince;
 
+    /** A state for other threads. It goes stale by the clock, even if the core's thread never runs again. */
+    record Expiring(CoordinatorState state, long heardAt, long patienceMillis, CoordinatorAddress coordinator) {
+        CoordinatorState at(Moment now) {
+            if (!state.isHeard() || now.millis() - heardAt <= patienceMillis) {
+                return state;
+            }
+            return new CoordinatorState(
+                    Phase.AWAY,
+                    state.asOf().plusMillis(patienceMillis),
+                    state.asOf(),
+                    "nothing new from " + coordinator);
+        }
+    }
+
     CoordinatorStateTracker(CoordinatorAddress coordinator, Moment now) {
         this.coordinator = coordinator;
         this.failureText = "connecting to " + coordinator;
@@ -38,6 +56,10 @@ final class CoordinatorStateTracker {
 
     CoordinatorState state() {
         return state;
+    }
+
+    Expiring expiring() {
+        return new Expiring(state, heardAt, patienceMillis, coordinator);
     }
 
     boolean isHeard() {
@@ -59,6 +81,7 @@ final class CoordinatorStateTracker {
         everHeard = true;
         isOnlyRegistered = false;
         answeredAt = now.millis();
+        heardAt = now.millis();
         heardWallMillis = now.wallMillis();
         notice = says;
         failureText = "";
@@ -90,12 +113,12 @@ final class CoordinatorStateTracker {
 
     /** Recomputes the state. */
     void update(Moment now, long heartbeatMillis, EntryExchange entryExchange) {
-        long patience = MAX_MISSED * (heartbeatMillis == 0 ? DEFAULT_HEARTBEAT_MILLIS : heartbeatMillis);
-        boolean isSilent = !everHeard || now.millis() - answeredAt > patience;
+        patienceMillis = MAX_MISSED * (heartbeatMillis == 0 ? DEFAULT_HEARTBEAT_MILLIS : heartbeatMillis);
+        boolean isSilent = !everHeard || now.millis() - heardAt > patienceMillis;
         if (isSilent) {
             boolean isFatal = failure == Phase.DISTRUSTED || failure == Phase.REFUSED;
             Phase phase = isFatal && !failureText.isEmpty() ? failure : everHeard ? Phase.AWAY : Phase.CONNECTING;
-            set(phase, silentText(now.millis() - answeredAt > patience), now);
+            set(phase, silentText(now.millis() - answeredAt > patienceMillis), now);
         } else if (!entryExchange.doubt().isEmpty()) {
             set(Phase.DISTRUSTED, entryExchange.doubt(), now);
         } else if (notice == Notice.CANNOT_STORE) {

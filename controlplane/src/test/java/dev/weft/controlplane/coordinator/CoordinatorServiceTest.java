@@ -21,6 +21,9 @@ import dev.weft.controlplane.underlay.Underlay;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.UnknownHostException;
+import java.nio.channels.DatagramChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
@@ -131,6 +135,45 @@ class CoordinatorServiceTest {
         inStep();
         waitUntil(() -> machines.get(2).statuses().size() == 3);
         assertThat(machines.get(2).statuses()).containsValue(MemberStatus.ALIVE).doesNotContainValue(MemberStatus.DEAD);
+    }
+
+    /** Without a route, {@code connect} throws and leaves the socket open, as it does for one of the wrong family. */
+    @Test
+    void machineReportsAgainOnceItsSocketConnects() {
+        AtomicInteger sockets = new AtomicInteger();
+        Underlay flaky = new Underlay() {
+            @Override
+            public InetAddress[] resolve(String host) throws UnknownHostException {
+                return SYSTEM.resolve(host);
+            }
+
+            @Override
+            public Socket tcpSocket() throws IOException {
+                return SYSTEM.tcpSocket();
+            }
+
+            @Override
+            public DatagramChannel udpChannel() throws IOException {
+                DatagramChannel channel = SYSTEM.udpChannel();
+                return sockets.incrementAndGet() > 2 ? channel : channel.bind(new InetSocketAddress("::1", 0));
+            }
+        };
+        HeldEntries machine = machines.get(2);
+        clients.get(2).close();
+
+        clients.set(2, CoordinatorClient.start(address(), flaky, machine.author.keys, network, machine, machine));
+
+        inStep();
+        assertThat(sockets).hasValueGreaterThan(2);
+    }
+
+    @Test
+    void clientWhoseThreadIsStuckDoesNotLookInStep() {
+        synchronized (machines.get(0)) {
+            waitUntil(() -> clients.get(0).state().phase() == Phase.AWAY);
+            assertThat(clients.get(0).state().text()).isNotEmpty();
+        }
+        inStep();
     }
 
     /** The backup has stale data, but the key that the machines know. */
