@@ -6,8 +6,13 @@ tests:
     input_series:
       - {series: 'up{job="weft", node="a"}', values: "1x20"}
       - {series: 'up{job="weft", node="b"}', values: "1 1 0 0 0 0 1 1 1 1"}
-      - {series: 'weft_members{job="weft", node="a", status="dead"}', values: "0 0 1 1 1 1 0 0 0 0"}
-      - {series: 'weft_members{job="weft", node="a", status="alive"}', values: "2 2 1 1 1 1 2 2 2 2"}
+      # Three members miss b, which Prometheus reads, and e, which it does not.
+      - {series: 'weft_member_missed{job="weft", node="a", name="b"}', values: "0 0 1 1 1 1 0 0 0 0"}
+      - {series: 'weft_member_missed{job="weft", node="c", name="b"}', values: "0 0 1 1 1 1 0 0 0 0"}
+      - {series: 'weft_member_missed{job="weft", node="d", name="b"}', values: "0 0 1 1 1 1 0 0 0 0"}
+      - {series: 'weft_member_missed{job="weft", node="a", name="e"}', values: "0 0 1 1 1 1 0 0 0 0"}
+      - {series: 'weft_member_missed{job="weft", node="c", name="e"}', values: "0 0 1 1 1 1 0 0 0 0"}
+      - {series: 'weft_member_missed{job="weft", node="d", name="e"}', values: "0 0 1 1 1 1 0 0 0 0"}
     alert_rule_test:
       - {alertname: WeftMemberDown, eval_time: 2m}
       - alertname: WeftMemberDown
@@ -23,10 +28,10 @@ tests:
       - alertname: WeftMemberDead
         eval_time: 4m
         exp_alerts:
-          - exp_labels: {severity: warning, job: weft, node: a, status: dead}
+          - exp_labels: {severity: warning, job: weft, node: e}
             exp_annotations:
-              summary: "a finds members dead: 1"
-              description: "'weft members' there names them. Whoever is gone for good leaves the list with 'weft revoke'."
+              summary: "Members that miss e: 3"
+              description: "'weft explain e' says since when, and why. Whoever is gone for good leaves the list with 'weft revoke'."
       - {alertname: WeftMemberDead, eval_time: 7m}
 
   - interval: 1m

@@ -11,13 +11,16 @@ groups:
           summary: "{{ $labels.node }} does not answer"
           description: "Its machine or its agent is down, or it is cut off. On another member, 'weft explain {{ $labels.node }}' says since when."
 
+      # One alert for each member, however many miss it, and none beside WeftMemberDown.
       - alert: WeftMemberDead
-        expr: weft_members{job="weft", status="dead"} > 0
+        expr: >-
+          sum by (job, node) (label_replace(count by (job, name) (weft_member_missed{job="weft"} == 1), "node", "$1", "name", "(.*)"))
+          unless on (node) up{job="weft"} == 0
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.node }} finds members dead: {{ $value }}"
-          description: "'weft members' there names them. Whoever is gone for good leaves the list with 'weft revoke'."
+          summary: "Members that miss {{ $labels.node }}: {{ $value }}"
+          description: "'weft explain {{ $labels.node }}' says since when, and why. Whoever is gone for good leaves the list with 'weft revoke'."
 
       - alert: WeftTunnelDown
         expr: weft_tunnels{job="weft", state="down"} > 0

@@ -96,6 +96,11 @@ public record Service(String name, int port, Map<String, String> attributes) {
         return meshAttribute(services, MESH_RULES).filter(words::contains).isPresent();
     }
 
+    /** All but {@link #MESH}, which carries the agent's own state and is nothing that the member offers. */
+    public static List<Service> offered(List<Service> services) {
+        return services.stream().filter(service -> !service.name().equals(MESH)).toList();
+    }
+
     /** An attribute of {@link #MESH} among these services. */
     public static Optional<String> meshAttribute(List<Service> services, String name) {
         for (Service service : services) {

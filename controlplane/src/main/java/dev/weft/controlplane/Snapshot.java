@@ -1,6 +1,7 @@
 package dev.weft.controlplane;
 
 import dev.weft.controlplane.identity.NodeId;
+import java.util.Map;
 
 /**
  * One node's knowledge of the network at one moment.
@@ -11,11 +12,28 @@ import dev.weft.controlplane.identity.NodeId;
  * @param view the members of the network. The same ledger gives the same view on every node, except that another
  *     member's verdict is shown as a suspicion until this node has verified it
  * @param reach how this node and the others reach each other; a change to this alone does not increment the version
+ * @param accounts see {@link #account}
  */
-public record Snapshot(long version, NodeId self, Standing standing, View view, Reach reach) {
+public record Snapshot(
+        long version, NodeId self, Standing standing, View view, Reach reach, Map<NodeId, Account> accounts) {
+    public Snapshot {
+        accounts = Map.copyOf(accounts);
+    }
+
+    /** The constructor of version 0.6, for a snapshot without accounts. */
+    public Snapshot(long version, NodeId self, Standing standing, View view, Reach reach) {
+        this(version, self, standing, view, reach, Map.of());
+    }
+
     /** Creates a snapshot without reachability information. */
     public Snapshot(long version, NodeId self, Standing standing, View view) {
         this(version, self, standing, view, Reach.NONE);
+    }
+
+    /** What this node has seen of the member; where it keeps no account, what the member's record says. */
+    public Account account(Member member) {
+        Account kept = accounts.get(member.id());
+        return kept == null ? Account.of(member, Observation.of(member)) : kept;
     }
 
     /** This node's own membership state. */

@@ -13,15 +13,18 @@ import dev.weft.agent.routing.GuestsKey;
 import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.agent.routing.Statements;
 import dev.weft.controlplane.ControlPlane;
+import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.StopNotice;
 import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.routing.Gateway;
 import dev.weft.controlplane.routing.Resident;
 import java.net.InetAddress;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -34,6 +37,7 @@ import org.slf4j.LoggerFactory;
 /** What this machine tells the other members about itself. Holding its lock keeps any announcement from being made. */
 public final class OwnAnnouncement {
     private static final int ANNOUNCE_SECONDS = 5;
+    private static final int NOTICE_SECONDS = 2;
 
     private static final Logger LOG = LoggerFactory.getLogger(OwnAnnouncement.class);
 
@@ -53,6 +57,8 @@ public final class OwnAnnouncement {
      * end.
      */
     private volatile @Nullable AcceptedDomains accepted;
+
+    private boolean hasGivenNotice;
 
     public OwnAnnouncement(
             ControlPlane controlPlane, FactsSource facts, OwnAddresses addresses, Reconciler reconciler) {
@@ -81,7 +87,10 @@ public final class OwnAnnouncement {
         return services;
     }
 
-    public CompletableFuture<Snapshot> announceServices(List<Service> wanted) {
+    public synchronized CompletableFuture<Snapshot> announceServices(List<Service> wanted) {
+        if (hasGivenNotice) {
+            return CompletableFuture.failedFuture(new ControlPlaneException("the agent is stopping"));
+        }
         List<Service> before = services;
         services = List.copyOf(wanted);
         return announceFacts().whenComplete((snapshot, failure) -> {
@@ -120,7 +129,37 @@ public final class OwnAnnouncement {
 
     /** Serialized, so that older facts are never announced after newer ones. */
     public synchronized CompletableFuture<Snapshot> announceFacts() {
-        return controlPlane.announce(currentFacts());
+        // A further announcement would end the notice.
+        return hasGivenNotice
+                ? CompletableFuture.completedFuture(controlPlane.snapshot())
+                : controlPlane.announce(currentFacts());
+    }
+
+    /** Tells the members that the agent is about to stop on purpose. Nothing is announced afterwards. */
+    public void giveNotice(StopNotice.Purpose purpose) {
+        synchronized (this) {
+            hasGivenNotice = true;
+        }
+        Snapshot snapshot = controlPlane.snapshot();
+        if (snapshot.standing() != Snapshot.Standing.MEMBER
+                || snapshot.view().members().size() < 2) {
+            return;
+        }
+        try {
+            long incarnation =
+                    snapshot.view().member(snapshot.self()).orElseThrow().incarnation();
+            controlPlane
+                    .governance()
+                    .state(StopNotice.TOPIC, StopNotice.KEY, new StopNotice(purpose, incarnation))
+                    .orTimeout(NOTICE_SECONDS, TimeUnit.SECONDS)
+                    .join();
+        } catch (RuntimeException e) {
+            LOG.atInfo()
+                    .addKeyValue(
+                            "reason",
+                            Objects.requireNonNullElse(e.getCause(), e).getMessage())
+                    .log("stop.unannounced");
+        }
     }
 
     /** Other members judge this machine by the plane that it announces. */

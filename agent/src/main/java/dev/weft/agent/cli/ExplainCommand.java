@@ -12,7 +12,10 @@ import dev.weft.agent.cli.text.TimeText;
 import dev.weft.agent.http.json.ExplanationJson;
 import dev.weft.agent.http.json.LookupJson;
 import dev.weft.agent.rules.AccessJson;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -103,9 +106,17 @@ final class ExplainCommand extends WeftCommand {
         Screen screen = output.screen(this);
         Table table = new Table("TIME", "ENTRY", "WHAT").leavingOut("ENTRY").wrapping();
         List<ExplanationJson.LineJson> entries = explanation.entries();
+        List<ExplanationJson.PeerChangeJson> local = Stream.concat(
+                        explanation.history().stream()
+                                .map(seen -> new ExplanationJson.PeerChangeJson(
+                                        seen.time(), "local", seen.text(), seen.after())),
+                        explanation.peerChanges().stream())
+                .sorted(Comparator.comparing(
+                        change -> Instant.parse(change.time()).getEpochSecond()))
+                .toList();
         for (int place = 0; place <= entries.size(); place++) {
             int after = place;
-            explanation.peerChanges().stream()
+            local.stream()
                     .filter(change -> change.after() == after)
                     .forEach(change -> table.add(
                             Table.Cell.of(TimeText.local(change.time())),

@@ -18,7 +18,9 @@ import dev.weft.agent.http.json.LedgerJson.DisputeJson;
 import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.NamedNodeJson;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -149,22 +151,26 @@ final class LedgerCommand extends WeftCommand {
             printJson(ledger);
             return;
         }
-        if (ledger.entries().isEmpty()) {
+        if (ledger.entries().isEmpty() && ledger.reports().isEmpty()) {
             out().println("no entry matches");
             return;
         }
         Table table = new Table("TIME", "AUTHOR", "ENTRY", "KIND", "WHAT")
                 .leavingOut("ENTRY", "KIND")
                 .wrapping();
-        ledger.entries()
-                .forEach(entry -> table.add(
-                        Table.Cell.of(TimeText.local(entry.time())),
-                        Table.Cell.of(entry.authorName()),
-                        new Table.Cell(ShortRef.of(entry.entry()), Style.DIM),
-                        Table.Cell.of(entry.kind()),
-                        new Table.Cell(
-                                TimeText.local(entry.text()),
-                                Boolean.FALSE.equals(entry.counts()) ? Style.DIM : Style.PLAIN)));
+        Deque<LedgerJson.ReportJson> reports = new ArrayDeque<>(ledger.reports());
+        for (LedgerJson.EntryJson entry : ledger.entries()) {
+            addReports(reports, Instant.parse(entry.time()), table);
+            table.add(
+                    Table.Cell.of(TimeText.local(entry.time())),
+                    Table.Cell.of(entry.authorName()),
+                    new Table.Cell(ShortRef.of(entry.entry()), Style.DIM),
+                    Table.Cell.of(entry.kind()),
+                    new Table.Cell(
+                            TimeText.local(entry.text()),
+                            Boolean.FALSE.equals(entry.counts()) ? Style.DIM : Style.PLAIN));
+        }
+        addReports(reports, Instant.MAX, table);
         table.print(screen());
         int hidden = ledger.total() - ledger.entries().size();
         String earlier = ledger.earlier() == null ? "" : ": --before " + ledger.earlier();
@@ -174,6 +180,18 @@ final class LedgerCommand extends WeftCommand {
             out().println("(older entries are not shown" + earlier + ")");
         } else if (after != null && ledger.next() != null) {
             out().println("(more follow: --after " + ledger.next() + ")");
+        }
+    }
+
+    private static void addReports(Deque<LedgerJson.ReportJson> reports, Instant before, Table table) {
+        while (!reports.isEmpty() && Instant.parse(reports.getFirst().time()).isBefore(before)) {
+            LedgerJson.ReportJson report = reports.removeFirst();
+            table.add(
+                    Table.Cell.of(TimeText.local(report.time())),
+                    Table.Cell.of(report.name()),
+                    new Table.Cell("local", Style.DIM),
+                    Table.Cell.of("report"),
+                    Table.Cell.of(report.text()));
         }
     }
 

@@ -480,6 +480,11 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         stopAsked.countDown();
     }
 
+    /** Call it before {@link #close}, unless the agent ends because it has failed. */
+    void giveNotice() {
+        announcement.giveNotice(parts.settings().purposeOfStop());
+    }
+
     /** Stops everything and leaves the interface as it is. May be called twice. */
     @Override
     public synchronized void close() {

@@ -135,10 +135,11 @@ public final class AgentLauncher {
                     listen(paths, config));
         } catch (RuntimeException e) {
             plane.close();
+            hook.close();
             throw e;
         }
         running.started();
-        hook.follow(daemon.controlPlane());
+
         ServiceManager manager = ServiceManager.of(System.getenv());
         AtomicBoolean ended = new AtomicBoolean();
         Thread onSignal = endOnSignal(ended, daemon, manager, () -> paths.keepOwner(owner));
@@ -176,6 +177,9 @@ public final class AgentLauncher {
             }
             if (plane.snapshot().standing() == Snapshot.Standing.LEFT) {
                 noteDeparture(plane.snapshot(), paths);
+            }
+            if (!failure.isDone()) {
+                daemon.giveNotice();
             }
             daemon.close();
             hook.close();
@@ -275,6 +279,7 @@ public final class AgentLauncher {
         PlaneKeeper keeper = new PlaneKeeper(
                 plane, config.planes(), paths.stateFolder(), uplink, () -> Instant.ofEpochSecond(clock.epochSeconds()));
 
+        hook.follow(keeper.planes());
         RendezvousSource rendezvous = new RendezvousSource(plane, paths.stateFolder(), uplink, health, clock);
         return new AgentDaemon.Parts(
                 keeper.planes(),
@@ -399,6 +404,7 @@ public final class AgentLauncher {
                         if (EphemeralLeave.run(daemon)) {
                             daemon.down();
                         }
+                        daemon.giveNotice();
                         daemon.close();
                         afterwards.run();
                         LOG.info("stopped");

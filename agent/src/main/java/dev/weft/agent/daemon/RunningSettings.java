@@ -9,6 +9,7 @@ import dev.weft.agent.finding.Finding;
 import dev.weft.agent.http.json.SettingsJson;
 import dev.weft.agent.http.view.SettingsControl;
 import dev.weft.agent.os.ProcessAge;
+import dev.weft.controlplane.StopNotice;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,6 +82,16 @@ public final class RunningSettings implements SettingsControl {
 
     synchronized boolean isRestarting() {
         return wanted != null;
+    }
+
+    synchronized StopNotice.Purpose purposeOfStop() {
+        if (wanted == null) {
+            return StopNotice.Purpose.SHUTDOWN;
+        }
+        return SettingValues.differences(SettingValues.of(wanted), SettingValues.of(config))
+                        .isEmpty()
+                ? StopNotice.Purpose.RESTART
+                : StopNotice.Purpose.SETTINGS;
     }
 
     /** Whether the next start no longer wants what the router has mapped for this one. */

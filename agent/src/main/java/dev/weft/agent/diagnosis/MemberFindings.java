@@ -38,6 +38,10 @@ final class MemberFindings {
                                 + ": rename all but one, or revoke the one that no longer exists")
                         .mendedBy(renamingNamesakes(name, snapshot))));
         findings.addAll(ofReservedNames(snapshot));
+        snapshot.view().members().stream()
+                .filter(member -> snapshot.account(member).keepsRestarting())
+                .forEach(member -> findings.add(Code.MEMBER_RESTARTING.found(
+                        member, "the agent of " + member.name() + " keeps restarting; its log there says why")));
         skipped.forEach(reason ->
                 findings.add(Code.PEER_SKIPPED.found("no tunnel to " + reason + "; everybody else is served")));
         snapshot.reach()

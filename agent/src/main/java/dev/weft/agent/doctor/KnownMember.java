@@ -38,7 +38,7 @@ public record KnownMember(
                 member.name(),
                 Arrays.stream(MemberStatus.values())
                         .anyMatch(status -> status.isPresent() && status.word().equals(member.status())),
-                Instant.parse(member.since()),
+                Instant.parse(member.entryTime()),
                 Endpoint.parseAddress(member.meshAddress()),
                 addresses(member.endpoints().stream().map(Endpoint::parse).toList()));
     }

@@ -128,6 +128,11 @@ public enum Code {
                     + " packets away from each other.",
             "On the copy, run 'weft join --new-identity' with a new invite. Do not run 'weft leave', which would"
                     + " remove both."),
+    MEMBER_RESTARTING(
+            Symptom.MEMBERSHIP,
+            Severity.WARNING,
+            "A member's agent has ended and started again five times, each within three minutes of the last.",
+            "Read its log there, with 'journalctl -u weft@weft'. The warning ends three minutes after the last restart."),
     MEMBER_CLONED(
             Symptom.MEMBERSHIP,
             Severity.WARNING,

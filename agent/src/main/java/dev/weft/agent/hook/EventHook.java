@@ -7,15 +7,11 @@ import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.MachineException;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.MembershipEvent;
-import dev.weft.controlplane.MembershipEvent.Kind;
 import dev.weft.controlplane.Snapshot;
-import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.metrics.MetricsText;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -27,10 +23,6 @@ import org.slf4j.LoggerFactory;
 /** Runs a program on events, one run at a time, on a dedicated thread that exists only if a program is configured. */
 public final class EventHook implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EventHook.class);
-
-    /** The events worth an alert; most suspicions are refuted, and addresses change all the time. */
-    private static final Set<Kind> REPORTED_KINDS =
-            Set.copyOf(EnumSet.of(Kind.JOINED, Kind.LEFT, Kind.DEAD, Kind.RECOVERED, Kind.REVOKED));
 
     private static final long RECHECK_MILLIS = 1_000;
     /** Longer than the unit's time limit for a run. */
@@ -82,7 +74,7 @@ public final class EventHook implements AutoCloseable {
     /** Does not block. */
     void changed(Snapshot snapshot, List<MembershipEvent> events) {
         List<EventJson> reported = events.stream()
-                .filter(event -> REPORTED_KINDS.contains(event.kind()) && concernsOthers(event, snapshot.self()))
+                .flatMap(event -> event.alert(snapshot).stream())
                 .map(event -> EventJson.of(event, snapshot))
                 .toList();
         synchronized (queue) {
@@ -90,11 +82,6 @@ public final class EventHook implements AutoCloseable {
             reported.forEach(event -> queue.add(event, clock.monotonicMillis()));
             scheduleCheck();
         }
-    }
-
-    /** Skips events about this machine, such as its own recovery, except for its revocation. */
-    private static boolean concernsOthers(MembershipEvent event, NodeId self) {
-        return event.kind() == Kind.REVOKED || !event.member().id().equals(self);
     }
 
     /** The caller must hold the queue's lock. */

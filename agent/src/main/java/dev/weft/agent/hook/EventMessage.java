@@ -2,7 +2,9 @@ package dev.weft.agent.hook;
 
 import dev.weft.agent.http.json.EventJson;
 import dev.weft.controlplane.Member;
+import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.account.AccountEvents;
 import dev.weft.program.json.Json;
 import java.util.List;
 import java.util.Map;
@@ -30,11 +32,12 @@ record EventMessage(String network, String node, String text, long missed, List<
         String named = events.stream()
                 .limit(MAX_NAMED)
                 .map(event -> words(
-                        names.getOrDefault(event.member().id(), event.member().name()), event.event()))
+                        names.getOrDefault(event.member().id(), event.member().name()), event))
                 .collect(Collectors.joining(", "));
         long others = events.size() + batch.missed() - Math.min(events.size(), MAX_NAMED);
         String network = now.view().networkName();
-        String text = network + ": " + named + (others > 0 ? ", and " + others + " more changes" : "");
+        String text = network + ": " + named + (others > 0 ? ", and " + others + " more changes" : "")
+                + (isAlone(now) ? "; this machine reaches no other member, and may be cut off itself" : "");
         return new EventMessage(
                 network,
                 names.getOrDefault(now.self().toString(), ""),
@@ -44,14 +47,33 @@ record EventMessage(String network, String node, String text, long missed, List<
                 events);
     }
 
-    private static String words(String name, String event) {
-        String change = switch (event) {
+    private static boolean isAlone(Snapshot now) {
+        List<Member> others = now.view().members().stream()
+                .filter(member -> !member.id().equals(now.self()))
+                .toList();
+        return others.stream().noneMatch(member -> member.status() == MemberStatus.ALIVE)
+                && others.stream()
+                                .filter(member ->
+                                        now.account(member).now().reason().isSilence())
+                                .count()
+                        > 1;
+    }
+
+    private static String words(String name, EventJson event) {
+        boolean keepsRestarting = event.changes().containsKey(AccountEvents.RESTARTS);
+        String change = switch (event.event()) {
             case "member-joined" -> "has joined";
             case "member-left" -> "has left";
-            case "member-dead" -> "is dead";
-            case "member-recovered" -> "is alive again";
+            case "member-dead" ->
+                switch (event.member().reason()) {
+                    case "stopped" -> "was shut down";
+                    case "overdue" -> "has not come back from a restart";
+                    default -> "is dead";
+                };
+            case "member-recovered" ->
+                "is alive again" + (keepsRestarting ? ", and " + event.changes().get(AccountEvents.RESTARTS) : "");
             case "member-revoked" -> "was revoked";
-            default -> event;
+            default -> "keeps restarting";
         };
         return name + " " + change;
     }

@@ -61,7 +61,8 @@ final class LedgerRoutes {
     private void explain(Context context) throws IOException {
         LedgerCopy ledger = Routes.await(agent.controlPlane().ledger());
         Member member = member(context.pathParam("idOrName"), ledger);
-        Explanation explanation = Explanation.of(ledger, member.id())
+        Explanation explanation = Explanation.of(
+                        ledger, member.id(), agent.controlPlane().snapshot().accounts())
                 .orElseThrow(() -> new Problem(404, "the ledger holds nothing of " + member.name()));
         // Use the current status, which may have changed while the ledger was copied.
         Snapshot snapshot = agent.controlPlane().snapshot();
@@ -69,7 +70,10 @@ final class LedgerRoutes {
         TunnelJson tunnel = shown.id().equals(snapshot.self())
                 ? null
                 : agent.tunnels().getOrDefault(shown.wireguardKey(), TunnelJson.NONE);
-        Answers.json(context, ExplanationJson.of(explanation, shown.status(), agent.peerChanges(shown.id()), tunnel));
+        Answers.json(
+                context,
+                ExplanationJson.of(
+                        explanation, shown, snapshot, agent.planes().state(), agent.peerChanges(shown.id()), tunnel));
     }
 
     /** A node that is no longer in the view can be looked up by id; the 404 response then gives the reason. */
@@ -99,7 +103,13 @@ final class LedgerRoutes {
                 RequestException.checked("limit", () -> new LedgerPage.Query(filter, after, before, newest, limit));
         LedgerCopy copy = Routes.await(agent.controlPlane().ledger());
         try {
-            Answers.json(context, page(copy, LedgerPage.of(copy, query), at));
+            Answers.json(
+                    context,
+                    page(
+                            copy,
+                            LedgerPage.of(
+                                    copy, query, agent.controlPlane().snapshot().accounts()),
+                            at));
         } catch (LedgerPage.NotHeldException e) {
             throw Problem.ofField(e.part(), String.valueOf(e.getMessage()));
         }
@@ -143,8 +153,11 @@ final class LedgerRoutes {
         List<LedgerJson.EntryJson> entries = page.items().stream()
                 .map(item -> LedgerJson.EntryJson.of(item, console.originOf(item.entry())))
                 .toList();
+        List<LedgerJson.ReportJson> reports = page.reports().stream()
+                .map(report -> LedgerJson.ReportJson.of(report, copy))
+                .toList();
         if (at == null) {
-            return new LedgerJson(page.total(), entries, next, earlier, null, null, null, null, null);
+            return new LedgerJson(page.total(), entries, reports, next, earlier, null, null, null, null, null);
         }
         PastView past = PastView.at(copy, at);
         OwnPastView own = OwnPastView.of(copy, past.view(), at);
@@ -152,6 +165,7 @@ final class LedgerRoutes {
         return new LedgerJson(
                 page.total(),
                 entries,
+                reports,
                 next,
                 earlier,
                 at.toString(),

@@ -72,7 +72,8 @@ class EventHookTest {
             }
         };
         try (EventHook hook = new EventHook(starter, fastClock())) {
-            hook.changed(SNAPSHOT, List.of(new MembershipEvent(Kind.SUSPECTED, NODE2)));
+            hook.changed(
+                    SNAPSHOT, List.of(new MembershipEvent(Kind.SUSPECTED, NODE2.withStatus(MemberStatus.SUSPECT))));
             hook.changed(SNAPSHOT, List.of(new MembershipEvent(Kind.DEAD, NODE2)));
 
             EventMessage message = messages.poll(10, TimeUnit.SECONDS);

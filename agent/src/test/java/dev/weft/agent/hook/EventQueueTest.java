@@ -24,7 +24,10 @@ class EventQueueTest {
                         Samples.member(3, name, MemberStatus.DEAD),
                         SampleLedger.snapshot(SampleLedger.revoked()),
                         Map.of(),
-                        null));
+                        null),
+                null,
+                Map.of(),
+                true);
     }
 
     @Test

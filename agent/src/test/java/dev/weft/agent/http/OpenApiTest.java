@@ -8,9 +8,11 @@ import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.http.connection.ListenAddresses;
 import dev.weft.agent.http.event.EventClient;
+import dev.weft.agent.http.json.EventJson;
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.PlanJson;
 import dev.weft.agent.http.json.TunnelJson;
+import dev.weft.agent.http.view.Views;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.FakeControlPlane;
 import dev.weft.agent.testing.LoopbackMesh;
@@ -19,10 +21,13 @@ import dev.weft.agent.testing.SampleFacts;
 import dev.weft.agent.testing.SampleLedger;
 import dev.weft.agent.testing.SampleTerms;
 import dev.weft.agent.testing.Samples;
+import dev.weft.controlplane.Account;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Fork;
+import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.MembershipEvent;
+import dev.weft.controlplane.Observation;
 import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Snapshot;
@@ -123,6 +128,7 @@ class OpenApiTest {
         check("GET", "/v1/ledger", past, http.get(past));
         String explain = "/v1/members/{idOrName}/explain";
         check("GET", explain, "node2", http.get(explain.replace("{idOrName}", "node2")));
+        checkAnAccount(explain);
         mesh.state(1, Gateway.TOPIC, Gateway.KEY, new Gateway(Samples.key(7), 51825, null));
         mesh.invite(Role.MEMBER, JoinTerms.replacing(mesh.id(3), List.of("ci")));
         mesh.invite(Role.MEMBER, new JoinTerms(List.of(), 600));
@@ -406,6 +412,30 @@ class OpenApiTest {
                 checkEvent(client.next());
             }
         }
+    }
+
+    private void checkAnAccount(String explain) throws IOException {
+        Snapshot plain = agent.controlPlane.snapshot;
+        Member member = Views.find(plain, "node2");
+        Observation alive = Observation.of(member.withStatus(MemberStatus.ALIVE));
+        Observation dead = Observation.of(member.withStatus(MemberStatus.DEAD)).because(Observation.Reason.COORDINATOR);
+        Account account = new Account(member.incarnation(), dead, List.of(alive, dead), true, false);
+        agent.controlPlane.snapshot = new Snapshot(
+                plain.version(),
+                plain.self(),
+                plain.standing(),
+                plain.view(),
+                plain.reach(),
+                Map.of(member.id(), account));
+        check("GET", explain, "an account", http.get(explain.replace("{idOrName}", "node2")));
+        check("GET", "/v1/ledger", "a report", http.get("/v1/ledger"));
+        EventJson event = EventJson.of(
+                new MembershipEvent(MembershipEvent.Kind.DEAD, member, Account.of(member, alive), new TreeMap<>()),
+                agent.controlPlane.snapshot);
+        assertThat(schema.errors(
+                        Json.tree("{\"$ref\":\"#/components/schemas/MemberEvent\"}"), Json.tree(Json.text(event))))
+                .isEmpty();
+        agent.controlPlane.snapshot = plain;
     }
 
     private void checkEvent(EventClient.Event event) throws IOException {

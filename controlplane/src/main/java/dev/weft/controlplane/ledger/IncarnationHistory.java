@@ -44,7 +44,7 @@ public record IncarnationHistory(
                 if (left) {
                     voidEntries++;
                 } else {
-                    lives.add(new IncarnationRecord(entry, event, times));
+                    lives.add(new IncarnationRecord(entry, event));
                 }
                 left |= event instanceof Left;
             }

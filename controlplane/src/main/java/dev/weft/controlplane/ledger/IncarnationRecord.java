@@ -2,7 +2,6 @@ package dev.weft.controlplane.ledger;
 
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.ledger.Accusations.Charge;
-import dev.weft.controlplane.ledger.event.EntryTimes;
 import dev.weft.controlplane.ledger.event.Event.AboutSelf;
 import dev.weft.controlplane.ledger.event.Event.Accusation;
 import dev.weft.controlplane.ledger.event.Event.Dead;
@@ -17,14 +16,13 @@ public final class IncarnationRecord {
 
     private final Entry beginning;
     private final AboutSelf event;
-    private final EntryTimes times;
+
     private final Accusations suspicions = new Accusations();
     private final Accusations verdicts = new Accusations();
 
-    IncarnationRecord(Entry beginning, AboutSelf event, EntryTimes times) {
+    IncarnationRecord(Entry beginning, AboutSelf event) {
         this.beginning = beginning;
         this.event = event;
-        this.times = times;
     }
 
     /** Ignores self-accusations, as {@link NodeRecord} does. */
@@ -49,16 +47,6 @@ public final class IncarnationRecord {
 
     boolean isAccused() {
         return !suspicions.isEmpty() || !verdicts.isEmpty();
-    }
-
-    /** Whether the node could have known of these accusations when it wrote its next entry about itself. */
-    public boolean wasAccusedBefore(Entry next) {
-        return suspicions.against(incarnation()).anyMatch(charge -> times.hybrid(charge.entry()) < times.hybrid(next));
-    }
-
-    public boolean wasDeadBefore(Entry next) {
-        return verdicts.allAgainst(incarnation())
-                .anyMatch(charge -> times.hybrid(charge.entry()) < times.hybrid(next) && counts(charge));
     }
 
     /**

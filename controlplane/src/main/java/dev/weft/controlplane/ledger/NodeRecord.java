@@ -289,10 +289,16 @@ public final class NodeRecord {
 
     /** How many accusers report that the node's host refused. */
     public int refusals() {
-        return (int) countingSuspicions()
+        return refused().size();
+    }
+
+    /** Those accusers, ordered by id. */
+    public List<NodeId> refused() {
+        return countingSuspicions()
                 .filter(charge ->
                         charge.accusation() instanceof Suspected suspected && suspected.evidence() == Evidence.REFUSED)
-                .count();
+                .map(Charge::accuser)
+                .toList();
     }
 
     /** Up to {@code maximum} suspicions against the current incarnation, earliest first. */

@@ -176,6 +176,11 @@ public final class NodePlane implements ControlPlane {
         }
     }
 
+    /** The folder that this node has locked. */
+    public Path stateFolder() {
+        return folder.path();
+    }
+
     /** The public half of the key that WireGuard's interface uses. */
     public PublicKey32 wireguardPublicKey() {
         return wireguardPublicKey;

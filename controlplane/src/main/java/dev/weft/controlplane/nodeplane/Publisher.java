@@ -38,12 +38,14 @@ final class Publisher {
 
     Publisher(Supplier<NodeCore> core) {
         this.core = core;
+        View view = core.get().shownView();
         this.snapshot = new Snapshot(
                 0,
                 core.get().self(),
                 core.get().standing(),
-                core.get().shownView(),
-                core.get().reachability().reach());
+                view,
+                core.get().reachability().reach(),
+                LedgerEvidence.of(view, core.get().ledger()));
         this.status = currentStatus("", "");
     }
 
@@ -107,16 +109,13 @@ final class Publisher {
                 core.get().ledger()::overruledBy,
                 core.get().ledger().times()::at);
         long version = sameView ? snapshot.version() : snapshot.version() + 1;
-        snapshot = new Snapshot(version, core.get().self(), standing, view, reach);
-        for (MembershipEvent event : events) {
-            LOG.atInfo()
-                    .setMessage(event.kind().word())
-                    .addKeyValue("member", event.member().id().shortText())
-                    .addKeyValue("name", event.member().name())
-                    .addKeyValue("incarnation", event.member().incarnation())
-                    .addKeyValue("cause", event.member().cause().shortText())
-                    .log();
-        }
+        snapshot = new Snapshot(
+                version,
+                core.get().self(),
+                standing,
+                view,
+                reach,
+                LedgerEvidence.of(view, core.get().ledger()));
         for (Listener listener : List.copyOf(listeners)) {
             try {
                 listener.changed(snapshot, events);

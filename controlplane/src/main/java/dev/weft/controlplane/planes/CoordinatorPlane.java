@@ -3,6 +3,7 @@ package dev.weft.controlplane.planes;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Observation;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.coordinator.CoordinatorAddress;
 import dev.weft.controlplane.coordinator.CoordinatorClient;
@@ -49,8 +50,15 @@ final class CoordinatorPlane extends LedPlane {
      * is not a verdict on it.
      */
     @Override
-    MemberStatus judge(Member member) {
-        return reports(member) ? statuses.getOrDefault(member.id(), member.status()) : member.status();
+    Observation judge(Member member, Observation byLedger) {
+        MemberStatus reported = statuses.get(member.id());
+        if (!reports(member)) {
+            return byLedger;
+        } else if (reported == null) {
+            return byLedger.status() == MemberStatus.ALIVE ? byLedger.because(Observation.Reason.UNCHECKED) : byLedger;
+        }
+        Observation state = Observation.of(member.withStatus(reported));
+        return reported == MemberStatus.ALIVE ? state : state.because(Observation.Reason.COORDINATOR);
     }
 
     private static boolean reports(Member member) {

@@ -6,6 +6,7 @@ import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Suspicions and verdicts inherited from the previous control plane. A dead member must not appear alive just because
@@ -29,21 +30,13 @@ final class InheritedStatuses {
         doubted.clear();
     }
 
-    /** Applies the inherited statuses to the leading plane's view. */
-    View on(View view) {
+    /** The members whose inherited status still applies, given the leading plane's view. */
+    Set<NodeId> in(View view) {
         doubted.values()
                 .removeIf(member -> view.member(member.id())
                         .filter(now -> now.incarnation() == member.incarnation())
                         .filter(now -> now.status() == MemberStatus.ALIVE || now.status() == MemberStatus.SUSPECT)
                         .isEmpty());
-        if (doubted.isEmpty()) {
-            return view;
-        }
-        return view.withMembers(view.members().stream().map(this::shown).toList());
-    }
-
-    private Member shown(Member member) {
-        Member before = doubted.get(member.id());
-        return before == null ? member : member.withStatus(before.status());
+        return Set.copyOf(doubted.keySet());
     }
 }

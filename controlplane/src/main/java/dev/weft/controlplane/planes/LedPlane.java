@@ -1,5 +1,6 @@
 package dev.weft.controlplane.planes;
 
+import dev.weft.controlplane.Account;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneStatus;
 import dev.weft.controlplane.DataPath;
@@ -11,6 +12,7 @@ import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.MembershipEvent;
+import dev.weft.controlplane.Observation;
 import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.TunnelProbe;
@@ -21,6 +23,7 @@ import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.ViewDiff;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -52,11 +55,11 @@ abstract class LedPlane implements ControlPlane {
     }
 
     /**
-     * This plane's status for another member that has neither left nor been revoked.
+     * What this plane says of another member that has neither left nor been revoked.
      *
      * @param member as recorded in the ledger
      */
-    abstract MemberStatus judge(Member member);
+    abstract Observation judge(Member member, Observation byLedger);
 
     abstract Freshness freshness();
 
@@ -75,21 +78,28 @@ abstract class LedPlane implements ControlPlane {
 
     /** Follows the node until the returned subscription is closed. */
     final Subscription follow() {
-        return node.subscribe((snapshot, events) -> show(events, false));
+        return node.subscribe((snapshot, events) -> show(events));
     }
 
     /** Called when this plane's own opinion of a member has changed. */
     final void judgeAgain() {
-        show(List.of(), true);
+        show(List.of());
     }
 
-    private synchronized void show(List<MembershipEvent> reported, boolean isNews) {
+    private synchronized void show(List<MembershipEvent> reported) {
         // Read under the lock, so that a thread that had to wait never publishes a stale snapshot.
         Snapshot snapshot = node.snapshot();
-        View view = judged(snapshot);
+        Map<NodeId, Account> accounts = new HashMap<>();
+        List<Member> members = new ArrayList<>();
+        for (Member member : snapshot.view().members()) {
+            Observation state = stateOf(member, snapshot);
+            accounts.put(member.id(), Account.of(member, state));
+            members.add(member.withStatus(state.status()));
+        }
+        View view = snapshot.view().withMembers(members);
         Snapshot before = shown;
         boolean sameView = view.equals(before.view()) && snapshot.standing() == before.standing();
-        if (sameView && snapshot.reach().equals(before.reach())) {
+        if (sameView && snapshot.reach().equals(before.reach()) && accounts.equals(before.accounts())) {
             return;
         }
         List<MembershipEvent> events = ViewDiff.events(before.view(), view, reported);
@@ -98,11 +108,8 @@ abstract class LedPlane implements ControlPlane {
                 snapshot.self(),
                 snapshot.standing(),
                 view,
-                snapshot.reach());
-        if (isNews) {
-            // The node has already logged the events that come from the ledger.
-            events.forEach(this::log);
-        }
+                snapshot.reach(),
+                accounts);
         for (Listener listener : List.copyOf(listeners)) {
             try {
                 listener.changed(shown, events);
@@ -112,28 +119,13 @@ abstract class LedPlane implements ControlPlane {
         }
     }
 
-    private void log(MembershipEvent event) {
-        LOG.atInfo()
-                .setMessage(event.kind().word())
-                .addKeyValue("member", event.member().id().shortText())
-                .addKeyValue("name", event.member().name())
-                .addKeyValue("incarnation", event.member().incarnation())
-                .addKeyValue("says", kind.word())
-                .log();
-    }
-
-    private View judged(Snapshot snapshot) {
-        View view = snapshot.view();
-        return view.withMembers(view.members().stream()
-                .map(member -> member.withStatus(statusOf(member, snapshot.self())))
-                .toList());
-    }
-
-    private MemberStatus statusOf(Member member, NodeId self) {
+    private Observation stateOf(Member member, Snapshot snapshot) {
         if (member.status() == MemberStatus.LEFT || member.status() == MemberStatus.REVOKED) {
-            return member.status();
+            return Observation.of(member);
         }
-        return member.id().equals(self) ? MemberStatus.ALIVE : judge(member);
+        return member.id().equals(snapshot.self())
+                ? Observation.of(member.withStatus(MemberStatus.ALIVE))
+                : judge(member, snapshot.account(member).now());
     }
 
     @Override

@@ -13,10 +13,12 @@ import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.TunnelProbe;
 import dev.weft.controlplane.TunnelReport;
+import dev.weft.controlplane.account.AccountFile;
 import dev.weft.controlplane.coordinator.CoordinatorAddress;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.nodeplane.NodePlane;
+import dev.weft.controlplane.time.SystemTime;
 import dev.weft.controlplane.underlay.Underlay;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -90,7 +92,8 @@ public final class PlaneSwitch implements ControlPlane {
         this.readyLimit = readyLimit;
         this.comparer = new Comparer(node, underlay);
         ControlPlane plane = make(first);
-        this.relay = new SnapshotForwarder(plane.snapshot());
+        this.relay =
+                new SnapshotForwarder(plane.snapshot(), new AccountFile(node.stateFolder()), SystemTime::now, worker);
         this.leader = lead(first, plane);
     }
 
@@ -345,6 +348,7 @@ public final class PlaneSwitch implements ControlPlane {
 
     @Override
     public void close() {
+        relay.close();
         worker.shutdownNow();
         leader.plane().close();
         node.close();

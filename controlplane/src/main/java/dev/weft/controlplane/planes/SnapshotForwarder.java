@@ -4,30 +4,48 @@ import dev.weft.controlplane.ControlPlane.Listener;
 import dev.weft.controlplane.ControlPlane.Subscription;
 import dev.weft.controlplane.MembershipEvent;
 import dev.weft.controlplane.Snapshot;
-import dev.weft.controlplane.View;
-import dev.weft.controlplane.nodeplane.ViewDiff;
+import dev.weft.controlplane.account.AccountEvents;
+import dev.weft.controlplane.account.AccountFile;
+import dev.weft.controlplane.account.Accounts;
+import dev.weft.controlplane.time.Moment;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Forwards the leading plane's snapshots as one continuous series, across switches. */
+/** Forwards the leading plane's snapshots as one continuous series, across switches, and with the accounts. */
 final class SnapshotForwarder {
+    /** Changes that come together share one write. */
+    private static final long SAVE_MILLIS = 2_000;
+
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotForwarder.class);
 
     private final List<Listener> listeners = new ArrayList<>();
     private int sources;
     private int leading;
-    /** True until the first switch; until then the plane's events are forwarded unchanged. */
-    private boolean isDirect;
+    private final Accounts accounts;
+    private final AccountFile file;
+    private final Supplier<Moment> clock;
+    private final ScheduledExecutorService worker;
+    private long wakeAt = Long.MAX_VALUE;
+    private boolean isSaveDue;
+    private boolean isClosed;
 
     private final InheritedStatuses inheritedDoubts = new InheritedStatuses();
     private Snapshot latest;
 
     private volatile Snapshot shown;
 
-    SnapshotForwarder(Snapshot first) {
-        this.shown = first;
+    SnapshotForwarder(Snapshot first, AccountFile file, Supplier<Moment> clock, ScheduledExecutorService worker) {
+        this.file = file;
+        this.clock = clock;
+        this.worker = worker;
+        this.accounts = new Accounts(file.read(), clock.get());
+        this.shown = accounts.see(first, Set.of(), clock.get());
         this.latest = first;
     }
 
@@ -78,8 +96,9 @@ final class SnapshotForwarder {
         }
         if (source > leading) {
             leading = source;
-            inheritedDoubts.take(shown.view());
-            isDirect = source == 1;
+            if (source > 1) {
+                inheritedDoubts.take(shown.view());
+            }
         }
         latest = snapshot;
         show(events);
@@ -94,17 +113,63 @@ final class SnapshotForwarder {
         }
     }
 
+    private synchronized void wake() {
+        wakeAt = Long.MAX_VALUE;
+        show(List.of());
+    }
+
+    private void save() {
+        synchronized (this) {
+            isSaveDue = false;
+        }
+        file.write(shown);
+    }
+
+    /** Call it before the worker ends. */
+    void close() {
+        synchronized (this) {
+            if (isClosed) {
+                return;
+            }
+            isClosed = true;
+        }
+        save();
+    }
+
+    private void schedule(boolean hasNews, long now) {
+        if (accounts.nextWakeMillis() < wakeAt) {
+            wakeAt = accounts.nextWakeMillis();
+            worker.schedule(this::wake, wakeAt - now, TimeUnit.MILLISECONDS);
+        }
+        if (hasNews && !isSaveDue) {
+            isSaveDue = true;
+            worker.schedule(this::save, SAVE_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
     private void show(List<MembershipEvent> events) {
+        if (isClosed) {
+            return;
+        }
         Snapshot before = shown;
-        View view = inheritedDoubts.on(latest.view());
-        boolean same = view.equals(before.view()) && latest.standing() == before.standing();
-        if (same && latest.reach().equals(before.reach())) {
+        Moment now = clock.get();
+        Snapshot seen = accounts.see(latest, inheritedDoubts.in(latest.view()), now);
+        boolean hasNews = !seen.accounts().equals(before.accounts());
+        schedule(hasNews, now.millis());
+        boolean same = !hasNews && seen.view().equals(before.view()) && seen.standing() == before.standing();
+        if (same && seen.reach().equals(before.reach())) {
             return;
         }
         Snapshot next = new Snapshot(
-                same ? before.version() : before.version() + 1, latest.self(), latest.standing(), view, latest.reach());
-        List<MembershipEvent> reported = isDirect ? events : ViewDiff.events(before.view(), view, events);
+                same ? before.version() : before.version() + 1,
+                seen.self(),
+                seen.standing(),
+                seen.view(),
+                seen.reach(),
+                seen.accounts());
+        List<MembershipEvent> reported = same ? List.of() : AccountEvents.between(before, next, events);
         shown = next;
+        reported.forEach(event -> MemberLog.write(event, next));
         for (Listener listener : List.copyOf(listeners)) {
             try {
                 listener.changed(next, reported);

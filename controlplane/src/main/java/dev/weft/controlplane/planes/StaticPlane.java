@@ -3,6 +3,7 @@ package dev.weft.controlplane.planes;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Observation;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.NetworkId;
@@ -62,8 +63,8 @@ final class StaticPlane extends LedPlane {
     }
 
     @Override
-    MemberStatus judge(Member member) {
-        return MemberStatus.UNKNOWN;
+    Observation judge(Member member, Observation byLedger) {
+        return Observation.of(member.withStatus(MemberStatus.UNKNOWN));
     }
 
     @Override

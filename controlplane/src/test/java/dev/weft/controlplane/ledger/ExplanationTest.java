@@ -109,7 +109,7 @@ class ExplanationTest extends LedgerStory {
                         time(verdict) + " founder dead " + verdict.ref(),
                         time(back) + " anna announced " + back.ref());
         assertThat(lines.get(5).cites()).containsExactly(second.ref(), first.ref());
-        assertThat(texts(anna)).endsWith("it came back online");
+        assertThat(texts(anna)).endsWith("it answered, after founder had lost contact with it");
         assertThat(explain(anna).wholeSince()).isNull();
     }
 
@@ -163,7 +163,7 @@ class ExplanationTest extends LedgerStory {
         Event.Incarnation before = life(anna);
         take(next(anna).announce("anna"));
         take(next(boris).suspect(before));
-        assertThat(texts(anna)).endsWith("boris could not reach it (no answer)", "it announced itself");
+        assertThat(texts(anna)).endsWith("it announced itself", "boris could not reach it (no answer)");
     }
 
     @Test
@@ -190,7 +190,7 @@ class ExplanationTest extends LedgerStory {
         assertThat(texts(anna)).last().asString().startsWith("founder declared it dead");
         assertThat(texts(anna)).noneMatch(text -> text.contains("does not count"));
         take(next(anna).announce("anna"));
-        assertThat(texts(anna)).last().asString().startsWith("it came back online");
+        assertThat(texts(anna)).last().asString().startsWith("it answered, after founder had lost contact");
     }
 
     @Test
@@ -220,24 +220,6 @@ class ExplanationTest extends LedgerStory {
         assertThat(explain(anna).member().status()).isEqualTo(MemberStatus.LEFT);
         assertThat(texts(anna)).endsWith("it left the network");
         assertThat(explain(anna).leftOut()).isEqualTo(1);
-    }
-
-    @Test
-    void onlineSinceMovesOnlyAfterABreak() {
-        foundWithTwoMembers();
-        Instant joined = explain(boris).member().since();
-        killAnna();
-        assertThat(explain(anna).onlineSince()).isNull();
-        take(next(anna).announce("anna"));
-        Instant back = explain(anna).member().since();
-
-        take(next(anna).announce("anna"));
-        take(next(boris).announce("boris"));
-
-        assertThat(explain(anna).onlineSince())
-                .isEqualTo(back)
-                .isBefore(explain(anna).member().since());
-        assertThat(explain(boris).onlineSince()).isEqualTo(joined);
     }
 
     @Test

@@ -4,6 +4,7 @@ import dev.weft.agent.cli.command.Setup;
 import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.os.CommandException;
 import dev.weft.agent.os.ProcessRunner;
+import dev.weft.controlplane.account.AccountFile;
 import dev.weft.controlplane.feed.SqliteFeedStore;
 import dev.weft.controlplane.feed.SqliteLibrary;
 import dev.weft.controlplane.feed.StoreFile;
@@ -30,7 +31,7 @@ final class Backup implements AutoCloseable {
     private static final String LEDGER = "ledger.db";
 
     /** What belongs to a running agent. A session of the console that was ended since must not come back. */
-    private static final List<String> LEFT_OUT = List.of("lock", "console-sessions");
+    private static final List<String> LEFT_OUT = List.of("lock", "console-sessions", AccountFile.NAME);
 
     private static final long TAR_WITHIN_MILLIS = 300_000;
 

@@ -1,8 +1,12 @@
 package dev.weft.agent.http.json;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.weft.controlplane.Account;
 import dev.weft.controlplane.MembershipEvent;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.rules.RulesInForce;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The data of an event about one member.
@@ -11,9 +15,20 @@ import dev.weft.controlplane.rules.RulesInForce;
  * @param viewVersion the version of the view that holds the change
  * @param entry {@code AUTHOR/SEQUENCE}: the entry that caused the change
  * @param member the member after the change, without the state of its tunnel
+ * @param previous its status before; left out for a member that was not known
+ * @param changes what else is new about it, in words, by field
+ * @param alert whether a person should be told; see {@link MembershipEvent#alert}
  */
-public record EventJson(String event, long viewVersion, String entry, MemberJson member) {
+public record EventJson(
+        String event,
+        long viewVersion,
+        String entry,
+        MemberJson member,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String previous,
+        Map<String, String> changes,
+        boolean alert) {
     public static EventJson of(MembershipEvent event, Snapshot snapshot) {
+        Account before = event.before();
         return new EventJson(
                 event.kind().word(),
                 snapshot.version(),
@@ -22,6 +37,9 @@ public record EventJson(String event, long viewVersion, String entry, MemberJson
                         event.member(),
                         snapshot,
                         RulesInForce.lasting(snapshot.view()).tags(),
-                        null));
+                        null),
+                before == null ? null : before.now().status().word(),
+                event.changes(),
+                event.alert(snapshot).isPresent());
     }
 }

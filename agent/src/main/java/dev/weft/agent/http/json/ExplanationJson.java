@@ -3,7 +3,11 @@ package dev.weft.agent.http.json;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.weft.agent.plane.PlaneJson;
+import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Observation;
+import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.ledger.event.Event.Evidence;
 import dev.weft.controlplane.ledger.inquiry.Explanation;
@@ -22,9 +26,12 @@ import org.jspecify.annotations.Nullable;
  * @param status the status that this node shows
  * @param ledgerStatus the status according to the ledger
  * @param incarnation its current incarnation
- * @param since RFC 3339, the time of the entry that the ledger's status rests on
- * @param onlineSince RFC 3339, since when it is known to have been alive without a break; left out unless it is alive
- * @param note why the two differ; left out when they do not
+ * @param since as in {@link MemberJson}
+ * @param onlineSince the same; left out unless it is alive
+ * @param reason as in {@link MemberJson}
+ * @param detail as in {@link MemberJson}
+ * @param history the latest changes of its status as this machine saw them, oldest first
+ * @param note why the status differs from the ledger's, or may be old; left out otherwise
  * @param entries the chain of entries, starting with the invite
  * @param leftOut how many entries about the member are omitted
  * @param wholeSince RFC 3339, the time since which all entries about it are held; left out when nothing older was
@@ -46,6 +53,9 @@ public record ExplanationJson(
         long incarnation,
         String since,
         @Nullable String onlineSince,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String reason,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String detail,
+        List<SeenJson> history,
         @Nullable String note,
         List<LineJson> entries,
         int leftOut,
@@ -53,9 +63,43 @@ public record ExplanationJson(
         List<PeerChangeJson> peerChanges,
         @Nullable String peer,
         List<String> path) {
-    /** An older agent tells nothing of the path. */
+    private static final int MAX_HISTORY = 10;
+
+    /** An older agent tells nothing of the path, and keeps no account. */
     public ExplanationJson {
+        reason = Objects.requireNonNullElse(reason, "");
+        detail = Objects.requireNonNullElse(detail, "");
+        history = Objects.requireNonNullElse(history, List.of());
         path = Objects.requireNonNullElse(path, List.of());
+    }
+
+    /**
+     * One change of the member's status on this machine.
+     *
+     * @param after how many of the entries come before it
+     */
+    public record SeenJson(
+            String time,
+            String status,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String reason,
+            String text,
+            int after) {
+        static SeenJson of(Observation seen, Snapshot snapshot, List<Explanation.Line> lines) {
+            boolean isDead = seen.status() == MemberStatus.DEAD;
+            String reason = isDead ? seen.reason().word() : "";
+            String detail = isDead ? seen.detail(snapshot) : "";
+            String text = "this machine showed it as " + word(seen.status().word(), reason)
+                    + (detail.isEmpty() ? "" : ": " + detail);
+            int after = (int) lines.stream()
+                    .filter(line -> !line.time().isAfter(seen.since()))
+                    .count();
+            return new SeenJson(seen.since().toString(), seen.status().word(), reason, text, after);
+        }
+    }
+
+    /** Programs see a member that has stopped on purpose as dead, and people should not. */
+    private static String word(String status, String reason) {
+        return !status.equals("alive") && (reason.equals("stopped") || reason.equals("restarting")) ? reason : status;
     }
 
     /**
@@ -134,16 +178,20 @@ public record ExplanationJson(
     /**
      * Builds the response.
      *
-     * @param shown the status that this node shows for the member
+     * @param member as the snapshot has it
      * @param tunnel the tunnel to the member; null for this node itself
      */
     public static ExplanationJson of(
             Explanation explanation,
-            MemberStatus shown,
+            Member member,
+            Snapshot snapshot,
+            PlaneJson plane,
             List<PeerChangeJson> peerChanges,
             @Nullable TunnelJson tunnel) {
         MemberStatus ledger = explanation.member().status();
-        Instant onlineSince = explanation.onlineSince();
+        MemberStatus shown = member.status();
+        Observation seen = snapshot.account(member).now();
+        List<Observation> history = snapshot.account(member).history();
         Instant wholeSince = explanation.wholeSince();
         List<Explanation.Line> lines = explanation.lines();
         return new ExplanationJson(
@@ -152,9 +200,16 @@ public record ExplanationJson(
                 shown.word(),
                 ledger.word(),
                 explanation.member().incarnation(),
-                explanation.member().since().toString(),
-                onlineSince == null ? null : onlineSince.toString(),
-                note(ledger, shown),
+                seen.since().toString(),
+                shown == MemberStatus.ALIVE ? seen.since().toString() : null,
+                seen.reason().word(),
+                seen.detail(snapshot),
+                // The first state is where the account begins, and no change.
+                history.stream()
+                        .skip(Math.max(1, history.size() - MAX_HISTORY))
+                        .map(state -> SeenJson.of(state, snapshot, lines))
+                        .toList(),
+                member.id().equals(snapshot.self()) ? null : note(ledger, shown, plane),
                 lines.stream().map(LineJson::of).toList(),
                 explanation.leftOut(),
                 wholeSince == null ? null : wholeSince.toString(),
@@ -203,18 +258,24 @@ public record ExplanationJson(
     /** A summary of the entries for the user. */
     @JsonProperty
     public List<String> conclusion() {
-        String state = name + " is " + status + " (since " + Objects.requireNonNullElse(onlineSince, since) + ").";
+        String state = name + " is " + word(status, reason) + " (since "
+                + Objects.requireNonNullElse(onlineSince, since) + ")" + (detail.isEmpty() ? "" : ": " + detail) + ".";
         return Stream.concat(Stream.of(state, note == null ? null : "Note: " + note + ".", peer), path.stream())
                 .filter(Objects::nonNull)
                 .toList();
     }
 
-    private static @Nullable String note(MemberStatus ledger, MemberStatus shown) {
-        if (ledger == shown) {
-            return null;
+    private static @Nullable String note(MemberStatus ledger, MemberStatus shown, PlaneJson plane) {
+        if (!plane.trouble().isEmpty()) {
+            return plane.trouble();
+        } else if (shown == MemberStatus.UNKNOWN) {
+            return "with a members file, nobody checks who is alive";
         } else if (ledger == MemberStatus.DEAD && shown == MemberStatus.SUSPECT) {
             return "the ledger says dead; this machine shows suspect until its own probe fails or the member answers";
         }
-        return "the ledger says " + ledger.word() + "; this machine is about to show that";
+        boolean isAccused = ledger == MemberStatus.DEAD || ledger == MemberStatus.SUSPECT;
+        return isAccused && shown == MemberStatus.ALIVE
+                ? "another member could not reach it, and this machine has not found the same"
+                : null;
     }
 }

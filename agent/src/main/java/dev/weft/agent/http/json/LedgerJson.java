@@ -3,9 +3,11 @@ package dev.weft.agent.http.json;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.ledger.event.EntryTopic;
+import dev.weft.controlplane.ledger.inquiry.CoordinatorReports;
 import dev.weft.controlplane.ledger.inquiry.LedgerPage;
 import dev.weft.controlplane.ledger.inquiry.OwnPastView;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param total how many entries match the query, across all pages
  * @param entries in time order
+ * @param reports what the coordinator said in the same time; left out if nothing
  * @param next pass this as {@code after} to get the next page; left out on the last page
  * @param earlier pass this as {@code before} to get the previous page; left out on the first page
  * @param at the requested time; left out when none was requested
@@ -28,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 public record LedgerJson(
         int total,
         List<EntryJson> entries,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ReportJson> reports,
         @Nullable String next,
         @Nullable String earlier,
         @Nullable String at,
@@ -35,6 +39,27 @@ public record LedgerJson(
         @Nullable List<NamedNodeJson> unknown,
         @Nullable String wholeSince,
         @Nullable List<DisputeJson> disputes) {
+    public LedgerJson {
+        reports = Objects.requireNonNullElse(reports, List.of());
+    }
+
+    /**
+     * A change that is in no entry.
+     *
+     * @param time RFC 3339, when this machine learnt of it
+     * @param text a description for the user, with the member as its implied subject
+     */
+    public record ReportJson(String time, String id, String name, String status, String text) {
+        public static ReportJson of(CoordinatorReports.Report report, LedgerCopy ledger) {
+            return new ReportJson(
+                    report.time().toString(),
+                    report.member().toString(),
+                    ledger.nameOf(report.member()),
+                    report.status().word(),
+                    report.text());
+        }
+    }
+
     /**
      * A member that the other side of a partition could not reach.
      *

@@ -3,6 +3,7 @@ package dev.weft.agent.http.json;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
+import dev.weft.controlplane.Observation;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param name its display name; need not be unique
  * @param status {@code alive}, {@code suspect}, {@code dead}, {@code left} or {@code revoked}
  * @param incarnation never decreases
- * @param since RFC 3339, by the clock of the node that recorded the status
+ * @param since RFC 3339, when the status began as the responding node saw it
  * @param meshIp4 null when the range has no address left
  * @param meshIp6 address inside the mesh
  * @param meshAddress the one of these two at which the responding node reaches it
@@ -34,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  * @param tunnel the state of the WireGuard link to it; null for the node itself
  * @param tags those that an owner has given it and those of the network's rules, sorted; left out if there are none
  * @param ephemeralSeconds after how long an absence it is removed; left out for a permanent member
+ * @param reason see {@link Observation.Reason}; left out when nothing speaks against it
+ * @param detail the same in words, which call the member {@code it}
+ * @param entryTime RFC 3339, the time of the entry that the ledger's status rests on, by its author's clock
  */
 public record MemberJson(
         String id,
@@ -53,13 +57,19 @@ public record MemberJson(
         boolean self,
         @Nullable TunnelJson tunnel,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> tags,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long ephemeralSeconds) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long ephemeralSeconds,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String reason,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String detail,
+        String entryTime) {
 
-    /** An older agent omits the role and the choice of address. */
+    /** An older agent omits the role, the choice of address and the evidence. */
     public MemberJson {
         meshAddress = Objects.requireNonNullElse(meshAddress, Objects.requireNonNullElse(meshIp4, meshIp6));
         role = Objects.requireNonNullElse(role, (admin ? Role.ADMIN : Role.MEMBER).word());
         tags = Objects.requireNonNullElse(tags, List.of());
+        reason = Objects.requireNonNullElse(reason, "");
+        detail = Objects.requireNonNullElse(detail, "");
+        entryTime = Objects.requireNonNullElse(entryTime, since);
     }
 
     /** @param tags those of all members, from {@link dev.weft.controlplane.rules.Rulebook#tags} */
@@ -67,12 +77,13 @@ public record MemberJson(
             Member member, Snapshot snapshot, Map<NodeId, List<String>> tags, @Nullable TunnelJson tunnel) {
         boolean self = member.id().equals(snapshot.self());
         InetAddress meshIp4 = member.meshIp4();
+        Observation seen = snapshot.account(member).now();
         return new MemberJson(
                 member.id().toString(),
                 member.name(),
                 member.status().word(),
                 member.incarnation(),
-                member.since().toString(),
+                seen.since().toString(),
                 meshIp4 == null ? null : meshIp4.getHostAddress(),
                 member.meshIp6().getHostAddress(),
                 LostAddresses.reaching(member, snapshot.self(), snapshot.view()).getHostAddress(),
@@ -85,6 +96,9 @@ public record MemberJson(
                 self,
                 self ? null : tunnel,
                 tags.getOrDefault(member.id(), List.of()),
-                member.terms().isEphemeral() ? Long.valueOf(member.terms().ephemeralSeconds()) : null);
+                member.terms().isEphemeral() ? Long.valueOf(member.terms().ephemeralSeconds()) : null,
+                seen.reason().word(),
+                seen.detail(snapshot),
+                member.since().toString());
     }
 }

@@ -5,6 +5,7 @@ import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.metrics.Labels;
 import dev.weft.controlplane.metrics.MetricsText;
+import dev.weft.controlplane.rules.MemberNames;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -30,6 +31,16 @@ final class ControlPlaneMetrics {
             members.put(Labels.of("status", each.word()), snapshot.view().count(each));
         }
         text.gauges("weft_members", "Members by status.", members);
+        Map<Labels, Integer> missed = new LinkedHashMap<>();
+        snapshot.view().members().stream()
+                .filter(MemberNames::isCurrent)
+                .forEach(member -> missed.put(
+                        Labels.of("id", member.id().toString()).and("name", member.name()),
+                        snapshot.account(member).isMissed() ? 1 : 0));
+        text.gauges(
+                "weft_member_missed",
+                "Whether a member has failed, or has stayed away for a minute after a planned stop.",
+                missed);
         text.gauge("weft_view_version", "Grows with every change of the view.", (double) snapshot.version());
         text.gauge("weft_ledger_entries", "Entries that this node holds.", (double) status.ledgerEntries());
         Map<Family, Map<Labels, Long>> counters = new LinkedHashMap<>();

@@ -1,5 +1,6 @@
 package dev.weft.controlplane.ledger.event;
 
+import dev.weft.controlplane.StopNotice;
 import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.identity.NodeName;
 import dev.weft.controlplane.invite.Rendezvous;
@@ -65,6 +66,7 @@ public enum FactKind {
     ACCEPTED("accepted", false, EntryTopic.NAMES),
     TUNNELS("tunnels", false, EntryTopic.BOOKKEEPING),
     RESIDENTS(Resident.TOPIC.name(), false, EntryTopic.BOOKKEEPING),
+    STOP(StopNotice.TOPIC.name(), false, EntryTopic.AVAILABILITY),
     UNKNOWN("", false, EntryTopic.BOOKKEEPING);
 
     private final String stated;

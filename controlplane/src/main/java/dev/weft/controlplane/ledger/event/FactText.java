@@ -1,6 +1,7 @@
 package dev.weft.controlplane.ledger.event;
 
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.StopNotice;
 import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.NodeId;
@@ -79,6 +80,12 @@ public final class FactText {
                         ? "reported that its router does not forward the port for guests"
                         : "reported that its router forwards " + Endpoint.parse(outer) + " for guests";
             }
+            case STOP ->
+                switch (read(StopNotice.TOPIC, fact).purpose()) {
+                    case SHUTDOWN -> "shut its agent down";
+                    case RESTART -> "stopped its agent in order to restart";
+                    case SETTINGS -> "stopped its agent in order to restart with changed settings";
+                };
             case ACCEPTED -> "reported which of the network's domains it has accepted";
             case SEALED_KEY -> "stored an encrypted copy of its key for guests";
             case TUNNELS -> {
@@ -110,6 +117,7 @@ public final class FactText {
             case PORT_MAPPING -> "withdrew its report about the port for guests";
             case ACCEPTED -> "reported that it accepts none of the network's domains";
             case SEALED_KEY -> "removed the encrypted copy of its key for guests";
+            case STOP -> "withdrew its notice of a stop";
             case TUNNELS -> "stopped asking for standing tunnels";
             case RESIDENTS -> "withdrew a report of members that its routes lead to";
             default -> described(fact);

@@ -1,5 +1,6 @@
 package dev.weft.controlplane.ledger.inquiry;
 
+import dev.weft.controlplane.Account;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
@@ -34,7 +35,8 @@ final class Activity {
     private final EntryTimes times;
     private final Set<Entry> cutOff;
     private final List<Line> lines = new ArrayList<>();
-    private final Announcements announcements = new Announcements();
+    private final Announcements announcements;
+    private final Absences absences;
     private final RulesHistory rules;
     private final OutageHistory outages;
     private final Map<Slot, Stated> facts = new HashMap<>();
@@ -59,6 +61,10 @@ final class Activity {
             Happening happening,
             @Nullable Stated fact,
             @Nullable String objection) {
+        Line asRoutine() {
+            return new Line(entry, new Happening(happening.topics(), true, happening.sentence()), fact, objection);
+        }
+
         /** The name of the guest or of the host that it is about. */
         @Nullable
         String givenName() {
@@ -66,15 +72,18 @@ final class Activity {
         }
     }
 
-    Activity(LedgerCopy ledger) {
+    Activity(LedgerCopy ledger, Map<NodeId, Account> accounts) {
         this.ledger = ledger;
         this.times = EntryTimes.of(ledger.entries());
+        this.absences = new Absences(accounts, times);
+        this.announcements = new Announcements(absences);
         this.outages = new OutageHistory(ledger.entries(), times);
         this.cutOff = new HashSet<>(ledger.uncounted().cutOff());
         this.rules = new RulesHistory(ledger.view().owners().founder());
         Stream.concat(ledger.entries().stream(), ledger.uncounted().cutOff().stream())
                 .sorted(times.order())
                 .forEachOrdered(entry -> lines.add(read(entry, EventCodec.decode(entry))));
+        lines.replaceAll(line -> line.fact() != null && absences.wasBrief(line.entry()) ? line.asRoutine() : line);
         ledger.view().members().forEach(member -> name(member.id(), member.name()));
     }
 
@@ -107,7 +116,21 @@ final class Activity {
      * @throws LedgerPage.NotHeldException if the ledger does not know the name
      */
     Predicate<Line> about(String typed) {
-        String word = KnownNames.in(ledger.view()).label(typed).replaceFirst("\\..*", "");
+        String word = label(typed);
+        Set<NodeId> nodes = nodesCalled(typed);
+        if (nodes.isEmpty() && lines.stream().noneMatch(line -> word.equals(line.givenName()))) {
+            throw new LedgerPage.NotHeldException(
+                    "about", "the ledger knows no member, guest or host called '" + typed + "'");
+        }
+        return line -> nodes.contains(line.entry().author()) || word.equals(line.givenName()) || mentions(line, nodes);
+    }
+
+    private String label(String typed) {
+        return KnownNames.in(ledger.view()).label(typed).replaceFirst("\\..*", "");
+    }
+
+    Set<NodeId> nodesCalled(String typed) {
+        String word = label(typed);
         Set<NodeId> nodes = new HashSet<>(called.getOrDefault(word, Set.of()));
         names.forEach((node, name) -> {
             if (List.of(node.toString(), node.shortText(), name + "-" + node.shortText())
@@ -115,11 +138,7 @@ final class Activity {
                 nodes.add(node);
             }
         });
-        if (nodes.isEmpty() && lines.stream().noneMatch(line -> word.equals(line.givenName()))) {
-            throw new LedgerPage.NotHeldException(
-                    "about", "the ledger knows no member, guest or host called '" + typed + "'");
-        }
-        return line -> nodes.contains(line.entry().author()) || word.equals(line.givenName()) || mentions(line, nodes);
+        return nodes;
     }
 
     private static boolean mentions(Line line, Set<NodeId> nodes) {
@@ -184,10 +203,10 @@ final class Activity {
                 name(entry.author(), announced.name());
                 yield announcements.announced(entry, announced);
             }
-            case SUSPECTED -> announcements.suspected((Event.Suspected) event, counts);
-            case DEAD -> announcements.dead((Event.Dead) event, counts);
+            case SUSPECTED -> absences.suspected((Event.Suspected) event, counts);
+            case DEAD -> absences.dead(entry, (Event.Dead) event, counts);
             case OUTAGE ->
-                outages.of(entry).map(announcements::outage).orElse(Happening.notable(EntryTopic.AVAILABILITY, plain));
+                outages.of(entry).map(absences::outage).orElse(Happening.notable(EntryTopic.AVAILABILITY, plain));
             case GENESIS, ADMISSION, INVITE_ISSUED, INVITE_TERMS, TERMS_MET, LEFT, FORGOTTEN ->
                 Happening.notable(EntryTopic.MACHINES, plain);
             // A long decision takes several entries, of which the first tells it all.
@@ -206,6 +225,9 @@ final class Activity {
         Stated last = counts ? facts.put(slot, fact) : facts.get(slot);
         // The statements in between may have been pruned, or were made without knowledge of each other.
         Stated before = last != null && fact.followsVersion(last.version()) ? last : null;
+        if (counts && Absences.isNotice(fact)) {
+            announcements.stopped(entry);
+        }
         FactKind kind = FactKind.of(fact);
         if (kind == FactKind.GUEST && counts && !fact.isRemoval()) {
             try {

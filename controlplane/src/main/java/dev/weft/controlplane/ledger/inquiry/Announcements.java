@@ -6,50 +6,35 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.EntryText;
 import dev.weft.controlplane.ledger.event.EntryTopic;
 import dev.weft.controlplane.ledger.event.Event.Announced;
-import dev.weft.controlplane.ledger.event.Event.Dead;
 import dev.weft.controlplane.ledger.event.Event.Incarnation;
-import dev.weft.controlplane.ledger.event.Event.Suspected;
 import dev.weft.controlplane.ledger.event.Phrases;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Follows announcements and accusations in time order, to tell what is new in each. */
+/** Follows announcements in time order, to tell what is new in each. */
 final class Announcements {
     private static final Pattern VERSION = Pattern.compile("[0-9][0-9A-Za-z.+-]{0,31}");
 
     private final Map<NodeId, Life> latest = new HashMap<>();
-    private final Set<Incarnation> suspected = new HashSet<>();
-    private final Set<Incarnation> dead = new HashSet<>();
+    private final Absences absences;
 
     private record Life(Incarnation incarnation, Announced announced) {}
 
-    Happening suspected(Suspected suspicion, boolean counts) {
-        if (counts) {
-            suspected.add(suspicion.target());
+    Announcements(Absences absences) {
+        this.absences = absences;
+    }
+
+    void stopped(Entry notice) {
+        Life life = latest.get(notice.author());
+        if (life != null) {
+            absences.stopped(notice, life.incarnation());
         }
-        return Happening.routine(EntryTopic.AVAILABILITY, names -> new EntryText(names).of(suspicion));
-    }
-
-    /** Several members may reach the same verdict; the first one is the news. */
-    Happening dead(Dead verdict, boolean counts) {
-        boolean isRepeated = counts ? !dead.add(verdict.target()) : dead.contains(verdict.target());
-        return new Happening(
-                Set.of(EntryTopic.AVAILABILITY),
-                isRepeated,
-                names -> "marked " + names.apply(verdict.target().node()) + " as offline" + (isRepeated ? " too" : ""));
-    }
-
-    Happening outage(OutageHistory.Change change) {
-        dead.addAll(change.listed());
-        change.reached().forEach(dead::remove);
-        return Happening.notable(EntryTopic.AVAILABILITY, change::sentence);
     }
 
     Happening announced(Entry entry, Announced now) {
@@ -63,17 +48,27 @@ final class Announcements {
                     : Happening.notable(
                             EntryTopic.SERVICES, names -> first.with(names) + ", and offered " + Phrases.list(offered));
         }
-        return changed(before, now);
+        Happening change = changed(before, now);
+        return absences.answered(entry, before.incarnation())
+                .map(answer -> change.isRoutine() ? answer : both(answer, change))
+                .orElse(change);
+    }
+
+    private static Happening both(Happening answer, Happening change) {
+        Set<EntryTopic> topics = EnumSet.copyOf(change.topics());
+        topics.addAll(answer.topics());
+        return new Happening(
+                topics,
+                false,
+                names -> answer.sentence().with(names) + ", and "
+                        + change.sentence().with(names));
     }
 
     private Happening changed(Life before, Announced now) {
         Announced old = before.announced();
         Set<EntryTopic> topics = EnumSet.noneOf(EntryTopic.class);
         List<String> news = new ArrayList<>();
-        if (dead.contains(before.incarnation())) {
-            topics.add(EntryTopic.AVAILABILITY);
-            news.add("came back online");
-        }
+
         if (!old.name().equals(now.name())) {
             topics.addAll(List.of(EntryTopic.MACHINES, EntryTopic.NAMES));
             news.add("changed its name from " + old.name() + " to " + now.name());
@@ -96,9 +91,7 @@ final class Announcements {
 
     private Happening routine(Life before, Announced now) {
         Announced old = before.announced();
-        if (suspected.contains(before.incarnation())) {
-            return Happening.routine(EntryTopic.AVAILABILITY, names -> "answered, which cleared the suspicion");
-        }
+
         if (!old.endpoints().equals(now.endpoints()) || !old.controlEndpoints().equals(now.controlEndpoints())) {
             return Happening.routine(
                     EntryTopic.AVAILABILITY,
@@ -120,10 +113,8 @@ final class Announcements {
         return services.isEmpty() ? Optional.empty() : Optional.of(Phrases.list(services));
     }
 
-    /** The mesh service carries the agent's own state, which is nothing that the member offers. */
     private static List<String> offered(Announced announced) {
-        return announced.services().stream()
-                .filter(service -> !service.name().equals(Service.MESH))
+        return Service.offered(announced.services()).stream()
                 .map(service -> service.name() + " on port " + service.port())
                 .sorted()
                 .toList();

@@ -1,5 +1,6 @@
 package dev.weft.controlplane.ledger.inquiry;
 
+import dev.weft.controlplane.Account;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
@@ -30,8 +31,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the explanation of one node. */
@@ -48,21 +50,30 @@ final class Explainer {
     private final IncarnationHistory incarnationHistory;
     private final OutageHistory outages;
     private final Deque<Entry> asides;
+    private final Absences absences;
+    private final List<Entry> notices;
     private final List<Line> lines = new ArrayList<>();
 
-    Explainer(LedgerCopy ledger, Member member) {
+    Explainer(LedgerCopy ledger, Member member, Map<NodeId, Account> accounts) {
         this.ledger = ledger;
         this.member = member;
         this.text = new EntryText(node -> node.equals(member.id()) ? "it" : ledger.nameOf(node));
         this.times = EntryTimes.of(ledger.entries());
         this.outages = new OutageHistory(ledger.entries(), times);
         this.incarnationHistory = IncarnationHistory.of(ledger, member.id(), times);
+        this.absences = new Absences(accounts, times);
+        this.notices = ledger.entries().stream()
+                .filter(entry -> entry.kind() == EventCodec.STATED
+                        && entry.author().equals(member.id())
+                        && Absences.isNotice(EventCodec.decode(entry)))
+                .toList();
         this.asides = new ArrayDeque<>(incarnationHistory.otherContradictions());
     }
 
     Explanation explain() {
         List<IncarnationRecord> all = incarnationHistory.lives();
         inviteOf(all.get(0)).ifPresent(issued -> add(issued, EventCodec.decode(issued)));
+        int admitted = lines.size() + 1;
         int leftOut = incarnationHistory.voidEntries();
         int firstReported = incarnationHistory.firstReported(REPORTED_LIVES);
         for (int i = 0; i < all.size(); i++) {
@@ -80,6 +91,10 @@ final class Explainer {
                 reportBeginning(incarnationRecord, incarnationHistory.before(i));
             }
             if (i >= firstReported && isReported) {
+                noticeOf(incarnationRecord).ifPresent(notice -> {
+                    absences.stopped(notice, incarnationRecord.incarnation());
+                    add(notice, EventCodec.decode(notice));
+                });
                 reportFirstProbe(incarnationRecord);
                 incarnationRecord.reported().forEach(charge -> report(incarnationRecord, charge));
                 leftOut += incarnationRecord.unreported();
@@ -89,39 +104,40 @@ final class Explainer {
             }
         }
         reportAsides(Long.MAX_VALUE);
+        lines.subList(admitted, lines.size()).sort(Comparator.comparing(Line::time));
         addCause();
-        Instant wholeSince = incarnationHistory.wholeSince(Gaps.of(ledger));
-        return new Explanation(
-                member,
-                List.copyOf(lines),
-                leftOut,
-                wholeSince,
-                member.status() == MemberStatus.ALIVE ? onlineSince(wholeSince) : null);
+        return new Explanation(member, List.copyOf(lines), leftOut, incarnationHistory.wholeSince(Gaps.of(ledger)));
     }
 
-    /** A member also announces itself to confirm each decision, so {@link Member#since} moves while it stays online. */
-    private Instant onlineSince(@Nullable Instant wholeSince) {
-        List<IncarnationRecord> lives = incarnationHistory.lives();
-        int first = lives.size() - 1;
-        // The admission does not count, since it is written before the agent runs.
-        while (first > 1 && isUnbroken(lives.get(first - 1), lives.get(first).beginning(), wholeSince)) {
-            first--;
+    private Optional<Entry> noticeOf(IncarnationRecord life) {
+        long begin = life.beginning().sequence();
+        long end = incarnationHistory.lives().stream()
+                .mapToLong(other -> other.beginning().sequence())
+                .filter(sequence -> sequence > begin)
+                .min()
+                .orElse(Long.MAX_VALUE);
+        return notices.stream()
+                .filter(notice -> notice.sequence() > begin && notice.sequence() < end)
+                .findFirst();
+    }
+
+    /** Only what was written before the announcement can have led to it. */
+    private String meaningOf(Entry announcement, IncarnationRecord ended) {
+        Predicate<Entry> isEarlier = entry -> times.hybrid(entry) < times.hybrid(announcement);
+        noticeOf(ended).ifPresent(notice -> absences.stopped(notice, ended.incarnation()));
+        for (Charge charge : ended.reported()) {
+            if (charge.accusation() instanceof Suspected suspicion) {
+                absences.suspected(suspicion, isEarlier.test(charge.entry()));
+            } else if (charge.accusation() instanceof Dead verdict) {
+                absences.dead(charge.entry(), verdict, isEarlier.test(charge.entry()) && ended.counts(charge));
+            }
         }
-        // An outage can end without an announcement.
-        Stream<Entry> reached = lives.stream()
-                .skip(first)
-                .flatMap(life -> outagesOf(life).stream())
-                .map(OutageHistory.Change::entry);
-        return Stream.concat(Stream.of(lives.get(first).beginning()), reached)
-                .map(times::at)
-                .max(Comparator.naturalOrder())
-                .orElseThrow();
-    }
-
-    private boolean isUnbroken(IncarnationRecord life, Entry next, @Nullable Instant wholeSince) {
-        return !life.wasAccusedBefore(next)
-                && !wasListedBefore(life, next)
-                && (wholeSince == null || times.at(next).isAfter(wholeSince));
+        outagesOf(ended).stream()
+                .filter(change -> isEarlier.test(change.entry()))
+                .forEach(absences::outage);
+        return absences.answered(announcement, ended.incarnation())
+                .map(answer -> answer.sentence().with(this::subject))
+                .orElse("announced itself");
     }
 
     /** Reports both sides of a contradiction, even if they do not begin an incarnation. */
@@ -151,14 +167,7 @@ final class Explainer {
         if (before == null || !(incarnationRecord.event() instanceof Announced announced)) {
             add(entry, "it " + text.of(incarnationRecord.event()) + incarnationHistory.contradiction(entry), List.of());
         } else {
-            String what;
-            if (before.wasDeadBefore(entry) || wasListedBefore(before, entry)) {
-                what = "it came back online";
-            } else if (before.wasAccusedBefore(entry)) {
-                what = "it answered, which cleared the suspicion";
-            } else {
-                what = "it announced itself";
-            }
+            String what = "it " + meaningOf(entry, before);
             add(entry, what + changes(before, announced) + incarnationHistory.contradiction(entry), List.of());
         }
     }
@@ -178,17 +187,10 @@ final class Explainer {
                 || !last.controlEndpoints().equals(announced.controlEndpoints())) {
             changed.add("addresses changed");
         }
-        if (!offered(last).equals(offered(announced))) {
+        if (!Service.offered(last.services()).equals(Service.offered(announced.services()))) {
             changed.add("services changed");
         }
         return changed.isEmpty() ? "" : " (" + String.join(", ", changed) + ")";
-    }
-
-    /** The mesh service carries the agent's own state, which is nothing that the member offers. */
-    private static List<Service> offered(Announced announced) {
-        return announced.services().stream()
-                .filter(service -> !service.name().equals(Service.MESH))
-                .toList();
     }
 
     /** Reports the earliest unanswered ping that the accusers mention. */
@@ -227,7 +229,10 @@ final class Explainer {
             String hearsay = incarnationRecord.counts(charge)
                     ? ""
                     : "; does not count, as its author had no suspicion of its own";
-            add(charge.entry(), sentence + hearsay, dead.suspicions());
+            String meaning = absences.noFailure(charge.entry(), dead)
+                    .map(other -> subject(charge.accuser()) + " " + other.with(this::subject))
+                    .orElse(sentence);
+            add(charge.entry(), meaning + hearsay, dead.suspicions());
         } else {
             Evidence evidence = charge.accusation() instanceof Suspected suspected ? suspected.evidence() : null;
             add(charge.entry(), sentence, evidence, probedAt(charge), List.of());
@@ -251,14 +256,6 @@ final class Explainer {
                 .filter(change ->
                         change.sentenceAbout(incarnationRecord.incarnation()).isPresent())
                 .toList();
-    }
-
-    private boolean wasListedBefore(IncarnationRecord incarnationRecord, Entry next) {
-        return outagesOf(incarnationRecord).stream()
-                .filter(change -> times.hybrid(change.entry()) < times.hybrid(next))
-                .reduce((earlier, later) -> later)
-                .filter(last -> last.listed().contains(incarnationRecord.incarnation()))
-                .isPresent();
     }
 
     /** Ensures that the chain includes the entry that caused the state, whatever its kind; a revocation comes last. */

@@ -1,5 +1,6 @@
 package dev.weft.controlplane.ledger.inquiry;
 
+import dev.weft.controlplane.Account;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
@@ -13,6 +14,7 @@ import dev.weft.controlplane.ledger.event.Event.Evidence;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -20,19 +22,16 @@ import org.jspecify.annotations.Nullable;
  * Explains a node's state as the chain of entries from its invite to the present.
  *
  * @param member the node, according to the ledger alone
- * @param lines the chain: the node's own entries, each followed by the accusations against it
+ * @param lines the chain: the node's own entries and the accusations against it, in the order of their times
  * @param leftOut how many entries about it are omitted: older incarnations, and accusations beyond the first few per
  *     incarnation
  * @param wholeSince the time from which all entries about it are held; null if nothing older was dropped
- * @param onlineSince since when it has been alive without a break, as far back as the held entries prove; null unless
- *     it is alive
  */
 public record Explanation(
         Member member,
         List<Line> lines,
         int leftOut,
-        @Nullable Instant wholeSince,
-        @Nullable Instant onlineSince) {
+        @Nullable Instant wholeSince) {
     /** The kind of line that reports the ping that led to a suspicion. */
     public static final String MISSED_PROBE = "missed-probe";
 
@@ -98,6 +97,11 @@ public record Explanation(
 
     /** Empty when the ledger has no such member. */
     public static Optional<Explanation> of(LedgerCopy ledger, NodeId node) {
-        return ledger.view().member(node).map(member -> new Explainer(ledger, member).explain());
+        return of(ledger, node, Map.of());
+    }
+
+    /** The same, told as the machine with these accounts saw it. */
+    public static Optional<Explanation> of(LedgerCopy ledger, NodeId node, Map<NodeId, Account> accounts) {
+        return ledger.view().member(node).map(member -> new Explainer(ledger, member, accounts).explain());
     }
 }

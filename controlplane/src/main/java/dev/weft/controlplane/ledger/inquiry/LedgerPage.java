@@ -1,5 +1,6 @@
 package dev.weft.controlplane.ledger.inquiry;
 
+import dev.weft.controlplane.Account;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.EntryRef;
@@ -13,6 +14,7 @@ import dev.weft.controlplane.ledger.inquiry.Activity.Line;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -25,12 +27,14 @@ import org.jspecify.annotations.Nullable;
  * @param items the entries on this page
  * @param next the last entry of this page if more follow; the next page begins {@link Query#after} it
  * @param earlier the first entry of this page if more precede it; their page ends {@link Query#before} it
+ * @param reports what the coordinator said in the time that this page covers
  */
 public record LedgerPage(
         int total,
         List<Item> items,
         @Nullable EntryRef next,
-        @Nullable EntryRef earlier) {
+        @Nullable EntryRef earlier,
+        List<CoordinatorReports.Report> reports) {
     public static final int DEFAULT_LIMIT = 100;
     public static final int MAX_LIMIT = 1_000;
 
@@ -55,6 +59,15 @@ public record LedgerPage(
             @Nullable Instant until,
             boolean withRoutine,
             boolean withCutOff) {
+        private boolean fits(CoordinatorReports.Report report, Activity activity) {
+            return author == null
+                    && kind == null
+                    && (topics.isEmpty() || topics.contains(EntryTopic.AVAILABILITY))
+                    && (since == null || !report.time().isBefore(since))
+                    && (until == null || !report.time().isAfter(until))
+                    && (about == null || activity.nodesCalled(about).contains(report.member()));
+        }
+
         private boolean fits(Line line, Activity activity) {
             Entry entry = line.entry();
             return (author == null || author.equals(entry.author()))
@@ -133,7 +146,12 @@ public record LedgerPage(
      * @throws NotHeldException for an unknown name or entry
      */
     public static LedgerPage of(LedgerCopy ledger, Query query) {
-        Activity activity = new Activity(ledger);
+        return of(ledger, query, Map.of());
+    }
+
+    /** The same, told as the machine with these accounts saw it. */
+    public static LedgerPage of(LedgerCopy ledger, Query query, Map<NodeId, Account> accounts) {
+        Activity activity = new Activity(ledger, accounts);
         List<Line> lines = activity.lines();
         Filter filter = query.filter;
         Predicate<Line> about = filter.about == null ? line -> true : activity.about(filter.about);
@@ -147,13 +165,24 @@ public record LedgerPage(
         List<Item> items = IntStream.range(from, to)
                 .mapToObj(index -> item(lines.get(fitting[index]), activity))
                 .toList();
+        Instant after = from == 0
+                ? Instant.MIN
+                : activity.times().at(lines.get(fitting[from - 1]).entry());
+        Instant until = to == fitting.length
+                ? Instant.MAX
+                : items.isEmpty() ? Instant.MIN : items.get(items.size() - 1).time();
         return new LedgerPage(
                 fitting.length,
                 items,
                 items.isEmpty() || to == fitting.length
                         ? null
                         : items.get(items.size() - 1).entry(),
-                items.isEmpty() || from == 0 ? null : items.get(0).entry());
+                items.isEmpty() || from == 0 ? null : items.get(0).entry(),
+                CoordinatorReports.in(accounts)
+                        .filter(report -> report.time().isAfter(after)
+                                && !report.time().isAfter(until)
+                                && filter.fits(report, activity))
+                        .toList());
     }
 
     private static Item item(Line line, Activity activity) {

@@ -187,7 +187,7 @@ class ActivityTest extends LedgerStory {
                 .containsExactly(
                         "anya changed its name from anna to anya and began to offer web on port 80",
                         "boris marked anya as offline",
-                        "anya came back online, began to run Weft 0.9.1 and stopped offering web on port 80");
+                        "anya answered, after boris had lost contact with it, and began to run Weft 0.9.1 and stopped offering web on port 80");
         assertThat(story())
                 .contains(
                         "anya changed its addresses; the first is 192.0.2.9:51820",

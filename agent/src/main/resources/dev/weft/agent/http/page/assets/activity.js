@@ -131,7 +131,7 @@ class Activity {
   show({ members, status, guests }) {
     this.#members = new Set(members.map((member) => member.id));
     this.#filters.suggest([...members, ...guests]);
-    this.#digest = status.ledger.digest;
+    this.#digest = [status.ledger.digest, ...members.map((member) => member.status)].join();
     this.#refresh();
   }
 
@@ -175,7 +175,8 @@ class Activity {
     }
   }
 
-  #told({ total, entries }) {
+  #told({ total, entries, reports }) {
+    if (total === 0 && reports) return words.count(reports.length, 'report', 'reports');
     if (total === 0) return this.#filters.withRoutine ? 'No entry matches.' : 'No entry matches, unless it is a routine one.';
     const all = words.count(total, 'entry', 'entries');
     return entries.length === total ? all : `${entries.length} of ${all}`;
@@ -193,7 +194,7 @@ class Activity {
       return this.#drawn.set(key, before.get(key) ?? make()).get(key);
     };
     const days = new Map();
-    for (const entry of answer.entries.toReversed()) {
+    for (const entry of withReports(answer).toReversed()) {
       const day = dayOf(entry.time);
       const isMember = this.#members.has(entry.author);
       if (!days.has(day)) days.set(day, []);
@@ -218,6 +219,12 @@ class Activity {
     row.tabIndex = -1;
     return row;
   }
+}
+
+/** The coordinator's reports are no entries, but belong among them. */
+function withReports({ entries, reports = [] }) {
+  const rows = reports.map(({ time, id, name, text }) => ({ time, author: id, authorName: name, text, entry: '', counts: true, topics: ['availability'] }));
+  return [...entries, ...rows].sort((one, other) => Date.parse(one.time) - Date.parse(other.time));
 }
 
 /** Leaves the children that stay where they are, because a moved element loses the focus and a selection. */

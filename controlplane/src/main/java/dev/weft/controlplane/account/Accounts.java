@@ -1,0 +1,96 @@
+package dev.weft.controlplane.account;
+
+import dev.weft.controlplane.Account;
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Observation;
+import dev.weft.controlplane.Observation.Reason;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.StopNotice;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.time.Moment;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Turns what the control planes say into one account of each member. A plain object for one thread. */
+public final class Accounts {
+    /** At most one for each member. */
+    private final Map<NodeId, AccountKeeper> keepers = new HashMap<>();
+
+    private final Instant startedAt;
+
+    /** @param stored the accounts of the others that this machine's last run kept */
+    public Accounts(Map<NodeId, Account> stored, Moment at) {
+        this.startedAt = Instant.ofEpochMilli(at.wallMillis());
+        stored.forEach((id, account) -> keepers.put(id, new AccountKeeper(account, startedAt)));
+    }
+
+    /**
+     * Takes a plane's snapshot, and returns it with the accounts and their states.
+     *
+     * @param inherited the members that keep their state, because the plane has only just taken over
+     */
+    public Snapshot see(Snapshot said, Set<NodeId> inherited, Moment at) {
+        Instant clock = Instant.ofEpochMilli(at.wallMillis());
+        Map<NodeId, StopNotice.Purpose> notices = StopNotice.in(said.view());
+        Map<NodeId, Account> accounts = new HashMap<>();
+        List<Member> members = new ArrayList<>();
+        for (Member member : said.view().members()) {
+            boolean isSelf = member.id().equals(said.self());
+            Observation seen =
+                    isSelf ? ofSelf(member) : weigh(member, said.account(member).now(), inherited, clock);
+            AccountKeeper keeper = keepers.computeIfAbsent(
+                    member.id(),
+                    id -> new AccountKeeper(
+                            new Account(member.incarnation(), seen, List.of(), false, false), startedAt));
+            keeper.see(seen, member.incarnation(), isSelf ? null : notices.get(member.id()), at);
+            accounts.put(member.id(), keeper.account());
+            members.add(member.withStatus(keeper.account().now().status()));
+        }
+        keepers.keySet().retainAll(accounts.keySet());
+        return new Snapshot(
+                said.version(), said.self(), said.standing(), said.view().withMembers(members), said.reach(), accounts);
+    }
+
+    /** When {@link #see} has to be called again, although no plane has news; {@link Long#MAX_VALUE} if never. */
+    public long nextWakeMillis() {
+        return keepers.values().stream()
+                .mapToLong(AccountKeeper::nextWakeMillis)
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
+
+    /** Whatever others have written, this machine knows that it runs. */
+    private Observation ofSelf(Member self) {
+        return self.status() == MemberStatus.LEFT || self.status() == MemberStatus.REVOKED
+                ? Observation.of(self)
+                : new Observation(MemberStatus.ALIVE, startedAt, Reason.NONE, null);
+    }
+
+    private Observation weigh(Member member, Observation said, Set<NodeId> inherited, Instant clock) {
+        AccountKeeper keeper = keepers.get(member.id());
+        if (keeper != null && inherited.contains(member.id())) {
+            return keeper.account().now();
+        } else if (said.reason() == Reason.COORDINATOR) {
+            return said.from(clock);
+        }
+        AccountKeeper accuser = keepers.get(member.cause().author());
+        if (keeper == null
+                || said.witness() == null
+                || accuser == null
+                || !accuser.account().wasCutOffAt(said.since())) {
+            return said;
+        }
+        // Whoever is cut off accuses everybody. That counts only from when this machine has found the same.
+        Observation was = keeper.account().now();
+        if (said.reason() == Reason.REPORTED && was.status() == MemberStatus.ALIVE) {
+            return was.because(Reason.NONE);
+        }
+        boolean isOwnSilence = said.status() == MemberStatus.DEAD && said.reason() != Reason.REFUSED;
+        return (isOwnSilence ? said.because(Reason.SILENT) : said).from(clock);
+    }
+}

@@ -1,0 +1,5 @@
+/** What this machine has seen of each member over time, and the events that follow from it. */
+@NullMarked
+package dev.weft.controlplane.account;
+
+import org.jspecify.annotations.NullMarked;

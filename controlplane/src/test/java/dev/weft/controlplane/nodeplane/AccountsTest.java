@@ -1,0 +1,210 @@
+package dev.weft.controlplane.nodeplane;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.controlplane.Account;
+import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.MembershipEvent;
+import dev.weft.controlplane.MembershipEvent.Kind;
+import dev.weft.controlplane.Observation;
+import dev.weft.controlplane.Observation.Reason;
+import dev.weft.controlplane.Reach;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.StopNotice;
+import dev.weft.controlplane.StopNotice.Purpose;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.account.AccountEvents;
+import dev.weft.controlplane.account.AccountFile;
+import dev.weft.controlplane.account.Accounts;
+import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.ledger.Author;
+import dev.weft.controlplane.ledger.LedgerStory;
+import dev.weft.controlplane.ledger.event.Event;
+import dev.weft.controlplane.ledger.event.Event.Evidence;
+import dev.weft.controlplane.time.Moment;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** From the entries that reach the founder to what it tells of the others. */
+class AccountsTest extends LedgerStory {
+    private long now = Author.START_MILLIS + 1_000;
+    private Accounts accounts = new Accounts(Map.of(), new Moment(now, now));
+    private final List<MembershipEvent> events = new ArrayList<>();
+    private final List<Kind> alerts = new ArrayList<>();
+    private Snapshot shown;
+
+    @BeforeEach
+    void found() {
+        foundWithTwoMembers();
+        shown = look();
+    }
+
+    private Snapshot look() {
+        View view = ledger.view();
+        Snapshot said = new Snapshot(
+                0, founder.id, Snapshot.Standing.MEMBER, view, Reach.NONE, LedgerEvidence.of(view, ledger));
+        return accounts.see(said, Set.of(), new Moment(now, now));
+    }
+
+    private void pass(long millis) {
+        now += millis;
+        Snapshot before = shown;
+        shown = look();
+        for (MembershipEvent event : AccountEvents.between(before, shown, List.of())) {
+            events.add(event);
+            event.alert(shown).ifPresent(alert -> alerts.add(alert.kind()));
+        }
+    }
+
+    private void arrive(Entry... entries) {
+        take(entries);
+        pass(100);
+    }
+
+    private void lose(Author author, Evidence evidence) {
+        Entry suspicion = founder.at(now).write(new Event.Suspected(life(author), evidence));
+        arrive(suspicion);
+        arrive(founder.at(now).declareDead(life(author), suspicion));
+    }
+
+    private void stopAnna(Purpose purpose) {
+        long incarnation = life(anna).sequence();
+        Map<String, String> fields = StopNotice.TOPIC.writer().apply(new StopNotice(purpose, incarnation));
+        arrive(anna.at(now)
+                .write(new Event.Stated(
+                        StopNotice.TOPIC.name(), false, StopNotice.KEY, incarnation, new TreeMap<>(fields))));
+        lose(anna, Evidence.REFUSED);
+    }
+
+    private void startAnna() {
+        arrive(anna.at(now).announce("anna"));
+    }
+
+    private Account ofAnna() {
+        return shown.account(member(anna));
+    }
+
+    @Test
+    void aClearedSuspicionAlertsNobodyAndMovesNoTime() {
+        Observation before = ofAnna().now();
+        arrive(boris.at(now).suspect(life(anna)));
+        assertThat(ofAnna().now().detail(shown)).isEqualTo("boris could not reach it");
+        startAnna();
+
+        assertThat(ofAnna().now()).isEqualTo(before);
+        assertThat(alerts).isEmpty();
+    }
+
+    @Test
+    void whatAMemberWroteWhileCutOffIsNoEvent() {
+        Entry unheard = boris.at(now).suspect(life(anna));
+        lose(boris, Evidence.SILENT);
+        Entry stillAway = boris.at(now).announce("boris");
+        pass(30_000);
+        Instant healed = Instant.ofEpochMilli(now);
+        arrive(unheard, stillAway);
+        startAnna();
+
+        assertThat(events).allMatch(event -> event.member().id().equals(boris.id));
+        assertThat(shown.account(member(boris)).now().since()).isAfter(healed);
+    }
+
+    @Test
+    void aPlannedStopAlertsOnlyAfterTheGrace() {
+        stopAnna(Purpose.RESTART);
+        pass(59_000);
+        startAnna();
+        stopAnna(Purpose.RESTART);
+        assertThat(alerts).isEmpty();
+        assertThat(accounts.nextWakeMillis()).isEqualTo(now + 60_000);
+
+        pass(60_000);
+        assertThat(ofAnna().now().reason()).isEqualTo(Reason.OVERDUE);
+        startAnna();
+        assertThat(alerts).containsExactly(Kind.DEAD, Kind.RECOVERED);
+    }
+
+    @Test
+    void anOldNoticeExcusesNoCrash() {
+        stopAnna(Purpose.SHUTDOWN);
+        startAnna();
+        lose(anna, Evidence.REFUSED);
+
+        assertThat(ofAnna().now().reason()).isEqualTo(Reason.REFUSED);
+        assertThat(alerts).containsExactly(Kind.DEAD);
+    }
+
+    @Test
+    void anAgentThatKeepsRestartingIsReportedOnceUnlessItsSettingsChange() {
+        for (Purpose purpose : List.of(Purpose.SETTINGS, Purpose.SHUTDOWN)) {
+            for (int restarts = 1; restarts <= 10; restarts++) {
+                stopAnna(purpose);
+                startAnna();
+                assertThat(ofAnna().keepsRestarting()).isEqualTo(purpose == Purpose.SHUTDOWN && restarts >= 5);
+            }
+        }
+        pass(180_000);
+
+        assertThat(ofAnna().keepsRestarting()).isFalse();
+        assertThat(alerts).containsExactly(Kind.UPDATED);
+        assertThat(ofAnna().history()).hasSize(32);
+    }
+
+    @Test
+    void anEventSaysWhatHasChangedEvenIfItIsAReturn() {
+        lose(anna, Evidence.SILENT);
+        List<Endpoint> moved = List.of(Endpoint.parse("192.0.2.9:51820"));
+        arrive(anna.at(now).write(new Event.Announced("anna", anna.wireguardKey(), moved, List.of(), List.of())));
+
+        MembershipEvent last = events.get(events.size() - 1);
+        assertThat(last.kind()).isEqualTo(Kind.RECOVERED);
+        assertThat(last.changes()).isEqualTo(Map.of("endpoints", "is now at 192.0.2.9:51820"));
+    }
+
+    @Test
+    void theAccountsOutlastARestartOfThisMachine(@TempDir Path folder) {
+        stopAnna(Purpose.SHUTDOWN);
+        pass(60_000);
+        arrive(boris.at(now).announce("boris"));
+        Snapshot before = shown;
+        new AccountFile(folder).write(shown);
+
+        accounts = new Accounts(new AccountFile(folder).read(), new Moment(now, now));
+        shown = look();
+        pass(60_000);
+
+        assertThat(List.of(member(anna), member(boris)))
+                .allMatch(member -> shown.account(member).equals(before.account(member)));
+        assertThat(alerts).containsExactly(Kind.DEAD);
+    }
+
+    @Test
+    void aDamagedFileIsNeitherUsedNorOverwritten(@TempDir Path folder) throws IOException {
+        new AccountFile(folder).write(shown);
+        Path file = folder.resolve(AccountFile.NAME);
+        String whole = Files.readString(file);
+        for (String damaged : List.of(
+                "",
+                whole.replace("end\n", ""),
+                whole.replace("ALIVE", "?"),
+                whole.replace(',', ' '),
+                "x".repeat((16 << 20) + 1))) {
+            Files.writeString(file, damaged);
+            AccountFile refused = new AccountFile(folder);
+
+            assertThat(refused.read()).isEmpty();
+            refused.write(shown);
+            assertThat(Files.readString(file)).isEqualTo(damaged);
+        }
+    }
+}
