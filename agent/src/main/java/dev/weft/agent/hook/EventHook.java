@@ -4,7 +4,6 @@ import dev.weft.agent.config.HookSettings;
 import dev.weft.agent.http.json.EventJson;
 import dev.weft.agent.instance.FolderOwner;
 import dev.weft.agent.os.Clock;
-import dev.weft.agent.os.MachineException;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.MembershipEvent;
 import dev.weft.controlplane.Snapshot;
@@ -125,7 +124,7 @@ public final class EventHook implements AutoCloseable {
             program.start(message);
             done.incrementAndGet();
             LOG.atInfo().addKeyValue("events", message.events().size()).log("hook.run");
-        } catch (IOException | MachineException e) {
+        } catch (IOException | RuntimeException e) {
             failed.incrementAndGet();
             LOG.atWarn()
                     .addKeyValue("reason", e.getMessage())

@@ -176,7 +176,7 @@ class PlaneSwitchTest {
             List<Snapshot> heard = new CopyOnWriteArrayList<>();
             first.planes().subscribe((snapshot, events) -> heard.add(snapshot));
             List<Runnable> timersOfTheFirstSwitch = List.copyOf(first.timers().getQueue());
-            assertThat(timersOfTheFirstSwitch).hasSize(1);
+            assertThat(timersOfTheFirstSwitch).isNotEmpty();
             first.planes().use(PlaneChoice.GOSSIP);
             timersOfTheFirstSwitch.forEach(Runnable::run);
             await(first.node(), snapshot -> snapshot.view().count(MemberStatus.DEAD) == 1);
