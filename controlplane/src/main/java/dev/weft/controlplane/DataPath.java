@@ -16,13 +16,15 @@ import java.util.TreeSet;
  * @param quiet members with a session that were sent traffic but have sent nothing back for a few seconds
  * @param mtu that of the mesh interface; 0 if it is not known
  * @param onDemand members whose tunnel has a session only while it is used; a packet to one of them begins it
+ * @param dead members that the leading control plane shows as dead, which the ledger need not
  */
 public record DataPath(
         SortedMap<NodeId, Endpoint> sessions,
         SortedSet<NodeId> unreached,
         SortedSet<NodeId> quiet,
         int mtu,
-        Set<NodeId> onDemand) {
+        Set<NodeId> onDemand,
+        Set<NodeId> dead) {
     /**
      * The largest packet that a data plane sends into a tunnel that is nested in another; the least that IPv6 allows.
      */
@@ -36,6 +38,17 @@ public record DataPath(
         unreached = Collections.unmodifiableSortedSet(new TreeSet<>(unreached));
         quiet = Collections.unmodifiableSortedSet(new TreeSet<>(quiet));
         onDemand = Set.copyOf(onDemand);
+        dead = Set.copyOf(dead);
+    }
+
+    /** Creates an instance that knows of no dead member. */
+    public DataPath(
+            SortedMap<NodeId, Endpoint> sessions,
+            SortedSet<NodeId> unreached,
+            SortedSet<NodeId> quiet,
+            int mtu,
+            Set<NodeId> onDemand) {
+        this(sessions, unreached, quiet, mtu, onDemand, Set.of());
     }
 
     /** Creates an instance in which all tunnels are standing. */

@@ -9,10 +9,18 @@ import java.util.OptionalLong;
  * @param roundTripMillis the round-trip time of the last answered probe, at least 1; empty if none was answered
  * @param unansweredProbes the number of unanswered probes since then
  * @param packetBytes the largest packet that was seen to get through; empty if none was measured
+ * @param isSinceDeath whether all these probes were sent while a coordinator had the member for dead. They then tell
+ *     whether its agent runs, and their silence says nothing about the tunnel
  */
-public record TunnelProbe(OptionalLong roundTripMillis, int unansweredProbes, OptionalInt packetBytes) {
+public record TunnelProbe(
+        OptionalLong roundTripMillis, int unansweredProbes, OptionalInt packetBytes, boolean isSinceDeath) {
     /** This many consecutive unanswered probes, sent within a few seconds, mean that no traffic gets through. */
     public static final int SILENT_PROBES = 5;
+
+    /** Creates an instance for a member that is not dead. */
+    public TunnelProbe(OptionalLong roundTripMillis, int unansweredProbes, OptionalInt packetBytes) {
+        this(roundTripMillis, unansweredProbes, packetBytes, false);
+    }
 
     /** Creates an instance without a packet size. */
     public TunnelProbe(OptionalLong roundTripMillis, int unansweredProbes) {

@@ -22,7 +22,7 @@ record AllowedEffect(Effect effect, String type, String reason) {
             allow(Effect.CLOCK, "agent.tcp.TcpListener", "waits before it accepts again after an error"),
             allow(Effect.SOCKET, "agent.tcp.Bridge", "stands for the other end on loopback"),
             allow(Effect.CLOCK, "agent.cli.routing.FirstHandshake", "waits for a new guest to connect"),
-            allow(Effect.CLOCK, "agent.cli.PingCommand", "times a member's answers"),
+            allow(Effect.CLOCK, "agent.os.Echo", "times a member's answers"),
             allow(Effect.CLOCK, "agent.endpoint.ManualSource", "waits for a member to answer where a user says it is"),
             allow(Effect.SOCKET, "agent.portmap.RouterSockets", "asks the default gateway for a port mapping"),
             allow(

@@ -32,6 +32,19 @@ class RelayedPairLabTest {
     private static final Duration SETTLED_LIMIT = Duration.ofSeconds(30);
     private static final long BYTES = 10_000_000;
 
+    /** Answers the first echo requests after 1.8 s, which needs no netem in the kernel. */
+    private static final String LATE_ECHO = """
+            use Socket; socket(my $icmp, AF_INET, SOCK_RAW, 1) or die $!; syswrite STDOUT, "x"; alarm 60;
+            for (1 .. 20) {
+              my $from = recv($icmp, my $packet, 999, 0);
+              my ($type, $sum, $rest) = unpack "x20 n n a*", $packet;
+              next if $type != 0x800 or fork;
+              select undef, undef, undef, 1.8;
+              send $icmp, pack("n n a*", 0, ($sum + $type) % 0xffff, $rest), 0, $from;
+              exit;
+            }
+            """;
+
     @AutoClose
     private static NatLab nat;
 
@@ -92,6 +105,20 @@ class RelayedPairLabTest {
                 .contains("3 of 3");
         assertThat(ping("node3").errors()).contains("node3 is this machine");
         assertThat(ping("nobody").errors()).contains("nobody");
+    }
+
+    @Test
+    @Order(2)
+    void pingTakesNoLateAnswerForThatOfTheNextRequest() throws IOException {
+        Process echo = new ProcessBuilder(nat.lab.inNode(OPEN, List.of("perl", "-e", LATE_ECHO))).start();
+        try {
+            assertThat(echo.getInputStream().read()).as("it listens").isPositive();
+            nat.run(OPEN, "sh", "-c", "echo 1 > /proc/sys/net/ipv4/icmp_echo_ignore_all");
+            assertThat(ping("node1").output()).containsPattern("3 of 3, after ((1[89]|2\\d)\\d\\d\\.\\d ms(, )?){3}");
+        } finally {
+            nat.run(OPEN, "sh", "-c", "echo 0 > /proc/sys/net/ipv4/icmp_echo_ignore_all");
+            echo.destroyForcibly();
+        }
     }
 
     @Test

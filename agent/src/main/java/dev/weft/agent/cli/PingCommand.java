@@ -9,16 +9,14 @@ import dev.weft.agent.http.json.LookupJson;
 import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.TunnelJson;
+import dev.weft.agent.os.Echo;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.program.command.CliException;
 import dev.weft.program.command.ExitCode;
-import java.io.IOException;
-import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -44,7 +42,6 @@ import picocli.CommandLine.Parameters;
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 final class PingCommand extends WeftCommand {
     private static final int REQUESTS = 3;
-    private static final int TIMEOUT_MILLIS = 2_000;
 
     @Parameters(
             paramLabel = "NODE",
@@ -160,21 +157,10 @@ final class PingCommand extends WeftCommand {
     private static List<Double> roundTripsMillis(String address) {
         List<Double> roundTrips = new ArrayList<>();
         for (int request = 0; request < REQUESTS; request++) {
-            roundTripMillis(Endpoint.parseAddress(address)).ifPresent(roundTrips::add);
+            Echo.roundTrip(Endpoint.parseAddress(address))
+                    .ifPresent(took -> roundTrips.add(Math.round(took.toNanos() / 1e5) / 10.0));
         }
         return roundTrips;
-    }
-
-    private static OptionalDouble roundTripMillis(InetAddress address) {
-        long start = System.nanoTime();
-        try {
-            return address.isReachable(TIMEOUT_MILLIS)
-                    ? OptionalDouble.of(Math.round((System.nanoTime() - start) / 1e5) / 10.0)
-                    : OptionalDouble.empty();
-        } catch (IOException e) {
-            // WireGuard refuses packets for a peer that has no endpoint.
-            return OptionalDouble.empty();
-        }
     }
 
     private void print(Result result) {

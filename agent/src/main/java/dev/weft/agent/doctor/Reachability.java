@@ -1,12 +1,16 @@
 package dev.weft.agent.doctor;
 
 import dev.weft.agent.finding.Code;
-import java.io.IOException;
+import dev.weft.agent.os.Echo;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Checks which members respond while no agent runs here. The interface works without its agent, so the mesh is tried
@@ -17,7 +21,6 @@ final class Reachability {
     static final int MAX_ASKED = 16;
 
     private static final String TOPIC = "members";
-    private static final int WAIT_MILLIS = 700;
 
     private final Predicate<InetAddress> answers;
 
@@ -28,13 +31,7 @@ final class Reachability {
 
     /** Probes with one ping each or, if this user may not ping, with a connection attempt that need not succeed. */
     static Reachability byPing() {
-        return new Reachability(address -> {
-            try {
-                return address.isReachable(WAIT_MILLIS);
-            } catch (IOException e) {
-                return false;
-            }
-        });
+        return new Reachability(address -> Echo.roundTrip(address).isPresent());
     }
 
     Check check(List<KnownMember> others) {
@@ -46,13 +43,21 @@ final class Reachability {
         List<String> inside = new ArrayList<>();
         List<String> outside = new ArrayList<>();
         List<String> silent = new ArrayList<>();
-        // In parallel, since most of the time is spent waiting for members that do not respond.
-        asked.parallelStream()
+        // All at once, since most of the time is spent waiting for members that do not respond.
+        Map<InetAddress, CompletableFuture<Boolean>> answered = asked.stream()
+                .flatMap(member -> Stream.concat(Stream.of(member.meshAddress()), member.addresses().stream()))
+                .distinct()
+                .collect(Collectors.toMap(
+                        address -> address,
+                        address -> CompletableFuture.supplyAsync(
+                                () -> answers.test(address), task -> new Thread(task, "echo").start())));
+        Predicate<InetAddress> hasAnswered =
+                address -> Objects.requireNonNull(answered.get(address)).join();
+        asked.stream()
                 .map(member -> new Answer(
                         member.name(),
-                        answers.test(member.meshAddress()),
-                        member.addresses().stream().anyMatch(answers)))
-                .toList()
+                        hasAnswered.test(member.meshAddress()),
+                        member.addresses().stream().anyMatch(hasAnswered)))
                 .forEach(answer -> (answer.inside() ? inside : answer.outside() ? outside : silent).add(answer.name()));
         String text = List.of(
                         named(inside, "answer through the mesh"),

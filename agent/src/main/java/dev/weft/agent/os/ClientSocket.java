@@ -5,6 +5,7 @@ import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.Inet6Address;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -17,6 +18,8 @@ import java.util.Locale;
  */
 public final class ClientSocket implements Closeable {
     private static final int SOCK_STREAM = 1;
+    private static final int IPPROTO_ICMP = 1;
+    private static final int IPPROTO_ICMPV6 = 58;
     private static final int SOL_SOCKET = 1;
     private static final int SO_BINDTOIFINDEX = 62;
     private static final int EAGAIN = 11;
@@ -31,9 +34,8 @@ public final class ClientSocket implements Closeable {
     private final boolean isTcp;
     private boolean hasSent;
 
-    private ClientSocket(InetSocketAddress server, boolean isTcp, boolean isExempt, int interfaceIndex)
-            throws IOException {
-        this.isTcp = isTcp;
+    private ClientSocket(InetSocketAddress server, int type, boolean isExempt, int interfaceIndex) throws IOException {
+        isTcp = type == SOCK_STREAM;
         int family = server.getAddress() instanceof Inet6Address ? LibC.AF_INET6 : LibC.AF_INET;
         peer = struct(SOCKADDR_IN6_BYTES)
                 .putShort((short) family)
@@ -42,8 +44,9 @@ public final class ClientSocket implements Closeable {
                 .putShort((short) server.getPort())
                 .put(family == LibC.AF_INET ? 4 : 8, server.getAddress().getAddress())
                 .array();
-        int type = (isTcp ? SOCK_STREAM : LibC.SOCK_DGRAM) | LibC.SOCK_NONBLOCK | LibC.SOCK_CLOEXEC;
-        UnderlayUser.Opener<Integer> opener = () -> check(LibC.socket(family, type, 0));
+        int protocol = type != LibC.SOCK_RAW ? 0 : family == LibC.AF_INET ? IPPROTO_ICMP : IPPROTO_ICMPV6;
+        UnderlayUser.Opener<Integer> opener =
+                () -> check(LibC.socket(family, type | LibC.SOCK_NONBLOCK | LibC.SOCK_CLOEXEC, protocol));
         descriptor = isExempt ? UnderlayUser.open(opener) : opener.open();
         byte[] index = struct(Integer.BYTES).putInt(interfaceIndex).array();
         try {
@@ -62,12 +65,12 @@ public final class ClientSocket implements Closeable {
 
     /** A socket like any other of this process. */
     public static ClientSocket ordinary(InetSocketAddress server, boolean isTcp) throws IOException {
-        return new ClientSocket(server, isTcp, false, ANY_INTERFACE);
+        return new ClientSocket(server, type(isTcp), false, ANY_INTERFACE);
     }
 
     /** A socket of the {@link UnderlayUser}, whose DNS queries are not redirected to an exit. */
     public static ClientSocket besideExit(InetSocketAddress server, boolean isTcp) throws IOException {
-        return new ClientSocket(server, isTcp, true, ANY_INTERFACE);
+        return new ClientSocket(server, type(isTcp), true, ANY_INTERFACE);
     }
 
     /** The same, but its packets leave by one interface or not at all. */
@@ -75,7 +78,16 @@ public final class ClientSocket implements Closeable {
         if (index < 1) {
             throw new IOException("the interface is missing");
         }
-        return new ClientSocket(server, isTcp, true, index);
+        return new ClientSocket(server, type(isTcp), true, index);
+    }
+
+    /** A socket for all ICMP messages to and from the address. It needs {@code CAP_NET_RAW}. */
+    static ClientSocket icmp(InetAddress address) throws IOException {
+        return new ClientSocket(new InetSocketAddress(address, 0), LibC.SOCK_RAW, false, ANY_INTERFACE);
+    }
+
+    private static int type(boolean isTcp) {
+        return isTcp ? SOCK_STREAM : LibC.SOCK_DGRAM;
     }
 
     /** Whether it is a stream that is ready when it can send, rather than when it can receive. */

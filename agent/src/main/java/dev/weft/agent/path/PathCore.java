@@ -168,6 +168,7 @@ public final class PathCore {
         SortedMap<NodeId, Endpoint> sessions = new TreeMap<>();
         SortedSet<NodeId> unreached = new TreeSet<>();
         SortedSet<NodeId> quiet = new TreeSet<>();
+        Set<NodeId> dead = new HashSet<>();
         for (PeerPath path : paths.values()) {
             Peer peer = path.peer();
             NodeId member = peer.member().id();
@@ -179,8 +180,11 @@ public final class PathCore {
             if (path.isQuiet()) {
                 quiet.add(member);
             }
+            if (peer.isDead()) {
+                dead.add(member);
+            }
         }
-        return new DataPath(sessions, unreached, quiet, now.wanted().config().mtu(), onDemand);
+        return new DataPath(sessions, unreached, quiet, now.wanted().config().mtu(), onDemand, dead);
     }
 
     private void chooseRouters(Situation now, Orders orders) {

@@ -12,6 +12,8 @@ import dev.weft.controlplane.nodeplane.delivery.Transmitter;
 import dev.weft.controlplane.nodeplane.delivery.TunnelPaths;
 import dev.weft.controlplane.nodeplane.wire.Message.Ping;
 import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,11 +34,20 @@ public final class TunnelProbes {
     /** Less than the two minutes after which WireGuard renews a session that is in use. */
     public static final long PERIOD_MILLIS = 50_000;
 
-    /** The longest wait before an unanswered probe is retried; most tunnels use a few round trips, which is less. */
+    /** The period for a tunnel that is silent, has answered late, or leads to a dead member. */
+    private static final long DOUBT_MILLIS = PERIOD_MILLIS / 5;
+
+    /** The wait before an unanswered probe is retried; a fast tunnel waits a few round trips, which is less. */
     static final long TIMEOUT_MILLIS = 1_500;
 
     public static final long SHORTEST_TIMEOUT_MILLIS = 750;
     private static final int TIMEOUT_ROUND_TRIPS = 4;
+
+    /** A slow tunnel waits one and a half round trips, up to this. */
+    private static final long LONGEST_TIMEOUT_MILLIS = 4_000;
+
+    /** The answer to any of this many latest probes counts, so that a slow tunnel does not pass for a dead one. */
+    private static final int MAX_AWAITED = TunnelProbe.SILENT_PROBES + 1;
 
     /** Minimum time between a probe and an unscheduled one to the same peer. */
     public static final long MIN_GAP_MILLIS = 3_000;
@@ -63,16 +74,24 @@ public final class TunnelProbes {
     private final PacketSizes sizes;
     private long checkAt = Long.MAX_VALUE;
 
+    private record Sent(long probeId, long at) {}
+
     /** The probe state of one tunnel. */
     private static final class State {
         private long nextAt;
         private long sentAt;
-        /** 0 when no answer is awaited. */
-        private long probeId;
+        /** The probes since the last answer, the oldest first. */
+        private final Deque<Sent> awaited = new ArrayDeque<>(MAX_AWAITED);
 
         private OptionalLong roundTripMillis = OptionalLong.empty();
         private int unanswered;
+        /** Whether there was an answer since {@link #isSinceDeath} changed. */
+        private boolean hasAnswered;
+
         private boolean isMetered;
+        /** See {@link TunnelProbe#isSinceDeath}. */
+        private boolean isSinceDeath;
+
         private List<Endpoint> announced = List.of();
     }
 
@@ -103,7 +122,12 @@ public final class TunnelProbes {
     Map<NodeId, TunnelProbe> results() {
         Map<NodeId, TunnelProbe> results = new TreeMap<>();
         states.forEach((peer, state) -> results.put(
-                peer, new TunnelProbe(state.roundTripMillis, state.unanswered, sizes.largestDelivered(peer))));
+                peer,
+                new TunnelProbe(
+                        state.isSinceDeath && !state.hasAnswered ? OptionalLong.empty() : state.roundTripMillis,
+                        state.unanswered,
+                        sizes.largestDelivered(peer),
+                        state.isSinceDeath)));
         return results;
     }
 
@@ -118,10 +142,10 @@ public final class TunnelProbes {
         return state != null && state.unanswered == 0;
     }
 
-    /** The number of probes in a row that got no answer. */
+    /** The number of probes in a row that got no answer, unless a missing agent may explain that. */
     int unanswered(NodeId peer) {
         State state = states.get(peer);
-        return state == null ? 0 : state.unanswered;
+        return state == null || state.isSinceDeath ? 0 : state.unanswered;
     }
 
     OptionalLong roundTripMillis(NodeId peer) {
@@ -133,12 +157,16 @@ public final class TunnelProbes {
     void restart(NodeId peer, long now) {
         State state = states.get(peer);
         if (state != null) {
-            state.probeId = 0;
-            state.unanswered = 0;
-            state.nextAt = now + CHECK_INTERVAL_MILLIS;
-            silent.remove(peer);
+            begin(peer, state, now);
             plan(now);
         }
+    }
+
+    private void begin(NodeId peer, State state, long now) {
+        state.awaited.clear();
+        state.unanswered = 0;
+        state.nextAt = now + CHECK_INTERVAL_MILLIS;
+        silent.remove(peer);
     }
 
     /** Starts probing the tunnels to these peers, and forgets peers that no longer have a tunnel. */
@@ -153,7 +181,11 @@ public final class TunnelProbes {
         }
         states.keySet().removeIf(peer -> !tunnels.hasTunnel(peer));
         states.forEach((peer, state) -> {
-            if (state.nextAt == NEVER && !tunnels.mayLapse(peer)) {
+            if (state.isSinceDeath != (tunnels.path().dead().contains(peer) && isAlive(peer))) {
+                state.isSinceDeath = !state.isSinceDeath;
+                state.hasAnswered = false;
+                begin(peer, state, now);
+            } else if (state.nextAt == NEVER && !tunnels.mayLapse(peer)) {
                 state.nextAt = now;
             }
         });
@@ -172,7 +204,7 @@ public final class TunnelProbes {
     /** Probes a tunnel about which the last answer says nothing, as on a new path, unless an answer is awaited. */
     void atOnce(NodeId peer, long now) {
         State state = states.get(peer);
-        if (state != null && state.probeId == 0) {
+        if (state != null && state.awaited.isEmpty()) {
             state.nextAt = Math.min(state.nextAt, now);
             checkAt = Math.min(checkAt, now);
         }
@@ -217,16 +249,33 @@ public final class TunnelProbes {
     void answered(NodeId peer, long probeId, long now) {
         sizes.answered(peer, probeId, now);
         State state = states.get(peer);
-        if (state == null || state.probeId == 0 || state.probeId != probeId) {
-            return;
+        if (state != null) {
+            state.awaited.stream()
+                    .filter(sent -> sent.probeId() == probeId)
+                    // An agent that stood still answers all at once, and the oldest answers are no measure of the
+                    // tunnel.
+                    .filter(sent -> sent.at() == state.sentAt || now - sent.at() <= LONGEST_TIMEOUT_MILLIS)
+                    .findFirst()
+                    .ifPresent(sent -> measured(peer, state, Math.max(1, now - sent.at()), now));
         }
-        state.probeId = 0;
+    }
+
+    private void measured(NodeId peer, State state, long roundTripMillis, long now) {
+        boolean isLate = roundTripMillis > timeoutMillis(state);
+        state.awaited.clear();
         state.unanswered = 0;
+        state.hasAnswered = true;
         state.isMetered = tunnels.isMetered(peer);
-        state.roundTripMillis = OptionalLong.of(Math.max(1, now - state.sentAt));
-        state.nextAt = tunnels.mayLapse(peer)
-                ? NEVER
-                : now + tunnels.periodMillis(peer, PERIOD_MILLIS - random.nextLong(PERIOD_MILLIS / 5));
+        state.roundTripMillis = OptionalLong.of(roundTripMillis);
+        if (isLate || state.isSinceDeath) {
+            // A late answer may have waited for a handshake or a stalled agent, and nobody else watches a dead member's
+            // agent.
+            state.nextAt = now + tunnels.periodMillis(peer, DOUBT_MILLIS);
+        } else {
+            state.nextAt = tunnels.mayLapse(peer)
+                    ? NEVER
+                    : now + tunnels.periodMillis(peer, PERIOD_MILLIS - random.nextLong(PERIOD_MILLIS / 5));
+        }
         silent.remove(peer);
     }
 
@@ -265,30 +314,34 @@ public final class TunnelProbes {
             // A stalled or absent agent responds to no one, which says nothing about its tunnel.
             state.unanswered = 0;
             silent.remove(peer);
-        } else if (state.probeId != 0) {
+        } else if (!state.awaited.isEmpty()) {
             state.unanswered = Math.min(MAX_COUNTED, state.unanswered + 1);
         }
         // A few quick retries distinguish a lost datagram from a dead tunnel; after that, slow down.
         boolean soon = state.unanswered < TunnelProbe.SILENT_PROBES;
-        if (!soon && state.roundTripMillis.isPresent()) {
+        if (!soon && !state.isSinceDeath && state.roundTripMillis.isPresent()) {
             silent.add(peer);
         }
-        state.nextAt =
-                now + (soon && !isDead(peer) ? timeoutMillis(state) * patience.applyAsInt(now) : PERIOD_MILLIS / 5);
+        state.nextAt = now + (soon && !isDead(peer) ? timeoutMillis(state) * patience.applyAsInt(now) : DOUBT_MILLIS);
         Optional<InetSocketAddress> to = tunnels.to(peer);
         if (to.isPresent()) {
             state.sentAt = now;
-            state.probeId = 1 + (random.nextLong() >>> 2);
-            transmitter.reply(peer, to.get(), new Ping(state.probeId, ledger.digest()));
+            long probeId = 1 + (random.nextLong() >>> 2);
+            if (state.awaited.size() == MAX_AWAITED) {
+                state.awaited.removeFirst();
+            }
+            state.awaited.add(new Sent(probeId, now));
+            transmitter.reply(peer, to.get(), new Ping(probeId, ledger.digest()));
         }
     }
 
     private static long timeoutMillis(State state) {
-        return state.roundTripMillis.isEmpty()
-                ? TIMEOUT_MILLIS
-                : Math.max(
-                        SHORTEST_TIMEOUT_MILLIS,
-                        Math.min(TIMEOUT_MILLIS, TIMEOUT_ROUND_TRIPS * state.roundTripMillis.getAsLong()));
+        if (state.roundTripMillis.isEmpty()) {
+            return TIMEOUT_MILLIS;
+        }
+        long roundTrip = state.roundTripMillis.getAsLong();
+        long wanted = Math.max(Math.min(TIMEOUT_MILLIS, TIMEOUT_ROUND_TRIPS * roundTrip), roundTrip * 3 / 2);
+        return Math.max(SHORTEST_TIMEOUT_MILLIS, Math.min(LONGEST_TIMEOUT_MILLIS, wanted));
     }
 
     private void plan(long now) {

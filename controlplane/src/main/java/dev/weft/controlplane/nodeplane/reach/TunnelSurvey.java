@@ -1,6 +1,7 @@
 package dev.weft.controlplane.nodeplane.reach;
 
 import dev.weft.controlplane.DataPath;
+import dev.weft.controlplane.TunnelProbe;
 import dev.weft.controlplane.TunnelReport;
 import dev.weft.controlplane.TunnelReport.State;
 import dev.weft.controlplane.collection.LruMap;
@@ -19,7 +20,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -125,15 +125,18 @@ public final class TunnelSurvey {
         SortedMap<NodeId, State> states = new TreeMap<>();
         SortedMap<NodeId, NodeId> relayed = new TreeMap<>();
         DataPath path = tunnels.path();
-        Set<NodeId> silent = probes.silent();
+
         for (NodeId peer : members.present()) {
             NodeId relay = relays.chosen().get(peer);
-            if (relay != null) {
+            boolean isSilent = probes.unanswered(peer) >= TunnelProbe.SILENT_PROBES;
+            if (relay != null && !isSilent) {
                 relayed.put(peer, relay);
                 continue;
             }
-            boolean isDown = silent.contains(peer) || path.unreached().contains(peer);
-            State state = isDown ? State.DOWN : path.sessions().containsKey(peer) ? State.UP : State.UNKNOWN;
+            boolean isDown = isSilent || path.unreached().contains(peer);
+            // A session outlasts a dead machine by minutes.
+            boolean isUp = path.sessions().containsKey(peer) && !path.dead().contains(peer);
+            State state = isDown ? State.DOWN : isUp ? State.UP : State.UNKNOWN;
             states.put(peer, state);
             counts.merge(state, 1, Integer::sum);
         }
