@@ -72,6 +72,7 @@ public final class PackageOrder {
             "agent.routing",
             "agent.reconcile.desired",
             "agent.path",
+            "agent.link",
             "agent.endpoint",
             "agent.tcp",
             "agent.rendezvous",

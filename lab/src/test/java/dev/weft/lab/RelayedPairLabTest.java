@@ -189,7 +189,13 @@ class RelayedPairLabTest {
         String to = nat.address(BEHIND_B);
         assertThat(watch.arrivingInTheNameOf(from, to)).isZero();
 
-        nat.lab.end(NatLab.ALL, true);
+        nat.lab.end(List.of(BEHIND_B), true);
+        nat.await(
+                "the tunnel outlives its agent",
+                () -> nat.line(BEHIND_A, BEHIND_B).contains("relayed (node1) (agent down)"));
+        assertThat(ping("node5").output()).contains("3 of 3", "its agent does not answer");
+
+        nat.lab.end(List.of(OPEN, BEHIND_A), true);
         assertThat(nat.pings(BEHIND_A, to)).as("without any agent").isTrue();
         nat.lab.start(NatLab.ALL);
         nat.await("the agents take the tunnel over", () -> bothShow("relayed (node1)") && nat.pings(BEHIND_A, to));

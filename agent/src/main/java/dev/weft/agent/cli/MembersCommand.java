@@ -12,6 +12,7 @@ import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.MembersJson;
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.TunnelJson;
+import dev.weft.agent.link.Cause;
 import dev.weft.controlplane.Service;
 import java.util.Comparator;
 import java.util.List;
@@ -29,6 +30,7 @@ import picocli.CommandLine.Command;
             "(up, down, unknown, relayed and through whom, or - where this machine has no peer for the member), RTT the",
             "round-trip time inside it. Membership and tunnel are two different facts; 'weft status' says what may be",
             "wrong with a tunnel that is down. A forked member's state was used twice; 'weft status' says what to do.",
+            "After a planned stop, STATUS is stopped or restarting; --json has dead, with that reason.",
             "A relay is marked readable if it can read the traffic, because it or one end runs version 0.2 or older.",
             "A terminal gets the columns that fit; --wide, a pipe and a file get all of them.",
             "",
@@ -80,14 +82,18 @@ final class MembersCommand extends PageCommand<MembersJson> {
     private static void add(Table table, MemberJson member, boolean withTunnels) {
         TunnelJson tunnel = member.tunnel();
         String live = member.self() ? "(self)" : tunnel == null ? "-" : word(tunnel);
-        boolean isAgentless = member.status().equals("dead") && tunnel != null && tunnel.works();
+        String remark = tunnel != null && (tunnel.has(Cause.AGENT_DOWN) || tunnel.has(Cause.COORDINATOR_LOST))
+                ? " (" + tunnel.summary() + ")"
+                : "";
         String tunnelState = withTunnels || member.self() ? live : "-";
         boolean isOut = member.status().equals("left") || member.status().equals("revoked");
         String meshIp4 = member.meshIp4();
         table.add(
                 Table.Cell.of(member.name()),
-                new Table.Cell(member.status() + (member.forked() ? " (forked)" : ""), Style.ofStatus(member.status())),
-                new Table.Cell(tunnelState + (isAgentless ? " (agent down)" : ""), Style.ofStatus(tunnelState)),
+                new Table.Cell(
+                        member.statusText() + (member.forked() ? " (forked)" : ""),
+                        Style.ofStatus(member.statusText())),
+                new Table.Cell(tunnelState + remark, Style.ofStatus(tunnelState)),
                 Table.Cell.of(withTunnels ? roundTrip(tunnel) : "-"),
                 Table.Cell.of(meshIp4 == null ? "-" : meshIp4),
                 Table.Cell.of(member.meshIp6()),

@@ -9,6 +9,7 @@ import dev.weft.agent.http.json.LookupJson;
 import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.TunnelJson;
+import dev.weft.agent.link.Cause;
 import dev.weft.agent.os.Echo;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.MemberStatus;
@@ -137,7 +138,7 @@ final class PingCommand extends WeftCommand {
             printJson(result);
         } else {
             print(result);
-            if (roundTrips.isEmpty() && after.status().equals(MemberStatus.DEAD.word())) {
+            if (roundTrips.isEmpty() && after.statusText().equals(MemberStatus.DEAD.word())) {
                 out().println("If it is running at a new address: " + command() + " locate " + node + " HOST");
             }
         }
@@ -170,12 +171,12 @@ final class PingCommand extends WeftCommand {
         printAnswers(
                 fields,
                 result.roundTripsMillis(),
-                result.tunnel().relay() == null
-                                && !result.tunnel().works()
-                                && !result.tunnel().account().isEmpty()
-                        ? "there is no tunnel"
-                        : "'" + command()
-                                + " status' names likely causes, and access rules or a firewall may refuse the requests");
+                result.tunnel().works() || result.tunnel().detail().isEmpty()
+                        ? "the tunnel may have only just failed, or access rules or a firewall may refuse the requests"
+                        : result.tunnel().detail());
+        if (result.tunnel().works() && result.tunnel().level().equals(Cause.Level.DOUBT.word())) {
+            fields.print("note", Style.YELLOW, result.tunnel().detail());
+        }
         Integer bytes = result.tunnel().packetBytes();
         fields.print("packets", Style.PLAIN, bytes == null ? "size not measured" : bytes + " bytes get through");
         if (!result.triedInVain().isEmpty()) {

@@ -12,12 +12,15 @@ import dev.weft.agent.http.json.MembersJson;
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.http.json.TunnelJson;
+import dev.weft.agent.link.Cause;
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The status for a person: whether this machine is connected, to whom, and whether something is to do. */
 final class StatusSummary {
@@ -28,48 +31,29 @@ final class StatusSummary {
             Set.of(Code.BEHIND_NAT, Code.RELAYS_BY_DEFAULT, Code.RANGE_SHARED, Code.MEMBERS_DEAD, Code.IPV4_ONLY);
 
     private final StatusJson status;
-    private final Map<Link, List<String>> others = new EnumMap<>(Link.class);
+    private final List<MemberJson> others;
     private final FieldPrinter facts;
     private final StatusDetails details;
     private final boolean withSudo;
-
-    private enum Link {
-        CONNECTED("connected", Style.GREEN),
-        /** Its agent answers, and its tunnel has not been needed or tried yet. */
-        ONLINE("online", Style.PLAIN),
-        BROKEN("no tunnel", Style.RED),
-        OFFLINE("offline", Style.YELLOW);
-
-        private final String label;
-        private final Style style;
-
-        Link(String label, Style style) {
-            this.label = label;
-            this.style = style;
-        }
-    }
 
     StatusSummary(StatusJson status, MembersJson members, Screen screen, boolean withSudo) {
         this.status = status;
         this.facts = new FieldPrinter(screen);
         this.details = new StatusDetails(screen, withSudo);
         this.withSudo = withSudo;
-        members.members().stream()
+        others = members.members().stream()
                 .filter(member -> !member.self() && !Set.of("left", "revoked").contains(member.status()))
-                .forEach(this::add);
+                .sorted(Comparator.comparing(MemberJson::name, NaturalOrder.INSTANCE))
+                .toList();
     }
 
-    private void add(MemberJson member) {
-        TunnelJson tunnel = Objects.requireNonNullElse(member.tunnel(), TunnelJson.NONE);
-        Link link = tunnel.works()
-                ? Link.CONNECTED
-                : member.status().equals("dead")
-                        ? Link.OFFLINE
-                        : tunnel.state().equals(TunnelJson.DOWN) ? Link.BROKEN : Link.ONLINE;
-        NamedNodeJson relay = tunnel.relay();
-        others.computeIfAbsent(link, same -> new ArrayList<>())
-                .add(member.name()
-                        + (link == Link.CONNECTED && relay != null ? " (through " + relay.name() + ")" : ""));
+    private static TunnelJson tunnel(MemberJson member) {
+        return Objects.requireNonNullElse(member.tunnel(), TunnelJson.NONE);
+    }
+
+    /** An agent before 0.7 names none. */
+    private static Cause cause(MemberJson member) {
+        return Cause.of(tunnel(member).cause()).orElse(tunnel(member).works() ? Cause.WORKS : Cause.UNCHECKED);
     }
 
     void print() {
@@ -91,7 +75,7 @@ final class StatusSummary {
                     "not connected: it "
                             + (node.standing().equals("joining") ? "is still joining " : "is no member of ") + network);
         }
-        boolean hasTrouble = others.containsKey(Link.BROKEN);
+        boolean hasTrouble = others.stream().anyMatch(member -> cause(member) == Cause.NO_HANDSHAKE);
         List<FindingJson> shown = status.findings().stream()
                 .filter(finding ->
                         DETAILS.stream().noneMatch(finding::has) || (hasTrouble && finding.has(Code.BEHIND_NAT)))
@@ -111,22 +95,47 @@ final class StatusSummary {
     private void printOthers() {
         if (others.isEmpty()) {
             facts.print(
-                    Link.CONNECTED.label,
+                    Cause.WORKS.summary(),
                     Style.PLAIN,
                     "to nobody, since it is the only member; 'weft invite' lets another in");
-        } else if (!others.containsKey(Link.CONNECTED) && !others.containsKey(Link.ONLINE)) {
-            facts.print(Link.CONNECTED.label, Style.RED, "to nobody");
+        } else if (others.stream()
+                .noneMatch(member -> tunnel(member).works() || cause(member).level() == Cause.Level.FINE)) {
+            facts.print(Cause.WORKS.summary(), Style.RED, "to nobody");
         }
-        others.forEach((link, names) -> {
-            List<Table.Cell> cells = new ArrayList<>();
-            names.stream()
-                    .sorted(NaturalOrder.INSTANCE)
-                    .limit(MAX_NAMED)
-                    .forEach(name -> cells.add(new Table.Cell(name, link.style)));
-            if (names.size() > MAX_NAMED) {
-                cells.add(Table.Cell.of("and " + (names.size() - MAX_NAMED) + " more"));
-            }
-            facts.print(link.label, cells);
-        });
+        Map<String, List<MemberJson>> groups = others.stream()
+                .collect(Collectors.groupingBy(member -> cause(member).summary()));
+        Arrays.stream(Cause.values())
+                .map(Cause::summary)
+                .distinct()
+                .forEach(summary -> printGroup(summary, groups.getOrDefault(summary, List.of())));
+    }
+
+    private void printGroup(String summary, List<MemberJson> members) {
+        List<Table.Cell> cells = new ArrayList<>();
+        members.stream().limit(MAX_NAMED).forEach(member -> cells.add(new Table.Cell(name(member), style(member))));
+        if (members.size() > MAX_NAMED) {
+            cells.add(Table.Cell.of("and " + (members.size() - MAX_NAMED) + " more"));
+        }
+        if (members.size() == 1 && !members.get(0).detail().isEmpty()) {
+            MemberJson only = members.get(0);
+            facts.print(summary, style(only), name(only) + ": " + only.detail());
+        } else if (!members.isEmpty()) {
+            facts.print(summary, cells);
+        }
+    }
+
+    private static String name(MemberJson member) {
+        NamedNodeJson relay = tunnel(member).relay();
+        return member.name()
+                + (relay != null && tunnel(member).works() ? " (through " + relay.name() + ")" : "")
+                + (member.statusText().equals("suspect") ? " (suspect)" : "");
+    }
+
+    private static Style style(MemberJson member) {
+        return switch (cause(member).level()) {
+            case FINE -> cause(member) == Cause.WORKS ? Style.GREEN : Style.PLAIN;
+            case DOUBT -> Style.YELLOW;
+            case BAD -> Style.RED;
+        };
     }
 }

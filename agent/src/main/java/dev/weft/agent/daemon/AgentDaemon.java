@@ -21,10 +21,10 @@ import dev.weft.agent.http.connection.ListenAddresses;
 import dev.weft.agent.http.json.ExplanationJson;
 import dev.weft.agent.http.json.PlanJson;
 import dev.weft.agent.http.json.RotationJson;
-import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.http.routing.RoutingMachine;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.http.view.AnswerText;
+import dev.weft.agent.link.Links;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.plane.PlaneControl;
@@ -40,7 +40,6 @@ import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.metrics.MetricsText;
 import dev.weft.controlplane.naming.DnsServers;
 import dev.weft.controlplane.nodeplane.NodePlane;
@@ -48,9 +47,7 @@ import dev.weft.controlplane.nodeplane.replication.CloneEvidence;
 import dev.weft.controlplane.routing.Gateway;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
@@ -231,8 +228,8 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         portMaps = keeper;
         keeper.start(
                 () -> controlPlane().snapshot().view().members().stream()
-                        .anyMatch(member ->
-                                member.status().isPresent() && unreached().contains(member.id())),
+                        .anyMatch(member -> member.status().isPresent()
+                                && parts.reconciler().paths().unreached().contains(member.id())),
                 mapping -> {
                     parts.facts().mapping(mapping);
                     announceNow.ask();
@@ -327,7 +324,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
 
     @Override
     public RoutingMachine routing() {
-        return new LocalRouting(parts.reconciler(), parts.health(), controlPlane(), this::tunnels);
+        return new LocalRouting(parts.reconciler(), parts.health(), controlPlane(), this::links);
     }
 
     @Override
@@ -426,13 +423,13 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     }
 
     @Override
-    public Map<PublicKey32, TunnelJson> tunnels() {
-        return TunnelView.of(
-                InterfaceJson.tunnels(
-                        parts.reconciler().tunnels(), controlPlane().snapshot().view()),
-                controlPlane().snapshot(),
-                controlPlane().tunnelProbes(),
-                unreached());
+    public Links links(Snapshot snapshot) {
+        return AgentFindings.links(
+                this,
+                snapshot,
+                parts.reconciler(),
+                parts.facts().runsTwice(),
+                parts.routes().last().cutOff());
     }
 
     @Override
@@ -443,7 +440,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     private List<Finding> diagnose(Snapshot snapshot, ControlPlaneStatus status) {
         Diagnosis diagnosis =
                 new Diagnosis(snapshot).add(Code.AGENT_STUCK, failures()).controlPlane(status);
-        AgentFindings.collect(diagnosis, parts, addresses.now(), tunnels(), unreached());
+        AgentFindings.collect(diagnosis, parts, addresses.now(), links(snapshot));
         diagnosis.add(Code.RULES_INEFFECTIVE, rules().warnings());
         diagnosis.add(Code.EXPECTATION_BROKEN, rules().brokenExpectations());
         AgentFindings.ofFiles(diagnosis, parts.settings());
@@ -453,10 +450,6 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     /** Names and routes cost work for every member, so changes that come close together share it. */
     private long restMillis() {
         return 2 * Reconciler.restMillis(controlPlane().snapshot());
-    }
-
-    private Set<NodeId> unreached() {
-        return parts.reconciler().paths().unreached();
     }
 
     private void updateNames() {

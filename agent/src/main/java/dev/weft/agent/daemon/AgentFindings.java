@@ -1,11 +1,13 @@
 package dev.weft.agent.daemon;
 
 import dev.weft.agent.announcement.FactsSource;
+import dev.weft.agent.diagnosis.CloneWatch;
 import dev.weft.agent.diagnosis.Diagnosis;
 import dev.weft.agent.diagnosis.RoutingFindings;
 import dev.weft.agent.finding.Code;
-import dev.weft.agent.http.json.TunnelJson;
-import dev.weft.agent.http.view.Views;
+import dev.weft.agent.http.view.AgentNode;
+import dev.weft.agent.link.Cause;
+import dev.weft.agent.link.Links;
 import dev.weft.agent.portmap.NatKind;
 import dev.weft.agent.reconcile.InterfaceStatus;
 import dev.weft.agent.reconcile.Reconciler;
@@ -13,11 +15,11 @@ import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.program.command.Remedy;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,14 +28,34 @@ import java.util.Set;
 final class AgentFindings {
     private AgentFindings() {}
 
-    static void ofRouting(
-            Diagnosis diagnosis, Snapshot snapshot, Reconciler reconciler, Map<PublicKey32, TunnelJson> tunnels) {
+    /**
+     * Gathers the evidence on the links.
+     *
+     * @param isCloned whether another machine runs with this one's keys
+     * @param cutOff the members whose traffic another route takes
+     */
+    static Links links(
+            AgentNode agent, Snapshot snapshot, Reconciler reconciler, boolean isCloned, Set<NodeId> cutOff) {
+        Map<NodeId, Cause> obstacles = new HashMap<>();
+        cutOff.forEach(member -> obstacles.put(member, Cause.ROUTE_CONFLICT));
+        snapshot.view().members().stream()
+                .filter(member -> isCloned || CloneWatch.runsTwice(member))
+                .forEach(member -> obstacles.put(member.id(), Cause.CLONED));
+        return new Links(
+                snapshot,
+                agent.planes().state().trouble().isEmpty(),
+                reconciler.tunnels(),
+                reconciler.paths().unreached(),
+                agent.controlPlane().tunnelProbes(),
+                obstacles);
+    }
+
+    static void ofRouting(Diagnosis diagnosis, Snapshot snapshot, Reconciler reconciler, Links links) {
         diagnosis.add(RoutingFindings.ofOffers(snapshot));
         diagnosis.add(RoutingFindings.ofExit(
-                snapshot.view(),
                 reconciler.settings().exit().in(snapshot.view()),
                 reconciler.status().routing(),
-                Views.tunnelFacts(tunnels)));
+                links));
     }
 
     static void ofFiles(Diagnosis diagnosis, RunningSettings settings) {
@@ -51,21 +73,13 @@ final class AgentFindings {
         }
     }
 
-    /** @param unreached the members to which no direct path was found */
-    static void collect(
-            Diagnosis diagnosis,
-            AgentDaemon.Parts parts,
-            List<InetAddress> addresses,
-            Map<PublicKey32, TunnelJson> tunnels,
-            Set<NodeId> unreached) {
+    static void collect(Diagnosis diagnosis, AgentDaemon.Parts parts, List<InetAddress> addresses, Links links) {
         ControlPlane controlPlane = parts.controlPlane();
         InterfaceStatus status = parts.reconciler().status();
-        diagnosis.tunnels(
-                Views.tunnelFacts(tunnels),
-                unreached,
-                parts.facts().listenPort(),
-                parts.facts().runsTwice(),
-                parts.routes().last());
+        diagnosis
+                .add(CloneWatch.findings(links.snapshot(), parts.facts().runsTwice()))
+                .add(Code.ROUTE_CONFLICT, parts.routes().last().warning())
+                .tunnels(links, parts.facts().listenPort());
         diagnosis.members(status.skipped(), controlPlane.closedPorts());
         FactsSource facts = parts.facts();
         // Members see a cloned machine at the address of its copy, which looks like a NAT.
@@ -83,7 +97,7 @@ final class AgentFindings {
         }
         diagnosis.hostsFile(parts.names().problem());
 
-        ofRouting(diagnosis, controlPlane.snapshot(), parts.reconciler(), tunnels);
+        ofRouting(diagnosis, controlPlane.snapshot(), parts.reconciler(), links);
         diagnosis.add(Code.PLANE_STALE, parts.planes().state().trouble());
     }
 }

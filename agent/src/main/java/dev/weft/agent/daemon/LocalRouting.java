@@ -4,9 +4,8 @@ import dev.weft.agent.diagnosis.RoutingFindings;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.finding.Health;
 import dev.weft.agent.finding.Symptom;
-import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.http.routing.RoutingMachine;
-import dev.weft.agent.http.view.Views;
+import dev.weft.agent.link.Links;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.reconcile.Reconciler;
 import dev.weft.agent.routing.RouteChoices;
@@ -14,21 +13,21 @@ import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.GuestContact;
+import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Routes, exits and guests as the reconciler keeps them. */
-record LocalRouting(
-        Reconciler reconciler, Health health, ControlPlane controlPlane, Supplier<Map<PublicKey32, TunnelJson>> tunnels)
+record LocalRouting(Reconciler reconciler, Health health, ControlPlane controlPlane, Function<Snapshot, Links> links)
         implements RoutingMachine {
     @Override
     public @Nullable RoutingStatus status() {
@@ -40,9 +39,7 @@ record LocalRouting(
         return Stream.concat(
                         health.findings().stream()
                                 .filter(finding -> finding.code().symptom() == Symptom.ROUTES),
-                        RoutingFindings.ofExit(
-                                controlPlane.snapshot().view(), exit(), status(), Views.tunnelFacts(tunnels.get()))
-                                .stream())
+                        RoutingFindings.ofExit(exit(), status(), links.apply(controlPlane.snapshot())).stream())
                 .toList();
     }
 

@@ -19,13 +19,13 @@ public final class CloneWatch {
     private CloneWatch() {}
 
     /** Whether the member reports that a clone of it is running. */
-    static boolean runsTwice(Member member) {
+    public static boolean runsTwice(Member member) {
         return member.status().isPresent()
                 && Service.meshAttribute(member.services(), ATTRIBUTE).isPresent();
     }
 
     /** @param isCloned whether this machine runs twice */
-    static List<Finding> findings(Snapshot snapshot, boolean isCloned) {
+    public static List<Finding> findings(Snapshot snapshot, boolean isCloned) {
         List<Finding> findings = new ArrayList<>();
         if (isCloned) {
             findings.add(Code.CLONED.found(

@@ -3,17 +3,15 @@ package dev.weft.agent.diagnosis;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.finding.Remedies;
+import dev.weft.agent.link.Links;
 import dev.weft.controlplane.ControlPlaneStatus;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.identity.PublicKey32;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /** Collects facts about one moment, and returns the findings that follow from them. */
@@ -84,28 +82,9 @@ public final class Diagnosis {
         return add(PortFindings.of(snapshot, closedPorts)).add(MemberFindings.of(snapshot, skipped));
     }
 
-    /**
-     * Judges the tunnels. Where a clone or a route explains a broken one, no firewall is blamed.
-     *
-     * @param unreached members that have had time to get a session but have none
-     * @param isCloned whether another machine runs with this one's keys
-     */
-    public Diagnosis tunnels(
-            Map<PublicKey32, Tunnel> tunnels,
-            Set<NodeId> unreached,
-            int listenPort,
-            boolean isCloned,
-            RouteWatch.Result routes) {
-        Map<PublicKey32, Tunnel> unexplained = new HashMap<>(tunnels);
-        snapshot.view().members().stream()
-                .filter(member -> member.status().isPresent())
-                .filter(member -> isCloned
-                        || CloneWatch.runsTwice(member)
-                        || routes.cutOff().contains(member.id()))
-                .forEach(member -> unexplained.remove(member.wireguardKey()));
-        return add(CloneWatch.findings(snapshot, isCloned))
-                .add(Code.ROUTE_CONFLICT, routes.warning())
-                .add(TunnelFindings.of(snapshot, unexplained, unreached, listenPort));
+    /** Reports the links that need attention. */
+    public Diagnosis tunnels(Links links, int listenPort) {
+        return add(TunnelFindings.of(links, listenPort));
     }
 
     /** @param problem why the names could not be written, and the remedy; empty on success */

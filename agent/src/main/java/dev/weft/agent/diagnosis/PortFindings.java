@@ -5,6 +5,7 @@ import dev.weft.agent.finding.Finding;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Observation;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.List;
@@ -27,6 +28,7 @@ final class PortFindings {
                 others.stream().filter(member -> member.status().isPresent()).toList();
         List<Member> dead = others.stream()
                 .filter(member -> member.status() == MemberStatus.DEAD)
+                .filter(member -> mayBeBlocked(snapshot.account(member).now().reason()))
                 .toList();
         if (alive.isEmpty() && dead.size() > 1) {
             return List.of(
@@ -49,6 +51,11 @@ final class PortFindings {
                                 + ": a firewall there, here or on the way may block that UDP port; without the tunnel"
                                 + " it would be cut off"))
                 .toList();
+    }
+
+    /** Neither a notice nor a coordinator's report has to do with these ports. */
+    private static boolean mayBeBlocked(Observation.Reason reason) {
+        return !reason.isPlanned() && reason != Observation.Reason.COORDINATOR;
     }
 
     private static String tried(Stream<Member> members) {

@@ -2,6 +2,8 @@ package dev.weft.agent.diagnosis;
 
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
+import dev.weft.agent.link.Link;
+import dev.weft.agent.link.Links;
 import dev.weft.agent.routing.ExitChoice;
 import dev.weft.agent.routing.ForwardingFaults;
 import dev.weft.agent.routing.RoutingStatus;
@@ -10,13 +12,11 @@ import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.OfferedRoute;
 import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.program.command.Remedy;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** What the offers, the approvals and the tunnels mean for this machine's routes and its exit. */
@@ -53,13 +53,13 @@ public final class RoutingFindings {
      *
      * @param status null before the first pass
      */
-    public static List<Finding> ofExit(
-            View view, @Nullable NodeId exit, @Nullable RoutingStatus status, Map<PublicKey32, Tunnel> tunnels) {
+    public static List<Finding> ofExit(@Nullable NodeId exit, @Nullable RoutingStatus status, Links links) {
         if (exit == null) {
             return List.of();
         }
 
-        String fault = exitFault(view, exit, tunnels);
+        View view = links.snapshot().view();
+        String fault = exitFault(view, exit, links);
         if (!fault.isEmpty()) {
             return List.of(Code.EXIT_UNUSABLE.found("nothing reaches the internet, because " + fault));
         }
@@ -71,7 +71,7 @@ public final class RoutingFindings {
                                         + " is not fully set up on this machine, so traffic may be blocked or may pass beside it"));
     }
 
-    private static String exitFault(View view, NodeId exit, Map<PublicKey32, Tunnel> tunnels) {
+    private static String exitFault(View view, NodeId exit, Links links) {
         String name = name(view, exit);
         if (exit.equals(ExitChoice.UNREADABLE)) {
             return "the file '" + ExitChoice.FILE + "' in the state folder does not say which exit to use";
@@ -81,8 +81,7 @@ public final class RoutingFindings {
             return name + " is no longer an approved exit";
         }
         boolean isDown = view.member(exit)
-                .map(member -> tunnels.get(member.wireguardKey()))
-                .filter(Tunnel::isDown)
+                .filter(member -> links.to(member).state() == Link.State.DOWN)
                 .isPresent();
         return isDown
                 ? "the exit " + name + " does not answer"

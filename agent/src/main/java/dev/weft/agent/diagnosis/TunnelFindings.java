@@ -2,140 +2,81 @@ package dev.weft.agent.diagnosis;
 
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
-import dev.weft.agent.wireguard.RelayPorts;
-import dev.weft.controlplane.Endpoint;
+import dev.weft.agent.link.Cause;
+import dev.weft.agent.link.Link;
+import dev.weft.agent.link.Links;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
-import dev.weft.controlplane.Service;
-import dev.weft.controlplane.Snapshot;
-import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.identity.PublicKey32;
-import dev.weft.program.command.Remedy;
+import dev.weft.controlplane.View;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/** Compares each member's state with that of its tunnel, and names the likely cause where either is down. */
+/** Turns the verdicts on the links into findings. A clone, a route in the way and a missing peer have their own. */
 final class TunnelFindings {
-    private final Snapshot snapshot;
-    private final Map<PublicKey32, Tunnel> tunnels;
-    private final Set<NodeId> unreached;
+    private static final Map<Cause, Code> BROKEN = Map.of(
+            Cause.NO_HANDSHAKE,
+            Code.TUNNEL_UNANSWERED,
+            Cause.SILENT,
+            Code.TUNNEL_SILENT,
+            Cause.RELAY_SILENT,
+            Code.RELAY_SILENT);
 
-    private TunnelFindings(Snapshot snapshot, Map<PublicKey32, Tunnel> tunnels, Set<NodeId> unreached) {
-        this.snapshot = snapshot;
-        this.tunnels = tunnels;
-        this.unreached = unreached;
+    private final View view;
+    private final List<Link> links;
+    private final List<Finding> findings = new ArrayList<>();
+
+    private TunnelFindings(Links evidence) {
+        view = evidence.snapshot().view();
+        links = evidence.all();
     }
 
-    /** @param unreached members that have had time to get a session but have none */
-    static List<Finding> of(
-            Snapshot snapshot, Map<PublicKey32, Tunnel> tunnels, Set<NodeId> unreached, int listenPort) {
-        TunnelFindings check = new TunnelFindings(snapshot, tunnels, unreached);
-        List<Finding> findings = new ArrayList<>(check.ofLiving(listenPort));
-        findings.addAll(check.ofDead());
-        return findings;
+    static List<Finding> of(Links links, int listenPort) {
+        TunnelFindings check = new TunnelFindings(links);
+        check.addOwnPort(listenPort);
+        check.links.forEach(check::add);
+        check.addAbsent(Cause.OFFLINE, "neither the agent nor the tunnel answers on ", "explain", "says since when");
+        check.addAbsent(Cause.UNTESTED, "the agent does not answer on ", "ping", "tries its tunnel");
+        check.addAbsent(Cause.UNREPORTED, "the coordinator gets no report from ", "ping", "tries its tunnel");
+        check.addAbsent(Cause.STAYS_STOPPED, "the agent was shut down on ", "explain", "says when");
+        return check.findings;
     }
 
-    private List<Finding> ofLiving(int listenPort) {
-        List<Member> alive = others(MemberStatus.ALIVE)
-                .filter(member -> tunnels.containsKey(member.wireguardKey()))
+    private void addOwnPort(int listenPort) {
+        List<Link> alive = links.stream()
+                .filter(link -> link.member().status() == MemberStatus.ALIVE && link.state() != Link.State.NONE)
                 .toList();
-        List<Member> broken = alive.stream().filter(this::isBroken).toList();
-        List<Finding> findings = new ArrayList<>();
-        if (broken.size() > 1 && broken.size() == alive.size()) {
+        if (alive.size() > 1 && alive.stream().map(Link::cause).allMatch(BROKEN::containsKey)) {
             findings.add(Code.NO_TUNNEL_WORKS.found(
-                    "no tunnel works although " + broken.size() + " members are alive: a firewall on this machine or on"
+                    "no tunnel works although " + alive.size() + " members are alive: a firewall on this machine or on"
                             + " its way out may block UDP port " + listenPort + " (WireGuard)"));
         }
-        broken.forEach(member -> findings.add(explain(member)));
-        return findings;
     }
 
-    private List<Finding> ofDead() {
-        List<Finding> findings = new ArrayList<>();
-        List<Member> gone = new ArrayList<>();
-        List<Member> untried = new ArrayList<>();
-        for (Member member : others(MemberStatus.DEAD).toList()) {
-            if (tunnel(member).isUp()) {
-                findings.add(Code.AGENT_DOWN
-                        .found(
-                                member,
-                                member.name()
-                                        + ": agent down, tunnel up: programs reach it as before, but it learns of no change of"
-                                        + " the network until its agent runs again, or can be reached")
-                        .mendedBy(Remedy.on(member.name(), "", "weft up")));
-            } else {
-                (tunnel(member).isIdle() ? untried : gone).add(member);
-            }
+    private void add(Link link) {
+        Member member = link.member();
+        Code broken = BROKEN.get(link.cause());
+        if (broken != null) {
+            findings.add(broken.found(member, member.name() + " is alive, but " + link.detail()));
+        } else if (link.cause() == Cause.COORDINATOR_LOST) {
+            findings.add(Code.MEMBER_UNREPORTED.found(member, member.name() + ": " + link.detail()));
+        } else if (link.lacksAgent()) {
+            String evidence = member.name() + ": " + link.cause().summary()
+                    + ", tunnel up: programs reach it as before, but it learns of no change of"
+                    + " the network until its agent runs again"
+                    + (link.cause() == Cause.AGENT_DOWN ? ", or can be reached" : "");
+            findings.add(Code.AGENT_DOWN.found(member, evidence).mendedBy(link.remedy()));
         }
-        if (!gone.isEmpty()) {
-            findings.add(Code.MEMBERS_DEAD.found("neither the agent nor the tunnel answers on " + Names.of(gone)
-                    + ": 'weft explain " + Names.argument(gone.get(0), snapshot.view()) + "' says since when"));
-        }
-        if (!untried.isEmpty()) {
-            findings.add(Code.MEMBERS_DEAD.found(
-                    "the agent does not answer on " + Names.of(untried) + ", and the tunnel is idle: 'weft ping "
-                            + Names.argument(untried.get(0), snapshot.view()) + "' tries it"));
-        }
-        return findings;
     }
 
-    private Stream<Member> others(MemberStatus status) {
-        return snapshot.view().members().stream()
-                .filter(member -> member.status() == status && !member.id().equals(snapshot.self()));
-    }
-
-    /** A tunnel whose first attempt has only just begun does not count. */
-    private boolean isBroken(Member member) {
-        Tunnel tunnel = tunnel(member);
-        return tunnel.isDown() && (unreached.contains(member.id()) || tunnel.hadHandshake());
-    }
-
-    private Tunnel tunnel(Member member) {
-        return tunnels.getOrDefault(member.wireguardKey(), Tunnel.NONE);
-    }
-
-    private Finding explain(Member member) {
-        String alive = member.name() + " is alive, but ";
-        String relay = tunnel(member).relay();
-        if (relay != null) {
-            return Code.RELAY_SILENT.found(
-                    member,
-                    alive + "nothing comes back from it through the relay " + relay
-                            + ": a firewall there may drop what is forwarded from the mesh interface to itself");
+    private void addAbsent(Cause cause, String evidence, String command, String purpose) {
+        List<Member> members = links.stream()
+                .filter(link -> link.cause() == cause && !link.lacksAgent())
+                .map(Link::member)
+                .toList();
+        if (!members.isEmpty()) {
+            findings.add(Code.MEMBERS_DEAD.found(evidence + Names.of(members) + ": 'weft " + command + " "
+                    + Names.argument(members.get(0), view) + "' " + purpose));
         }
-        if (!unreached.contains(member.id())) {
-            return Code.TUNNEL_SILENT.found(
-                    member,
-                    alive + "nothing comes back through its tunnel although there is a session: its firewall may drop"
-                            + " what comes from the mesh, or its WireGuard port has been blocked since");
-        }
-        String tried = member.endpoints().stream().map(Endpoint::toString).collect(Collectors.joining(", "));
-        return Code.TUNNEL_UNANSWERED.found(
-                member,
-                alive + "its WireGuard does not answer" + (tried.isEmpty() ? "" : " (tried: " + tried + ")")
-                        + ": a firewall may block that UDP port, or both machines are behind NATs that allow no direct path"
-                        + relayAdvice(member));
-    }
-
-    private String relayAdvice(Member peer) {
-        NodeId relay = snapshot.reach().relays().get(peer.id());
-        if (relay != null && !RelayPorts.canNest(snapshot.view(), snapshot.self(), peer.id(), relay)) {
-            return "; their relay could read the traffic, which both ends must allow with 'readableRelays = true'"
-                    + (snapshot.view().owners().refusesReadableRelays()
-                            ? " (it is off by default in this network)"
-                            : "")
-                    + ": upgrade Weft on the relay and on both ends";
-        }
-        boolean hasRelay = snapshot.view().members().stream()
-                .anyMatch(member -> member.status().isPresent()
-                        && member.services().stream()
-                                .anyMatch(service -> service.name().equals(Service.RELAY)));
-        return hasRelay
-                ? "; no relay that both have a tunnel with was found"
-                : "; a member that both reach can carry their traffic ('weft config set relay true' there)";
     }
 }

@@ -92,8 +92,7 @@ public enum Code {
     MEMBERS_DEAD(
             Symptom.MEMBERSHIP,
             Severity.NOTE,
-            "These members answer neither through their agent nor through their tunnel: they are switched off or"
-                    + " cut off.",
+            "The agents of these members are not heard from: they are stopped, switched off or cut off.",
             "'weft explain NODE' says since when. Remove a machine that is gone for good with 'weft revoke NODE'."),
     MEMBERS_UNREACHABLE(
             Symptom.MEMBERSHIP,
@@ -108,6 +107,11 @@ public enum Code {
             "The member's tunnel works, but its agent is stopped or cannot be reached. It learns of no new"
                     + " member, revocation or rule.",
             "Run 'weft doctor' on that machine, and start its agent with 'weft up'."),
+    MEMBER_UNREPORTED(
+            Symptom.MEMBERSHIP,
+            Severity.WARNING,
+            "The member's agent runs and its tunnel works, but the coordinator does not hear from it, and so reports it as dead.",
+            "'weft plane' on that machine says what keeps it from the coordinator."),
     CONTROL_PORT_BLOCKED(
             Symptom.MEMBERSHIP,
             Severity.WARNING,

@@ -29,7 +29,6 @@ import io.javalin.http.Context;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -69,7 +68,7 @@ final class LedgerRoutes {
         Member shown = snapshot.view().member(member.id()).orElse(member);
         TunnelJson tunnel = shown.id().equals(snapshot.self())
                 ? null
-                : agent.tunnels().getOrDefault(shown.wireguardKey(), TunnelJson.NONE);
+                : TunnelJson.of(agent.links(snapshot).to(shown));
         Answers.json(
                 context,
                 ExplanationJson.of(
@@ -181,7 +180,7 @@ final class LedgerRoutes {
 
     private static List<MemberJson> members(LedgerCopy copy, View view) {
         // The state of today's tunnels says nothing about the past.
-        return Views.members(new Snapshot(0, copy.self(), Snapshot.Standing.MEMBER, view), Map.of())
+        return Views.members(new Snapshot(0, copy.self(), Snapshot.Standing.MEMBER, view))
                 .members();
     }
 

@@ -124,8 +124,7 @@ final class Routes {
 
     private void member(Context context) throws IOException {
         Snapshot snapshot = snapshot();
-        Answers.json(
-                context, Views.member(Views.find(snapshot, context.pathParam("idOrName")), snapshot, agent.tunnels()));
+        Answers.json(context, Views.member(Views.find(snapshot, context.pathParam("idOrName")), agent.links(snapshot)));
     }
 
     private void rotateKey(Context context) throws IOException {

@@ -6,10 +6,11 @@ import dev.weft.agent.finding.Code;
 import dev.weft.agent.http.AgentServer;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.json.MemberJson;
-import dev.weft.agent.http.json.NamedNodeJson;
-import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.testing.FakeAgentNode;
+import dev.weft.agent.testing.SamplePaths;
 import dev.weft.agent.testing.Samples;
+import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Observation;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -34,8 +35,7 @@ class FirstCommandsTest {
 
     @Test
     void aHealthyMachineSaysToWhomItIsConnectedAndNoMore() {
-        NamedNodeJson relay = new NamedNodeJson(Samples.node(3).toString(), "node3");
-        agent.tunnels = Map.of(Samples.key(2), new TunnelJson("relayed", relay, "2026-01-02T03:04:06Z", 3L, 10, 20));
+        agent.tunnels = Map.of(Samples.key(2), SamplePaths.relayed(Samples.key(3), true));
         agent.findings = List.of(Code.BEHIND_NAT.found("this machine is behind an easy NAT"));
 
         assertThat(client.text("/v1/text/status?summary=true"))
@@ -43,6 +43,29 @@ class FirstCommandsTest {
                 .doesNotContain("standing", "digest", "gossip", "NAT");
         assertThat(CommandRun.print(folder, "status"))
                 .contains("standing   member\n", "digest", "easy NAT [behind-nat]");
+    }
+
+    @Test
+    void aRelayedMemberWithoutItsAgentIsNotSimplyConnected() {
+        agent.controlPlane.snapshot = Samples.snapshot(
+                Samples.member(1, "node1", MemberStatus.ALIVE),
+                Samples.member(2, "node2", MemberStatus.DEAD),
+                Samples.member(3, "node3", MemberStatus.ALIVE));
+        agent.tunnels = Map.of(Samples.key(2), SamplePaths.relayed(Samples.key(3), true));
+
+        assertThat(client.text("/v1/text/status?summary=true"))
+                .contains("agent down node2 (through node3)\n")
+                .doesNotContain("connected");
+        assertThat(CommandRun.print(folder, "members")).contains("relayed (node3) (agent down)");
+    }
+
+    @Test
+    void aRestartIsNoFailure() {
+        agent.controlPlane.snapshot = SamplePaths.seeing(MemberStatus.DEAD, Observation.Reason.RESTARTING, false);
+
+        assertThat(client.text("/v1/text/status?summary=true"))
+                .contains("restarting node2: its agent stopped in order to restart");
+        assertThat(CommandRun.print(folder, "members")).containsPattern("node2 +restarting +up  ");
     }
 
     @Test

@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weft.agent.hosts.GivenNames;
 import dev.weft.agent.hosts.NamedHost;
 import dev.weft.agent.http.AgentServer;
-import dev.weft.agent.http.json.TunnelJson;
+import dev.weft.agent.path.TunnelState;
 import dev.weft.agent.routing.ForwardingFaults;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.MadeUpMesh;
 import dev.weft.agent.testing.SampleLedger;
+import dev.weft.agent.testing.SamplePaths;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
@@ -41,7 +42,7 @@ class KnownNamesCommandsTest {
         this.folder = folder;
         addPhone(null);
         mesh.state(1, GivenNames.TOPIC, "nas", new NamedHost("nas", GivenNames.addresses(List.of("192.168.1.20"))));
-        agent.tunnels = Map.of(mesh.wireguardKey(router), new TunnelJson(TunnelJson.DOWN, null, null, null, 0, 0));
+        agent.tunnels = Map.of(mesh.wireguardKey(router), SamplePaths.direct(TunnelState.Status.DOWN));
         server = AgentServer.start(agent, folder.resolve("run/weft.sock"));
     }
 

@@ -58,7 +58,7 @@ class LedgerCommandsTest {
                 .endsWith("  node1 could not reach it (host refused for 1000 ms)");
         assertThat(lines.get(7)).endsWith("  node1 declared it dead, based on one suspicion: " + suspicion);
         assertThat(lines.get(9)).isEqualTo(local("node2 is dead (since 2026-01-02T03:04:11Z)."));
-        assertThat(lines.get(10)).isEqualTo("Its tunnel still responds, so this machine keeps its WireGuard peer.");
+        assertThat(lines.get(10)).isEqualTo("Its agent does not answer, and its tunnel still responds.");
     }
 
     @Test

@@ -9,11 +9,11 @@ import dev.weft.agent.cli.text.TimeText;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.http.AgentServer;
-import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.PlanJson;
-import dev.weft.agent.http.json.TunnelJson;
+import dev.weft.agent.path.TunnelState;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.FakeControlPlane;
+import dev.weft.agent.testing.SamplePaths;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Fork;
@@ -101,11 +101,9 @@ class OnlineCommandsTest {
 
     @Test
     void relayedMemberIsShownWithItsRelay() {
-        agent.tunnels = Map.of(
-                Samples.key(2),
-                new TunnelJson("relayed", new NamedNodeJson(Samples.node(3).toString(), "node3"), null, 14L, 0, 0));
+        agent.tunnels = Map.of(Samples.key(2), SamplePaths.relayed(Samples.key(3), true));
 
-        assertThat(succeeds("members").out()).contains("node2  alive   relayed (node3)  14 ms  ");
+        assertThat(succeeds("members").out()).contains("node2  alive   relayed (node3)  3 ms  ");
     }
 
     @Test
@@ -130,7 +128,7 @@ class OnlineCommandsTest {
         assertThat(succeeds("status").out()).contains("tunnels    1 up\n");
         agent.tunnels = Map.of();
         assertThat(succeeds("status").out()).contains("tunnels    none\n");
-        agent.tunnels = Map.of(Samples.key(2), new TunnelJson(TunnelJson.DOWN, null, null, null, 0, 148));
+        agent.tunnels = Map.of(Samples.key(2), SamplePaths.direct(TunnelState.Status.DOWN));
         agent.controlPlane.snapshot = Samples.snapshot(
                 Samples.member(1, "node1", MemberStatus.ALIVE),
                 Samples.member(2, "node2", MemberStatus.ALIVE),

@@ -14,11 +14,11 @@ import dev.weft.agent.finding.Health;
 import dev.weft.agent.hosts.DomainConsent;
 import dev.weft.agent.http.json.PlanJson;
 import dev.weft.agent.http.json.RotationJson;
-import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.http.routing.RoutingMachine;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.http.view.AnswerText;
 import dev.weft.agent.kernel.InterfaceConfig;
+import dev.weft.agent.link.Links;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.plane.PlaneControl;
@@ -87,7 +87,7 @@ public final class SteppedAgent implements AgentNode {
                     .add(Code.RULES_INEFFECTIVE, rules().warnings())
                     .add(Code.EXPECTATION_BROKEN, rules().brokenExpectations());
             AgentFindings.ofFiles(diagnosis, running);
-            AgentFindings.ofRouting(diagnosis, snapshot, reconciler, tunnels());
+            AgentFindings.ofRouting(diagnosis, snapshot, reconciler, links(snapshot));
             return diagnosis
                     .members(List.of(), Set.of())
                     .add(Stream.of(consent.undecided(snapshot.view()))
@@ -182,7 +182,7 @@ public final class SteppedAgent implements AgentNode {
 
     @Override
     public RoutingMachine routing() {
-        return new LocalRouting(reconciler, health, plane, this::tunnels);
+        return new LocalRouting(reconciler, health, plane, this::links);
     }
 
     @Override
@@ -191,8 +191,8 @@ public final class SteppedAgent implements AgentNode {
     }
 
     @Override
-    public Map<PublicKey32, TunnelJson> tunnels() {
-        return InterfaceJson.tunnels(reconciler.tunnels(), plane.snapshot().view());
+    public Links links(Snapshot snapshot) {
+        return AgentFindings.links(this, snapshot, reconciler, false, Set.of());
     }
 
     @Override

@@ -3,157 +3,147 @@ package dev.weft.agent.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.diagnosis.Diagnosis;
-import dev.weft.agent.diagnosis.RouteWatch;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
-import dev.weft.agent.finding.Severity;
-import dev.weft.agent.http.json.TunnelJson;
-import dev.weft.agent.http.view.Views;
+import dev.weft.agent.link.Cause;
+import dev.weft.agent.link.Link;
+import dev.weft.agent.link.Links;
+import dev.weft.agent.path.TunnelState;
+import dev.weft.agent.testing.SamplePaths;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.MemberStatus;
-import dev.weft.controlplane.Reach;
-import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.Observation.Reason;
 import dev.weft.controlplane.TunnelProbe;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.identity.PublicKey32;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** How tunnels are shown, and which of them cause warnings. */
+/** The verdict on a link, and the findings that follow from it. */
 class TunnelFindingsTest {
-    private static final TunnelJson UP = new TunnelJson("up", null, "2026-01-02T03:04:06Z", null, 10, 20);
-    private static final TunnelJson DOWN = new TunnelJson("down", null, null, null, 0, 20);
-    private static final TunnelProbe ANSWERED = new TunnelProbe(OptionalLong.of(7), 0);
-    private static final TunnelProbe SILENT = new TunnelProbe(OptionalLong.of(7), TunnelProbe.SILENT_PROBES);
-    private static final RouteWatch.Result NO_ROUTE = new RouteWatch.Result("", Set.of());
+    private static final TunnelState UP = SamplePaths.direct(TunnelState.Status.UP);
+    private static final TunnelState DOWN = SamplePaths.direct(TunnelState.Status.DOWN);
     private static final NodeId TWO = Samples.node(2);
 
-    private final Snapshot snapshot = Samples.snapshot(
-            Samples.member(1, "node1", MemberStatus.ALIVE),
-            Samples.member(2, "node2", MemberStatus.ALIVE),
-            Samples.member(3, "node3", MemberStatus.DEAD));
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # status | reason      | path     | evidence             | state   | cause            | finding
+            ALIVE    | NONE        | UP       | answered             | UP      | WORKS            |
+            ALIVE    | NONE        | UP       | silent               | DOWN    | SILENT           | TUNNEL_SILENT
+            ALIVE    | NONE        | UP       | silent since         | UP      | WORKS            |
+            ALIVE    | NONE        | UP       | silent stale         | UNKNOWN | NO_ANSWER        |
+            UNKNOWN  | NONE        | UP       | silent               | UNKNOWN | NO_ANSWER        |
+            UNKNOWN  | NONE        | IDLE     | -                    | IDLE    | UNCHECKED        |
+            ALIVE    | NONE        | DOWN     | -                    | DOWN    | CONNECTING       |
+            ALIVE    | NONE        | DOWN     | unreached            | DOWN    | NO_HANDSHAKE     | TUNNEL_UNANSWERED
+            ALIVE    | NONE        | DOWN     | unreached route      | DOWN    | ROUTE_CONFLICT   |
+            SUSPECT  | SILENT      | DOWN     | unreached            | DOWN    | NO_ANSWER        |
+            ALIVE    | NONE        | UNKNOWN  | -                    | UNKNOWN | UNUSED           |
+            ALIVE    | NONE        | UNKNOWN  | unreached            | DOWN    | NO_HANDSHAKE     | TUNNEL_UNANSWERED
+            ALIVE    | NONE        | RELAYED  | unreached silent     | DOWN    | RELAY_SILENT     | RELAY_SILENT
+            DEAD     | REFUSED     | RELAYED  | unreached answered   | RELAYED | AGENT_DOWN       | AGENT_DOWN
+            DEAD     | SILENT      | RELAYED  | unreached readable   | UNKNOWN | UNTESTED         | MEMBERS_DEAD
+            DEAD     | SILENT      | DOWN     | unreached            | DOWN    | OFFLINE          | MEMBERS_DEAD
+            DEAD     | SILENT      | IDLE     | -                    | IDLE    | UNTESTED         | MEMBERS_DEAD
+            DEAD     | COORDINATOR | UP       | answered             | UP      | UNREPORTED       | MEMBERS_DEAD
+            DEAD     | COORDINATOR | UP       | answered since       | UP      | COORDINATOR_LOST | MEMBER_UNREPORTED
+            DEAD     | COORDINATOR | UP       | answered since stale | UP      | WORKS            |
+            DEAD     | COORDINATOR | UP       | silent since         | UP      | AGENT_DOWN       | AGENT_DOWN
+            DEAD     | RESTARTING  | UP       | -                    | UP      | RESTARTING       |
+            DEAD     | OVERDUE     | UP       | missed               | UP      | AGENT_DOWN       | AGENT_DOWN
+            DEAD     | STOPPED     | UP       | -                    | UP      | STOPPED          |
+            DEAD     | STOPPED     | UP       | missed               | UP      | STAYS_STOPPED    | AGENT_DOWN
+            DEAD     | STOPPED     | DOWN     | missed               | DOWN    | STAYS_STOPPED    | MEMBERS_DEAD
+            """)
+    void theVerdictGoesNoFurtherThanTheEvidence(
+            MemberStatus status,
+            Reason reason,
+            TunnelState.Status path,
+            String evidence,
+            Link.State state,
+            Cause cause,
+            @Nullable Code code) {
+        Links links = links(status, reason, path, evidence);
 
-    @Test
-    void workingTunnelHasARoundTripAndNoWarning() {
-        TunnelJson tunnel = view(UP, ANSWERED);
-        assertThat(tunnel.state()).isEqualTo("up");
-        assertThat(tunnel.roundTripMillis()).isEqualTo(7);
-        assertThat(warnings(tunnel, Set.of())).isEmpty();
+        assertThat(second(links).state()).isEqualTo(state);
+        assertThat(second(links).cause()).isEqualTo(cause);
+        assertThat(second(links).remedy().steps()).hasSize(code == Code.AGENT_DOWN ? 1 : 0);
+        assertThat(findings(links).stream().map(Finding::code).toList())
+                .isEqualTo(Stream.ofNullable(code).toList());
     }
 
     @Test
-    void sessionThatReceivesNothingIsDown() {
-        TunnelJson tunnel = view(UP, SILENT);
-        assertThat(tunnel.state()).isEqualTo("down");
-        assertThat(tunnel.roundTripMillis()).isNull();
-        assertThat(warnings(tunnel, Set.of()))
-                .singleElement()
-                .satisfies(
-                        warning -> assertThat(warning.evidence()).contains("node2", "nothing comes back", "firewall"));
-    }
-
-    @Test
-    void unresponsivePeerIsReportedWithEndpointsAndLikelyCauses() {
-        assertThat(warnings(DOWN, Set.of(TWO))).singleElement().satisfies(warning -> {
-            assertThat(warning.member()).isEqualTo(TWO);
-            assertThat(warning.evidence())
-                    .contains("node2", "198.18.0.2:51820", "firewall", "NAT", "weft config set relay true");
-        });
-    }
-
-    @Test
-    void peerThatIsStillBeingTriedCausesNoWarning() {
-        assertThat(warnings(DOWN, Set.of())).isEmpty();
-    }
-
-    @Test
-    void deadMembersCauseNoTunnelWarning() {
-        assertThat(findings(snapshot, Map.of(Samples.key(3), DOWN), Set.of(Samples.node(3)), 51820))
+    void onlyAnAgentThatAnswersHasARoundTrip() {
+        assertThat(second(alive(TunnelState.Status.UP, "answered")).roundTripMillis())
+                .hasValue(7);
+        assertThat(second(alive(TunnelState.Status.UP, "silent")).roundTripMillis())
+                .isEmpty();
+        assertThat(second(links(MemberStatus.DEAD, Reason.REFUSED, TunnelState.Status.UP, "answered"))
+                        .roundTripMillis())
                 .isEmpty();
     }
 
     @Test
-    void aDeadMemberWhoseTunnelIsDownIsNamedInANote() {
-        assertThat(new Diagnosis(snapshot)
-                        .tunnels(Views.tunnelFacts(Map.of(Samples.key(3), DOWN)), Set.of(), 51820, false, NO_ROUTE)
-                        .findings())
-                .singleElement()
-                .matches(finding -> finding.code() == Code.MEMBERS_DEAD
-                        && finding.evidence().contains("node3"));
-    }
-
-    @Test
-    void aRouteThatTakesTheTrafficIsBlamedInsteadOfAFirewall() {
-        RouteWatch.Result routes = new RouteWatch.Result("traffic for node2 does not enter wg0", Set.of(TWO));
-        assertThat(new Diagnosis(snapshot)
-                        .tunnels(Views.tunnelFacts(Map.of(Samples.key(2), DOWN)), Set.of(TWO), 51820, false, routes)
-                        .findings())
-                .extracting(Finding::code)
-                .containsExactly(Code.ROUTE_CONFLICT, Code.MEMBERS_DEAD);
-    }
-
-    @Test
-    void aRelayThatDoesNotForwardIsNamed() {
-        Reach reach = new Reach(List.of(), List.of(), new TreeMap<>(Map.of(TWO, Samples.node(3))), new TreeSet<>());
-        Snapshot relayed =
-                new Snapshot(snapshot.version(), snapshot.self(), snapshot.standing(), snapshot.view(), reach);
-        Map<PublicKey32, TunnelJson> tunnels = TunnelView.of(
-                Map.of(Samples.key(2), new TunnelJson("relayed", null, null, null, 0, 0)),
-                relayed,
-                Map.of(TWO, SILENT),
-                Set.of(TWO));
-        assertThat(findings(relayed, tunnels, Set.of(TWO), 51820))
-                .singleElement()
-                .satisfies(warning -> assertThat(warning.evidence()).contains("through the relay node3"));
-    }
-
-    @Test
-    void unreachedPeerWithUnknownTunnelStateIsShownAsDown() {
-        TunnelJson unknown = new TunnelJson(TunnelJson.UNKNOWN, null, null, null, 0, 0);
-        Map<PublicKey32, TunnelJson> wireguard = Map.of(Samples.key(2), unknown);
-        assertThat(TunnelView.of(wireguard, snapshot, Map.of(), Set.of())).isEqualTo(wireguard);
-
-        Map<PublicKey32, TunnelJson> tunnels = TunnelView.of(wireguard, snapshot, Map.of(), Set.of(TWO));
-
-        assertThat(tunnels.values()).extracting(TunnelJson::state).containsExactly(TunnelJson.DOWN);
-        assertThat(findings(snapshot, tunnels, Set.of(TWO), 51820))
-                .singleElement()
-                .satisfies(warning -> assertThat(warning.evidence()).contains("node2", "does not answer"));
+    void warningsNameWhatWasTriedAndTheLikelyCauses() {
+        assertThat(findings(alive(TunnelState.Status.UP, "silent")).get(0).evidence())
+                .contains("node2", "nothing comes back", "firewall");
+        assertThat(findings(alive(TunnelState.Status.DOWN, "unreached")).get(0).evidence())
+                .contains("node2", "198.18.0.2:51820", "firewall", "NAT", "weft config set relay true");
+        assertThat(findings(alive(TunnelState.Status.RELAYED, "silent")).get(0).evidence())
+                .contains("through the relay node3");
     }
 
     @Test
     void ownPortIsSuspectedFirstWhenNoTunnelWorks() {
-        Snapshot three = Samples.snapshot(
-                Samples.member(1, "node1", MemberStatus.ALIVE),
-                Samples.member(2, "node2", MemberStatus.ALIVE),
-                Samples.member(3, "node3", MemberStatus.ALIVE));
-        List<Finding> warnings = findings(
-                three, Map.of(Samples.key(2), DOWN, Samples.key(3), DOWN), Set.of(TWO, Samples.node(3)), 51820);
+        List<Finding> warnings = findings(new Links(
+                SamplePaths.seeing(MemberStatus.ALIVE, Reason.NONE, false),
+                true,
+                Map.of(Samples.key(2), DOWN, Samples.key(3), DOWN),
+                Set.of(TWO, Samples.node(3)),
+                Map.of(),
+                Map.of()));
         assertThat(warnings).hasSize(3);
         assertThat(warnings.get(0).evidence()).contains("no tunnel works", "51820");
         assertThat(warnings.get(0).member()).isNull();
+        assertThat(warnings.get(1).member()).isEqualTo(TWO);
     }
 
-    private TunnelJson view(TunnelJson tunnel, TunnelProbe probe) {
-        return TunnelView.of(Map.of(Samples.key(2), tunnel), snapshot, Map.of(TWO, probe), Set.of())
-                .getOrDefault(Samples.key(2), TunnelJson.NONE);
+    private static Links alive(TunnelState.Status path, String evidence) {
+        return links(MemberStatus.ALIVE, Reason.NONE, path, evidence);
     }
 
-    private List<Finding> warnings(TunnelJson tunnel, Set<NodeId> unreached) {
-        return findings(snapshot, Map.of(Samples.key(2), tunnel), unreached, 51820);
+    /** @param evidence words; {@code since} means that the probes were sent after a reported death */
+    private static Links links(MemberStatus status, Reason reason, TunnelState.Status path, String evidence) {
+        boolean isSilent = evidence.contains("silent");
+        TunnelProbe probe = new TunnelProbe(
+                isSilent || evidence.contains("answered") ? OptionalLong.of(7) : OptionalLong.empty(),
+                isSilent ? TunnelProbe.SILENT_PROBES : 0,
+                OptionalInt.empty(),
+                evidence.contains("since"));
+        TunnelState tunnel = path == TunnelState.Status.RELAYED
+                ? SamplePaths.relayed(Samples.key(3), !evidence.contains("readable"))
+                : SamplePaths.direct(path);
+        return new Links(
+                SamplePaths.seeing(status, reason, evidence.contains("missed")),
+                !evidence.contains("stale"),
+                Map.of(Samples.key(2), tunnel, Samples.key(3), UP),
+                evidence.contains("unreached") ? Set.of(TWO) : Set.of(),
+                Map.of(TWO, probe),
+                evidence.contains("route") ? Map.of(TWO, Cause.ROUTE_CONFLICT) : Map.of());
     }
 
-    /** Without the note on dead members, which every snapshot here has. */
-    private static List<Finding> findings(
-            Snapshot snapshot, Map<PublicKey32, TunnelJson> tunnels, Set<NodeId> unreached, int port) {
-        return new Diagnosis(snapshot)
-                .tunnels(Views.tunnelFacts(tunnels), unreached, port, false, NO_ROUTE).findings().stream()
-                        .filter(finding -> finding.code().severity() == Severity.WARNING)
-                        .toList();
+    private static Link second(Links links) {
+        return links.to(links.snapshot().view().member(TWO).orElseThrow());
+    }
+
+    private static List<Finding> findings(Links links) {
+        return new Diagnosis(links.snapshot()).tunnels(links, 51820).findings();
     }
 }

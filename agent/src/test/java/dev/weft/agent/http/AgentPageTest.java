@@ -44,7 +44,7 @@ class AgentPageTest extends PageInBrowser {
         open("");
 
         browser.awaitText("#headline", "2 of 8 members have problems");
-        assertThat(browser.text("#named")).contains("build-2 offline for 2 h", "camera tunnel down, online");
+        assertThat(browser.text("#named")).contains("build-2 offline for 2 h", "camera no tunnel");
         assertThat(browser.text("#notices")).contains("may block UDP port 51820");
         assertThat(names()).startsWith("build-2", "camera", "backup").hasSize(8);
         browser.picture("agent");
@@ -61,6 +61,22 @@ class AgentPageTest extends PageInBrowser {
         browser.awaitText("#headline", "No problems");
         browser.picture("agent-well");
         assertThat(browser.console()).isEmpty();
+    }
+
+    @Test
+    void aRelayedMemberWithoutItsAgentReadsAsInTheStatus() throws Exception {
+        show(office(), Map.of("build-2", "relayed"));
+        open("");
+
+        browser.awaitText("#headline", "1 of 8 members has a problem");
+        assertThat(browser.text("#named")).contains("build-2 agent down for 2 h");
+        assertThat(browser.text("#members tbody"))
+                .contains("Agent down", "Relayed via gate")
+                .doesNotContain("Offline");
+        assertThat(browser.text("#facts")).doesNotContain("offline");
+        browser.click("#named button");
+        browser.awaitText("#detail", "Its agent does not answer, and its tunnel still responds.");
+        browser.picture("agent-down");
     }
 
     @Test
@@ -207,7 +223,7 @@ class AgentPageTest extends PageInBrowser {
         open("");
         String verdicts = browser.await("""
                         const { laggards } = await import('/assets/laggards.js');
-                        const { judge } = await import('/assets/words.js');
+                        const { concern } = await import('/assets/words.js');
                         const services = [{ name: 'weft-mesh', attributes: { version: '0.4.0' } }];
                         const members = [{ id: 'stuck', status: 'alive', services }, { id: 'off', status: 'dead', services },
                           { id: 'old', status: 'alive', services: [] }];
@@ -217,7 +233,7 @@ class AgentPageTest extends PageInBrowser {
                         };
                         const all = ['stuck', 'off', 'old'];
                         return [after(0, all), after(29000, all), after(31000, all), after(32000, []), after(33000, all),
-                          judge({ status: 'alive', lagging: true }).level].join('|');
+                          concern({ status: 'alive', lagging: true }).level].join('|');
                         """).asText();
         assertThat(verdicts).isEqualTo("||stuck|||doubt");
     }

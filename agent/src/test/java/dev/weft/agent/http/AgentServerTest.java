@@ -95,18 +95,17 @@ class AgentServerTest {
         assertThat(members.get("viewVersion").asLong()).isEqualTo(5);
         JsonNode second = members.get("members").get(1);
         assertThat(second.toString())
-                .isEqualTo(
-                        "{\"id\":\"" + Samples.node(2) + "\",\"name\":\"node2\",\"status\":\"alive\","
-                                + "\"incarnation\":3,\"since\":\"2026-01-02T03:04:05Z\",\"meshIp4\":\"10.86.0.18\","
-                                + "\"meshIp6\":\""
-                                + Samples.member(2, "x", MemberStatus.ALIVE)
-                                        .meshIp6()
-                                        .getHostAddress()
-                                + "\",\"meshAddress\":\"10.86.0.18" + "\",\"wireguardKey\":\"" + Samples.key(2)
-                                + "\",\"endpoints\":[\"198.18.0.2:51820\"],"
-                                + "\"services\":[{\"name\":\"chat\",\"port\":51900,\"attributes\":{\"key\":\"value\"}}],"
-                                + "\"admin\":false,\"role\":\"member\",\"forked\":false,\"self\":false,\"tunnel\":{\"state\":\"up\",\"relay\":null,\"relayCanRead\":null,\"endpoint\":null,\"packetBytes\":null,"
-                                + "\"lastHandshake\":\"2026-01-02T03:04:06Z\",\"roundTripMillis\":3,\"receivedBytes\":10,\"sentBytes\":20,\"overTcp\":false}}");
+                .isEqualTo("{\"id\":\"" + Samples.node(2) + "\",\"name\":\"node2\",\"status\":\"alive\","
+                        + "\"incarnation\":3,\"since\":\"2026-01-02T03:04:05Z\",\"meshIp4\":\"10.86.0.18\","
+                        + "\"meshIp6\":\""
+                        + Samples.member(2, "x", MemberStatus.ALIVE).meshIp6().getHostAddress()
+                        + "\",\"meshAddress\":\"10.86.0.18" + "\",\"wireguardKey\":\"" + Samples.key(2)
+                        + "\",\"endpoints\":[\"198.18.0.2:51820\"],"
+                        + "\"services\":[{\"name\":\"chat\",\"port\":51900,\"attributes\":{\"key\":\"value\"}}],"
+                        + "\"admin\":false,\"role\":\"member\",\"forked\":false,\"self\":false,\"tunnel\":{\"state\":\"up\",\"relay\":null,\"relayCanRead\":null,\"endpoint\":null,\"packetBytes\":null,"
+                        + "\"lastHandshake\":\"2026-01-02T03:04:06Z\",\"roundTripMillis\":3,\"receivedBytes\":10,\"sentBytes\":20,\"overTcp\":false,"
+                        + "\"cause\":\"works\",\"level\":\"fine\",\"summary\":\"connected\",\"detail\":\"its tunnel responds\"},"
+                        + "\"entryTime\":\"2026-01-02T03:04:05Z\"}");
         assertThat(members.get("members").get(0).get("self").asBoolean()).isTrue();
         assertThat(members.get("members").get(0).get("tunnel").isNull()).isTrue();
         assertThat(members.get("members").get(2).get("tunnel").get("state").asText())

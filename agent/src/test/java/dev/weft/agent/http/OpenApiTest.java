@@ -11,14 +11,15 @@ import dev.weft.agent.http.event.EventClient;
 import dev.weft.agent.http.json.EventJson;
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.PlanJson;
-import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.http.view.Views;
+import dev.weft.agent.path.TunnelState;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.FakeControlPlane;
 import dev.weft.agent.testing.LoopbackMesh;
 import dev.weft.agent.testing.MadeUpMesh;
 import dev.weft.agent.testing.SampleFacts;
 import dev.weft.agent.testing.SampleLedger;
+import dev.weft.agent.testing.SamplePaths;
 import dev.weft.agent.testing.SampleTerms;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Account;
@@ -228,18 +229,9 @@ class OpenApiTest {
         NamedNodeJson relay = new NamedNodeJson(Samples.node(3).toString(), "node3");
         agent.tunnels = Map.of(
                 Samples.key(2),
-                new TunnelJson(
-                        "relayed",
-                        relay,
-                        false,
-                        null,
-                        null,
-                        "2026-01-02T03:04:06Z",
-                        3L,
-                        10,
-                        20,
-                        false,
-                        List.of("198.18.0.2:51820 has not answered.")));
+                SamplePaths.relayed(Samples.key(3), true),
+                Samples.key(3),
+                SamplePaths.direct(TunnelState.Status.UP));
         agent.findings = List.of(
                 new Finding(Code.TUNNEL_SILENT, Samples.node(3), relay.name(), "its tunnel is dead"),
                 Code.EXIT_IN_USE.found("all leaves at node2"));

@@ -1,9 +1,9 @@
 package dev.weft.agent.http;
 
 import dev.weft.agent.http.connection.ListenAddresses;
-import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.PageJson;
 import dev.weft.agent.http.json.TunnelJson;
+import dev.weft.agent.path.TunnelState;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.MadeUpMesh;
 import dev.weft.agent.testing.SampleLedger;
@@ -12,6 +12,8 @@ import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.TunnelProbe;
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.program.json.Json;
 import java.io.IOException;
@@ -23,8 +25,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -100,27 +107,40 @@ abstract class PageInBrowser {
 
     void show(LedgerCopy ledger, Instant handshakes, Map<String, String> tunnels) {
         agent.controlPlane.ledger = ledger;
-        Map<PublicKey32, TunnelJson> all = new HashMap<>();
+        Map<NodeId, TunnelProbe> probes = new HashMap<>();
+        Set<NodeId> unreached = new HashSet<>();
+        Map<PublicKey32, TunnelState> all = new HashMap<>();
         List<Member> members = agent.controlPlane.ledger.view().members();
-        NamedNodeJson relay = new NamedNodeJson(members.get(0).id().toString(), "gate");
         long number = 0;
         for (Member member : members) {
             number++;
             boolean isDead = member.status() == MemberStatus.DEAD;
             String state = tunnels.getOrDefault(member.name(), isDead ? TunnelJson.DOWN : TunnelJson.UP);
             if (member.status() != MemberStatus.LEFT && member.status() != MemberStatus.REVOKED) {
-                boolean isUp = state.equals(TunnelJson.UP);
+                boolean isRelayed = state.equals(TunnelJson.RELAYED);
                 all.put(
                         member.wireguardKey(),
-                        new TunnelJson(
-                                state,
-                                state.equals(TunnelJson.RELAYED) ? relay : null,
-                                handshakes.toString(),
-                                isUp ? 1 + number * number % 40 : null,
+                        new TunnelState(
+                                TunnelState.Status.valueOf(state.toUpperCase(Locale.ROOT)),
+                                Optional.of(handshakes),
+                                Optional.empty(),
+                                ledger.view()
+                                        .member(ledger.self())
+                                        .map(Member::wireguardKey)
+                                        .filter(key -> isRelayed),
+                                isRelayed,
                                 number * number * number * 7_919,
-                                number * number * 104_729));
+                                number * number * 104_729,
+                                List.of()));
+                if (state.equals(TunnelJson.UP)) {
+                    probes.put(member.id(), new TunnelProbe(OptionalLong.of(1 + number * number % 40), 0));
+                } else if (state.equals(TunnelJson.DOWN)) {
+                    unreached.add(member.id());
+                }
             }
         }
+        agent.probes = probes;
+        agent.unreached = unreached;
         agent.tunnels = all;
         agent.controlPlane.change(SampleLedger.snapshot(agent.controlPlane.ledger), List.of());
     }

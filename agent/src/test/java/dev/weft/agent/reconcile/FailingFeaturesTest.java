@@ -7,6 +7,7 @@ import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.kernel.Plan;
 import dev.weft.agent.kernel.Step;
+import dev.weft.agent.link.Links;
 import dev.weft.agent.testing.FakeKernel;
 import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.PublicKey32;
@@ -203,7 +204,10 @@ class FailingFeaturesTest {
         kernel.fails = change -> change.startsWith("nft");
         TestAgent agent = start(Role.EXIT_USER);
 
-        assertThat(RoutingFindings.ofExit(agent.snapshot.view(), Role.SECOND, agent.routing(), Map.of()))
+        assertThat(RoutingFindings.ofExit(
+                        Role.SECOND,
+                        agent.routing(),
+                        new Links(agent.snapshot, true, Map.of(), Set.of(), Map.of(), Map.of())))
                 .extracting(Finding::code)
                 .containsExactly(Code.EXIT_UNUSABLE);
         assertThat(Exposure.of(kernel)).doesNotContain("traffic leaves beside an exit");

@@ -14,18 +14,20 @@ import dev.weft.agent.finding.Health;
 import dev.weft.agent.http.json.ExplanationJson;
 import dev.weft.agent.http.json.PlanJson;
 import dev.weft.agent.http.json.RotationJson;
-import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.http.routing.RoutingMachine;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.http.view.AnswerText;
 import dev.weft.agent.http.view.SettingsControl;
+import dev.weft.agent.link.Links;
 import dev.weft.agent.metrics.DiskMetrics;
+import dev.weft.agent.path.TunnelState;
 import dev.weft.agent.plane.PlaneControl;
 import dev.weft.agent.rendezvous.RendezvousControl;
 import dev.weft.agent.rules.RulesControl;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.TunnelProbe;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PrivateKey32;
@@ -38,6 +40,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -62,8 +66,10 @@ public final class FakeAgentNode implements AgentNode {
     public volatile boolean down;
     public volatile List<Service> services = List.of();
     public volatile List<String> failures = List.of();
-    public volatile Map<PublicKey32, TunnelJson> tunnels =
-            Map.of(Samples.key(2), new TunnelJson("up", null, "2026-01-02T03:04:06Z", 3L, 10, 20));
+    public volatile Map<PublicKey32, TunnelState> tunnels =
+            Map.of(Samples.key(2), SamplePaths.direct(TunnelState.Status.UP));
+    public volatile Map<NodeId, TunnelProbe> probes = Map.of(Samples.node(2), new TunnelProbe(OptionalLong.of(3), 0));
+    public volatile Set<NodeId> unreached = Set.of();
     public volatile List<Finding> findings = List.of();
     public volatile List<ExplanationJson.PeerChangeJson> peerChanges = List.of(new ExplanationJson.PeerChangeJson(
             "2026-01-02T03:04:09Z", "aaaaaaaa/3", "this machine recreated its WireGuard peer"));
@@ -144,8 +150,8 @@ public final class FakeAgentNode implements AgentNode {
     }
 
     @Override
-    public Map<PublicKey32, TunnelJson> tunnels() {
-        return tunnels;
+    public Links links(Snapshot snapshot) {
+        return new Links(snapshot, true, tunnels, unreached, probes, Map.of());
     }
 
     @Override

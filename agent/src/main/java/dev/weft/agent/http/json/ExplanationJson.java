@@ -3,6 +3,7 @@ package dev.weft.agent.http.json;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.weft.agent.link.Cause;
 import dev.weft.agent.plane.PlaneJson;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
@@ -98,7 +99,7 @@ public record ExplanationJson(
     }
 
     /** Programs see a member that has stopped on purpose as dead, and people should not. */
-    private static String word(String status, String reason) {
+    static String word(String status, String reason) {
         return !status.equals("alive") && (reason.equals("stopped") || reason.equals("restarting")) ? reason : status;
     }
 
@@ -221,19 +222,12 @@ public record ExplanationJson(
     /** Describes a verdict's effect on the local peer, which is smaller than users expect. */
     private static @Nullable String peer(MemberStatus shown, TunnelJson tunnel) {
         boolean hasPeer = !tunnel.state().equals(TunnelJson.NONE.state());
+        String verdict = Character.toUpperCase(tunnel.detail().charAt(0))
+                + tunnel.detail().substring(1) + ".";
         return switch (shown) {
-            case ALIVE, UNKNOWN -> null;
+            case ALIVE, UNKNOWN -> tunnel.level().equals(Cause.Level.FINE.word()) ? null : verdict;
             case SUSPECT -> hasPeer ? "A suspicion does not affect its WireGuard peer here." : null;
-            case DEAD -> {
-                boolean answers = tunnel.works();
-                yield !hasPeer
-                        ? "This machine has no WireGuard peer for it."
-                        : answers
-                                ? "Its tunnel still responds, so this machine keeps its WireGuard peer."
-                                : tunnel.state().equals(TunnelJson.IDLE)
-                                        ? "Its tunnel is idle and has not been tried; this machine keeps its WireGuard peer."
-                                        : "Its tunnel does not respond either, so programs here cannot reach it.";
-            }
+            case DEAD -> verdict;
             case LEFT, REVOKED ->
                 hasPeer
                         ? "This machine is about to remove its WireGuard peer."

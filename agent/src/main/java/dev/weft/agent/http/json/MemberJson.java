@@ -72,6 +72,11 @@ public record MemberJson(
         entryTime = Objects.requireNonNullElse(entryTime, since);
     }
 
+    /** The status for people, to whom a planned stop is no death. */
+    public String statusText() {
+        return ExplanationJson.word(status, reason);
+    }
+
     /** @param tags those of all members, from {@link dev.weft.controlplane.rules.Rulebook#tags} */
     public static MemberJson of(
             Member member, Snapshot snapshot, Map<NodeId, List<String>> tags, @Nullable TunnelJson tunnel) {

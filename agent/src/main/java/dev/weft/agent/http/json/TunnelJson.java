@@ -1,12 +1,19 @@
 package dev.weft.agent.http.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.weft.agent.link.Cause;
+import dev.weft.agent.link.Link;
+import dev.weft.agent.path.TunnelState;
+import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.Member;
+import dev.weft.program.command.Remedy;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of the link to a member, according to WireGuard and in-tunnel probes.
+ * The verdict on the link to a member.
  *
  * @param state {@code up}, {@code down}, {@code relayed}, {@code idle}, {@code unknown} or {@code none}
  * @param relay the member that relays its traffic; null when it is not relayed
@@ -21,6 +28,11 @@ import org.jspecify.annotations.Nullable;
  * @param overTcp whether the path from this machine to the member, or to its relay, is a WebSocket
  * @param account sentences on what was tried for a direct path, what came of it, and what happens next; none for a
  *     direct tunnel that works
+ * @param cause see {@link Cause}; this and the rest are left out for the past, and by an agent before 0.7
+ * @param level {@code fine}, {@code doubt} or {@code bad}
+ * @param summary what screens call the member
+ * @param detail the cause in words, which call the member {@code it}
+ * @param commands what ends the cause
  */
 public record TunnelJson(
         String state,
@@ -33,43 +45,55 @@ public record TunnelJson(
         long receivedBytes,
         long sentBytes,
         boolean overTcp,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> account) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> account,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String cause,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String level,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String summary,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String detail,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Remedy.Step> commands) {
     public static final String UP = "up";
     public static final String DOWN = "down";
     public static final String RELAYED = "relayed";
     public static final String IDLE = "idle";
     public static final String UNKNOWN = "unknown";
-    /** For a member that has no peer here. */
-    public static final TunnelJson NONE = new TunnelJson("none", null, null, null, 0, 0);
+    /** For a member of the past, whose tunnel is not recorded. */
+    public static final TunnelJson NONE = new TunnelJson(
+            "none", null, null, null, null, null, null, 0, 0, false, List.of(), "", "", "", "", List.of());
 
-    /** All possible states. */
-    public static final List<String> STATES = List.of(UP, RELAYED, DOWN, IDLE, UNKNOWN, NONE.state());
-
-    /** An empty account is left out of the JSON. */
+    /** What is empty is left out of the JSON. */
     public TunnelJson {
         account = Objects.requireNonNullElse(account, List.of());
+        cause = Objects.requireNonNullElse(cause, "");
+        level = Objects.requireNonNullElse(level, "");
+        summary = Objects.requireNonNullElse(summary, "");
+        detail = Objects.requireNonNullElse(detail, "");
+        commands = Objects.requireNonNullElse(commands, List.of());
     }
 
-    /** Without an endpoint and a packet size; its relay, if it has one, cannot read it. */
-    public TunnelJson(
-            String state,
-            @Nullable NamedNodeJson relay,
-            @Nullable String lastHandshake,
-            @Nullable Long roundTripMillis,
-            long receivedBytes,
-            long sentBytes) {
-        this(
-                state,
-                relay,
-                relay == null ? null : false,
-                null,
-                null,
-                lastHandshake,
-                roundTripMillis,
-                receivedBytes,
-                sentBytes,
-                false,
-                List.of());
+    public static TunnelJson of(Link link) {
+        TunnelState path = link.path();
+        Member relay = link.relay();
+        return new TunnelJson(
+                link.state().word(),
+                relay == null ? null : NamedNodeJson.of(relay),
+                relay == null ? null : !path.isNested(),
+                path.endpoint().map(Endpoint::toString).orElse(null),
+                link.packetBytes().isPresent() ? link.packetBytes().getAsInt() : null,
+                path.latestHandshake().map(Instant::toString).orElse(null),
+                link.roundTripMillis().isPresent() ? link.roundTripMillis().getAsLong() : null,
+                path.receivedBytes(),
+                path.sentBytes(),
+                link.isOverTcp(),
+                path.account(),
+                link.cause().word(),
+                link.cause().level().word(),
+                link.cause().summary(),
+                link.detail(),
+                link.remedy().steps());
+    }
+
+    public boolean has(Cause kind) {
+        return cause.equals(kind.word());
     }
 
     /** Whether packets get through, directly or by a relay. */

@@ -43,7 +43,7 @@ public final class Metrics {
         ControlPlaneMetrics.write(text, snapshot, status);
         invites.write(text);
         times.write(text);
-        TunnelMetrics.write(text, snapshot, agent.tunnels(), clock.epochSeconds());
+        TunnelMetrics.write(text, agent.links(snapshot).all(), clock.epochSeconds());
         agent.writeMetrics(text);
         text.gauge("weft_http_connections", "Open connections to the HTTP interface.", connections.count());
         text.gauge("weft_http_event_listeners", "Programs that listen to events.", hub.listeners());

@@ -1,14 +1,11 @@
 package dev.weft.agent.http.monitoring;
 
-import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.http.view.Views;
-import dev.weft.controlplane.Member;
-import dev.weft.controlplane.Snapshot;
-import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.agent.link.Link;
 import dev.weft.controlplane.metrics.Labels;
 import dev.weft.controlplane.metrics.MetricsText;
-import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** The tunnels to the members that are alive or suspect. */
@@ -22,33 +19,25 @@ final class TunnelMetrics {
 
     private TunnelMetrics() {}
 
-    static void write(MetricsText text, Snapshot snapshot, Map<PublicKey32, TunnelJson> tunnels, long nowSeconds) {
+    static void write(MetricsText text, List<Link> links, long nowSeconds) {
         TunnelMetrics metrics = new TunnelMetrics();
-        Views.tunnels(snapshot, tunnels)
-                .forEach((state, count) -> metrics.states.put(Labels.of("state", state), count));
-        for (Member member : snapshot.view().members()) {
-            if (member.status().isPresent() && !member.id().equals(snapshot.self())) {
-                metrics.add(member, tunnels.getOrDefault(member.wireguardKey(), TunnelJson.NONE), nowSeconds);
-            }
-        }
+        Views.tunnels(links).forEach((state, count) -> metrics.states.put(Labels.of("state", state), count));
+        links.stream()
+                .filter(link -> link.member().status().isPresent())
+                .forEach(link -> metrics.add(link, nowSeconds));
         metrics.write(text);
     }
 
-    private void add(Member member, TunnelJson tunnel, long nowSeconds) {
-        Labels labels = Labels.of("id", member.id().toString()).and("name", member.name());
-        if (!tunnel.state().equals(TunnelJson.IDLE)) {
-            up.put(labels, tunnel.works() ? 1 : 0);
+    private void add(Link link, long nowSeconds) {
+        Labels labels = Labels.of("id", link.member().id().toString())
+                .and("name", link.member().name());
+        if (link.state() != Link.State.IDLE) {
+            up.put(labels, link.state().works() ? 1 : 0);
         }
-        received.put(labels, tunnel.receivedBytes());
-        sent.put(labels, tunnel.sentBytes());
-        Long roundTripMillis = tunnel.roundTripMillis();
-        if (roundTripMillis != null) {
-            roundTrips.put(labels, roundTripMillis / 1_000.0);
-        }
-        String handshake = tunnel.lastHandshake();
-        if (handshake != null) {
-            ages.put(labels, Math.max(0, nowSeconds - Instant.parse(handshake).getEpochSecond()));
-        }
+        received.put(labels, link.path().receivedBytes());
+        sent.put(labels, link.path().sentBytes());
+        link.roundTripMillis().ifPresent(millis -> roundTrips.put(labels, millis / 1_000.0));
+        link.path().latestHandshake().ifPresent(at -> ages.put(labels, Math.max(0, nowSeconds - at.getEpochSecond())));
     }
 
     private void write(MetricsText text) {

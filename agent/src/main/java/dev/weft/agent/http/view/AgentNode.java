@@ -9,8 +9,8 @@ import dev.weft.agent.hosts.NameDuties;
 import dev.weft.agent.http.json.ExplanationJson;
 import dev.weft.agent.http.json.PlanJson;
 import dev.weft.agent.http.json.RotationJson;
-import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.http.routing.RoutingMachine;
+import dev.weft.agent.link.Links;
 import dev.weft.agent.plane.PlaneControl;
 import dev.weft.agent.rendezvous.RendezvousControl;
 import dev.weft.agent.routing.RoutingStatus;
@@ -21,12 +21,10 @@ import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.metrics.MetricsText;
 import dev.weft.controlplane.naming.DnsServers;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -89,8 +87,8 @@ public interface AgentNode {
     /** The changes that the agent would apply now. */
     PlanJson plan();
 
-    /** Tunnel states from WireGuard and the in-tunnel probes, by the peer's public key. */
-    Map<PublicKey32, TunnelJson> tunnels();
+    /** The links to the members of this snapshot. */
+    Links links(Snapshot snapshot);
 
     /** The changes this machine has made to a member's WireGuard peer since the agent started, oldest first. */
     default List<ExplanationJson.PeerChangeJson> peerChanges(NodeId member) {

@@ -17,7 +17,7 @@ public final class Lookup {
     public Lookup(AgentNode agent) {
         this.agent = agent;
         this.snapshot = agent.controlPlane().snapshot();
-        this.ways = new Ways(snapshot, agent.routing(), agent.tunnels());
+        this.ways = new Ways(snapshot, agent.routing(), agent.links(snapshot));
     }
 
     /** @throws Problem if the name is unknown or ambiguous */

@@ -1,6 +1,5 @@
 package dev.weft.agent.http.view;
 
-import dev.weft.agent.diagnosis.Tunnel;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Severity;
 import dev.weft.agent.hosts.HostNames;
@@ -10,6 +9,8 @@ import dev.weft.agent.http.json.MembersJson;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.http.routing.GuestControl;
+import dev.weft.agent.link.Link;
+import dev.weft.agent.link.Links;
 import dev.weft.controlplane.ControlPlaneStatus;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
@@ -17,7 +18,6 @@ import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.rules.KnownNames;
 import dev.weft.controlplane.rules.NameException;
 import dev.weft.controlplane.rules.Rulebook;
@@ -25,10 +25,10 @@ import dev.weft.controlplane.rules.RulesInForce;
 import dev.weft.program.http.Problem;
 import java.net.InetAddress;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -37,16 +37,16 @@ public final class Views {
     private Views() {}
 
     /** The members of a view of any time. Their tags are those that outlast a trial of rules. */
-    public static MembersJson members(Snapshot snapshot, Map<PublicKey32, TunnelJson> tunnels) {
-        return members(snapshot, tunnels, RulesInForce.lasting(snapshot.view()));
+    public static MembersJson members(Snapshot snapshot) {
+        return members(snapshot, member -> TunnelJson.NONE, RulesInForce.lasting(snapshot.view()));
     }
 
-    private static MembersJson members(Snapshot snapshot, Map<PublicKey32, TunnelJson> tunnels, Rulebook rulebook) {
+    private static MembersJson members(Snapshot snapshot, Function<Member, TunnelJson> tunnels, Rulebook rulebook) {
         Map<NodeId, List<String>> tags = rulebook.tags();
         return new MembersJson(
                 snapshot.version(),
                 snapshot.view().members().stream()
-                        .map(member -> MemberJson.of(member, snapshot, tags, tunnel(member, tunnels)))
+                        .map(member -> MemberJson.of(member, snapshot, tags, tunnels.apply(member)))
                         .toList(),
                 HostNames.byId(snapshot.view()),
                 null);
@@ -55,17 +55,18 @@ public final class Views {
     /** The present members and guests. */
     public static MembersJson members(AgentNode agent) {
         Snapshot snapshot = agent.controlPlane().snapshot();
-        return members(snapshot, agent.tunnels(), agent.rules().rulebook(snapshot))
+        Links links = agent.links(snapshot);
+        return members(
+                        snapshot,
+                        member -> TunnelJson.of(links.to(member)),
+                        agent.rules().rulebook(snapshot))
                 .withGuests(new GuestControl(agent.controlPlane(), agent.routing(), agent.rules()).guests());
     }
 
-    public static MemberJson member(Member member, Snapshot snapshot, Map<PublicKey32, TunnelJson> tunnels) {
+    public static MemberJson member(Member member, Links links) {
+        Snapshot snapshot = links.snapshot();
         return MemberJson.of(
-                member, snapshot, RulesInForce.lasting(snapshot.view()).tags(), tunnel(member, tunnels));
-    }
-
-    private static TunnelJson tunnel(Member member, Map<PublicKey32, TunnelJson> tunnels) {
-        return tunnels.getOrDefault(member.wireguardKey(), TunnelJson.NONE);
+                member, snapshot, RulesInForce.lasting(snapshot.view()).tags(), TunnelJson.of(links.to(member)));
     }
 
     /** Finds a member, also a former one or one that has taken a name which an owner has given. */
@@ -112,7 +113,7 @@ public final class Views {
                 agent.interfaceProblem(),
                 new StatusJson.ControlPlaneJson(status.kind(), status.note(), status.counters()),
                 counts,
-                tunnels(snapshot, agent.tunnels()),
+                tunnels(agent.links(snapshot).all()),
                 warnings(findings),
                 findings.stream()
                         .filter(finding -> finding.has(Severity.ADVICE))
@@ -143,31 +144,15 @@ public final class Views {
                 .toList();
     }
 
-    /** The same tunnels, as the diagnosis takes them. */
-    public static Map<PublicKey32, Tunnel> tunnelFacts(Map<PublicKey32, TunnelJson> tunnels) {
-        Map<PublicKey32, Tunnel> facts = new HashMap<>();
-        tunnels.forEach((key, tunnel) -> facts.put(
-                key,
-                new Tunnel(
-                        tunnel.works(),
-                        tunnel.state().equals(TunnelJson.DOWN),
-                        tunnel.state().equals(TunnelJson.IDLE),
-                        tunnel.lastHandshake() != null,
-                        tunnel.relay() == null ? null : tunnel.relay().name())));
-        return facts;
-    }
-
     /** Counts the tunnels to present members, by state. */
-    public static Map<String, Long> tunnels(Snapshot snapshot, Map<PublicKey32, TunnelJson> tunnels) {
+    public static Map<String, Long> tunnels(List<Link> links) {
         Map<String, Long> counts = new LinkedHashMap<>();
-        TunnelJson.STATES.forEach(state -> counts.put(state, 0L));
-        for (Member member : snapshot.view().members()) {
-            if (member.status().isPresent() && !member.id().equals(snapshot.self())) {
-                String state = tunnels.getOrDefault(member.wireguardKey(), TunnelJson.NONE)
-                        .state();
-                counts.merge(state, 1L, Long::sum);
-            }
+        for (Link.State state : Link.State.values()) {
+            counts.put(state.word(), 0L);
         }
+        links.stream()
+                .filter(link -> link.member().status().isPresent())
+                .forEach(link -> counts.merge(link.state().word(), 1L, Long::sum));
         return counts;
     }
 

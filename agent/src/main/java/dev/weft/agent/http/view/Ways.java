@@ -2,8 +2,9 @@ package dev.weft.agent.http.view;
 
 import dev.weft.agent.http.json.LookupJson.PathJson;
 import dev.weft.agent.http.json.NamedNodeJson;
-import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.http.routing.RoutingMachine;
+import dev.weft.agent.link.Link;
+import dev.weft.agent.link.Links;
 import dev.weft.agent.routing.Flow;
 import dev.weft.agent.routing.ForwardingFaults;
 import dev.weft.agent.routing.RoutingStatus;
@@ -13,7 +14,6 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.GuestState;
 import dev.weft.controlplane.routing.Offer;
@@ -21,7 +21,6 @@ import dev.weft.controlplane.routing.OfferedRoute;
 import dev.weft.controlplane.routing.Ranges;
 import dev.weft.controlplane.rules.MemberNames;
 import java.util.Comparator;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -32,15 +31,15 @@ final class Ways {
     private final MemberNames names;
     private final RoutingMachine machine;
     private final @Nullable RoutingStatus routing;
-    private final Map<PublicKey32, TunnelJson> tunnels;
+    private final Links links;
 
-    Ways(Snapshot snapshot, RoutingMachine machine, Map<PublicKey32, TunnelJson> tunnels) {
+    Ways(Snapshot snapshot, RoutingMachine machine, Links links) {
         this.self = snapshot.self();
         this.view = snapshot.view();
         this.names = new MemberNames(view);
         this.machine = machine;
         this.routing = machine.status();
-        this.tunnels = tunnels;
+        this.links = links;
     }
 
     NamedNodeJson named(NodeId node) {
@@ -161,16 +160,13 @@ final class Ways {
     }
 
     private String tunnel(NodeId member) {
-        String state = view.member(member)
-                .map(found -> tunnels.get(found.wireguardKey()))
-                .orElse(TunnelJson.NONE)
-                .state();
+        Link.State state = view.member(member).map(links::to).map(Link::state).orElse(Link.State.NONE);
         if (member.equals(self)) {
             return "";
-        } else if (state.equals(TunnelJson.NONE.state())) {
+        } else if (state == Link.State.NONE) {
             return "; this machine has no tunnel to it";
         }
-        return "; the tunnel to it is " + (state.equals(TunnelJson.UNKNOWN) ? "untested" : state);
+        return "; the tunnel to it is " + (state == Link.State.UNKNOWN ? "untested" : state.word());
     }
 
     private PathJson through(IpPrefix host, NodeId member, String text) {

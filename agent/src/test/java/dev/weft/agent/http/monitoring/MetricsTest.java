@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.http.AgentServer;
 import dev.weft.agent.http.TestHttp;
-import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.testing.FakeAgentNode;
+import dev.weft.agent.testing.SamplePaths;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
@@ -61,7 +61,7 @@ class MetricsTest {
 
     @Test
     void aRelayedTunnelIsUp() {
-        agent.tunnels = Map.of(Samples.key(2), new TunnelJson(TunnelJson.RELAYED, null, null, 3L, 10, 20));
+        agent.tunnels = Map.of(Samples.key(2), SamplePaths.relayed(Samples.key(3), true));
 
         assertThat(metrics().value("weft_tunnel_up{id=" + Samples.node(2) + ", name=node2}"))
                 .isEqualTo(1);

@@ -18,8 +18,6 @@ export class Detail {
   #facts = el('dl', 'both');
   #more = el('dl', 'more');
   #chain = el('div', 'why');
-  /** Filled with the cause, since only the explanation knows how long a member has been online. */
-  #since = el('span');
   #id = null;
   #told = '';
   #explained = '';
@@ -51,7 +49,6 @@ export class Detail {
       if (NARROW.matches) this.#dialog.showModal();
       else this.#dialog.show();
     }
-    if (this.#id !== member.id) this.#since.replaceChildren();
     this.#id = member.id;
     this.update(member, told);
     this.#dialog.scrollTop = 0;
@@ -80,12 +77,12 @@ export class Detail {
     if (text !== this.#told) {
       this.#told = text;
       this.#warnings.replaceChildren(...member.warnings.map((warning) => el('p', 'text', isolated(words.dated(warning)))));
-      this.#facts.replaceChildren(...facts(member, told).map(({ name, className, state, means, when = [this.#since] }) => el('div', '',
+      this.#facts.replaceChildren(...facts(member, told).map(({ name, className, state, means, when }) => el('div', '',
         el('dt', '', name), el('dd', '', el('strong', className, state), el('p', '', means), el('p', 'soft', ...when)))));
       this.#more.replaceChildren(...whereabouts(member).flatMap(([name, values, canCopy]) =>
         [el('dt', '', name), el('dd', '', ...values.map((value) => (canCopy ? copyable(value) : isolated(value))))]));
     }
-    const state = JSON.stringify([member.id, member.status, member.incarnation, member.since, told]);
+    const state = JSON.stringify([member.id, member.status, member.incarnation, member.since, member.reason, told]);
     if (state !== this.#explained) {
       this.#explained = state;
       this.#explain(member, told, state);
@@ -95,18 +92,15 @@ export class Detail {
   async #explain(member, told, state) {
     let reasons;
     let entries = [];
-    let since = member.status === 'alive' ? null : member.since;
     try {
       const explanation = await read(`/v1/members/${encodeURIComponent(member.id)}/explain`);
-      if (told === null) since ??= explanation.onlineSince;
-      reasons = cause({ ...member, since: since ?? member.since }, explanation, told);
+      reasons = cause(member, explanation, told);
       entries = chain(explanation, told);
     } catch (error) {
       this.#explained = ''; // the next news asks again
       reasons = [el('p', 'refused', `Could not load the cause: ${error.message}.`)];
     }
     if (this.#id !== member.id || (this.#explained !== state && this.#explained !== '')) return;
-    this.#since.replaceChildren(...(since ? ['since ', time(since)] : []));
     this.#cause.replaceChildren(...reasons);
     this.#chain.replaceChildren(...entries);
   }
@@ -116,13 +110,14 @@ const time = (text) => el('time', '', words.time(text));
 
 /** What is known of the member, and of the tunnel to it. */
 function facts(member, told) {
-  const { status, tunnel } = member;
+  const { tunnel } = member;
   const own = {
     name: 'Status',
-    className: `mark ${status}`,
+    className: `mark ${words.mark(member)}`,
     state: words.status(member),
     // What this machine itself found then is not recorded.
     means: told === null ? words.statusMeans(member) : '',
+    when: told === null || member.status !== 'alive' ? ['since ', time(member.since)] : [],
   };
   return !tunnel ? [own] : [own, {
     name: 'Tunnel from this machine',
@@ -149,8 +144,11 @@ function whereabouts(member) {
 }
 
 /** The entry that gave the member its status, after the suspicion that led to it. */
-function cause(member, { entries }, told) {
-  const place = entries.findLastIndex((entry) => entry.time === member.since && entry.kind !== 'missed-probe');
+function cause(member, { entries, ledgerStatus }, told) {
+  // A coordinator's report, a notice and an accusation that this machine does not share rest on no such entry.
+  if (told === null && (ledgerStatus !== member.status || words.isPlanned(member))) return [];
+  const began = member.status === 'alive' ? member.since : member.entryTime;
+  const place = entries.findLastIndex((entry) => entry.time === began && entry.kind !== 'missed-probe');
   const entry = entries[place];
   const suspicion = entry?.kind !== 'dead' ? null
     : entries.slice(0, place).findLast((one) => one.kind === 'suspected' && one.author === entry.author);
@@ -166,7 +164,8 @@ function cause(member, { entries }, told) {
 function chain(explanation, told) {
   const entries = explanation.entries.filter((entry) => told === null || Date.parse(entry.time) <= Date.parse(told));
   const later = explanation.entries.length - entries.length;
-  const done = explanation.peerChanges.filter((change) => told === null || Date.parse(change.time) <= Date.parse(told));
+  const done = [...explanation.history ?? [], ...explanation.peerChanges].sort((a, b) => Date.parse(a.time) - Date.parse(b.time))
+    .filter((change) => told === null || Date.parse(change.time) <= Date.parse(told));
   const doneAfter = (place) => done.filter((change) => Math.min(change.after, entries.length) === place).map(peerLine);
   return [
     el('ol', 'chain', ...doneAfter(0), ...entries.flatMap((entry, place) => [entryLine(entry), ...doneAfter(place + 1)])),
@@ -183,8 +182,8 @@ function entryLine(entry) {
   return el('li', entry.kind, el('p', 'text', isolated(words.dated(entry.text))), line);
 }
 
-/** What this machine did to its WireGuard peer. */
+/** What this machine saw of the member, or did to its WireGuard peer. */
 function peerLine(change) {
   return el('li', 'peer', el('p', 'text', isolated(change.text)),
-    el('p', 'soft', time(change.time), ' · ', el('code', '', change.cause)));
+    el('p', 'soft', time(change.time), ...(change.cause ? [' · ', el('code', '', change.cause)] : [])));
 }

@@ -202,9 +202,9 @@ class NetworkMap {
     const relays = new Set(tunnels.map((tunnel) => tunnel.relay));
     const buttons = this.#members.map((member, place) => {
       const element = this.#buttons.get(member.id) ?? this.#newButton(member.id);
-      const mark = member.status === 'alive' ? '' : member.status;
+      const mark = member.status === 'alive' ? '' : words.mark(member);
       const isUntold = member.status !== 'dead' && !this.#hasReported(member);
-      const note = [member.self && 'this machine', mark && words.statusLabel(mark).toLowerCase(), relays.has(member) && 'relay',
+      const note = [member.self && 'this machine', mark && words.label(member).toLowerCase(), relays.has(member) && 'relay',
         isUntold && !mark && 'no report'].filter(Boolean).join(', ');
       element.className = ['map-member', seats[place].side < 0 && 'left', member.self && 'self', mark, isUntold && 'untold',
         involved && !involved.has(member) && 'faded'].filter(Boolean).join(' ');
@@ -317,7 +317,7 @@ function describe(member, hasReported, tunnels, { routes, guests }, others) {
   const lans = routes.filter(({ kind }) => kind === 'lan');
   return [
     el('strong', '', ...named(member)),
-    member.self ? ' is this machine.' : member.status === 'unknown' ? ' has an unknown status.' : ` is ${words.statusLabel(member.status).toLowerCase()}.`,
+    member.self ? ' is this machine.' : member.status === 'unknown' ? ' has an unknown status.' : `${member.tunnel?.cause === 'agent-down' ? ' has its' : ' is'} ${words.label(member).toLowerCase()}.`,
     hasReported ? '' : ` It did not report its tunnels${own.length > 0 ? ', so this is what others say' : ''}.`,
     ...(direct.length > MAX_NAMED ? [` It has direct tunnels to ${direct.length} members.`]
       : sentence(direct.length > 1 ? ' It has direct tunnels to ' : ' It has a direct tunnel to ', direct, '.')),

@@ -5,7 +5,7 @@ import { aside, button, byId, el, isolated, say } from './dom.js';
 import * as words from './words.js';
 
 const LEVELS = ['bad', 'doubt', 'fine', 'gone'];
-const level = (member) => LEVELS.indexOf(words.judge(member).level);
+const level = (member) => LEVELS.indexOf(words.concern(member).level);
 const ipv4 = (member) => (member.meshIp4 ?? '').split('.').reduce((number, part) => number * 256 + Number(part), 0);
 
 /** What a column is sorted by; numbers begin with the greatest. */
@@ -24,7 +24,7 @@ const ORDERS = {
 
 const VIEWS = {
   here: { title: 'All', fits: (member) => !words.isGone(member) },
-  trouble: { title: 'Problems', fits: (member) => ['bad', 'doubt'].includes(words.judge(member).level) },
+  trouble: { title: 'Problems', fits: (member) => ['bad', 'doubt'].includes(words.concern(member).level) },
   gone: { title: 'Left or revoked', fits: words.isGone },
 };
 
@@ -152,11 +152,11 @@ class Row {
   }
 
   show(member) {
-    const { level: judged } = words.judge(member);
+    const { level: judged } = words.concern(member);
     const traffic = member.tunnel && member.tunnel.state !== 'none' ? member.tunnel : null;
     say(this.#name, member.name);
     say(this.#tags, [member.self && 'this machine', member.admin && member.role, ...words.tags(member)].filter(Boolean).join(' · '));
-    say(this.#state, words.status(member), `mark ${member.status}`);
+    say(this.#state, words.status(member), `mark ${words.mark(member)}`);
     say(this.#dispute, member.dispute ? `${words.statusLabel(member.dispute.status)} for ${member.dispute.by}` : '');
     this.#addresses([member.meshIp4 ?? member.meshIp6, member.hostName].filter(Boolean));
     const set = (key, text, className) => say(this.#cells[key], text, className);

@@ -24,7 +24,7 @@ export class Overview {
     if (this.#root.hidden) return;
     const fields = here.map((member) => {
       const field = this.#fields.get(member.id) ?? el('span');
-      const className = `field ${member.status} ${member.self ? 'self' : `link-${member.tunnel?.state ?? 'untold'}`}`;
+      const className = `field ${words.mark(member)} ${member.self ? 'self' : `link-${member.tunnel?.state ?? 'untold'}`}`;
       if (field.className !== className) field.className = className;
       field.dataset.id = member.id;
       field.title = [member.name, words.status(member), member.tunnel && `tunnel: ${words.tunnel(member)}`].filter(Boolean).join(', ');

@@ -32,10 +32,10 @@ function destination(route) {
 /** A route works only as long as the tunnel to its router does. */
 function state(route, members) {
   const router = members.find((member) => member.id === route.router.id);
-  const { level, why } = router && !router.self ? words.judge(router) : { level: 'fine' };
-  const isWell = route.state !== 'blocked' && level === 'fine';
+  const { why } = router && !router.self ? words.concern(router) : { why: '' };
+  const isWell = route.state !== 'blocked' && why === '';
   return el('span', isWell ? `mark ${['carrying', 'own'].includes(route.state) ? 'alive' : ''}` : 'mark dead',
-    (STATES[route.state] ?? route.state) + (level === 'fine' ? '' : `; router: ${why}`));
+    (STATES[route.state] ?? route.state) + (why === '' ? '' : `; router: ${why}`));
 }
 
 const approve = (route) => reviewAtOnce(`Approve ${subject(route)}`, 'Approve', mirrored('POST', '/v1/routes/approve', request(route)));

@@ -14,7 +14,7 @@ const STANDINGS = {
 
 /** What is wrong with the mesh, the worst first. */
 function troubles(members) {
-  return members.map((member) => ({ member, ...words.judge(member) }))
+  return members.map((member) => ({ member, ...words.concern(member) }))
     .filter(({ level }) => level === 'bad' || level === 'doubt')
     .sort((a, b) => (a.level < b.level ? -1 : a.level > b.level ? 1 : words.byName(a.member, b.member)));
 }
@@ -55,7 +55,7 @@ function tally(here) {
     return [...counts].sort((a, b) => b[1] - a[1]).map(([value, number]) => `${number} ${value}`).join(', ');
   };
   const tunnels = here.filter((member) => member.tunnel).map(({ tunnel }) => (tunnel.state === 'none' ? 'missing' : words.tunnelLabel(tunnel.state).toLowerCase()));
-  return `${words.count(here.length, 'member')}: ${of(here.map((member) => words.statusLabel(member.status).toLowerCase()))}`
+  return `${words.count(here.length, 'member')}: ${of(here.map((member) => words.label(member).toLowerCase()))}`
     + (tunnels.length > 0 ? ` · tunnels from here: ${of(tunnels)}` : '');
 }
 

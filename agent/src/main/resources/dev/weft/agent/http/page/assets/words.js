@@ -14,14 +14,10 @@ const STATUSES = {
   unknown: ['Unknown', 'Nobody is checking whether it is online.'],
 };
 
-const TUNNELS = {
-  up: ['Direct', 'A WireGuard session is established.'],
-  relayed: ['Relayed', 'There is no direct path, so another member relays the traffic.'],
-  down: ['Down', 'Nothing comes back through the tunnel.'],
-  idle: ['Idle', 'No session is needed. The first packet begins one.'],
-  unknown: ['Idle', 'Nothing has been sent yet.'],
-  none: ['–', 'This machine has no WireGuard peer for it.'],
-};
+const TUNNELS = { up: 'Direct', relayed: 'Relayed', down: 'Down', idle: 'Idle', unknown: 'Untested', none: '–' };
+
+/** By the reason of a member that has given notice. */
+const PLANNED = { stopped: 'Stopped', restarting: 'Restarting' };
 
 /** In one line. */
 const MAX_NAMED = 4;
@@ -39,17 +35,18 @@ export function spell(member) {
   return !['suspect', 'dead'].includes(member.status) || length === '0 s' ? '' : ` for ${length}`;
 }
 
-/** What is wrong with a member as this machine sees it: `bad`, `doubt`, `fine` or `gone`, and why in a few words. */
-export function judge(member) {
-  const label = statusLabel(member.status).toLowerCase();
-  if (isGone(member)) return { level: 'gone', why: label };
-  const tunnel = member.self ? undefined : member.tunnel?.state;
-  if (member.status === 'dead') {
-    return tunnel === 'up' ? { level: 'doubt', why: 'tunnel up, agent offline' } : { level: 'bad', why: label };
-  }
-  if (tunnel === 'down') return { level: 'bad', why: `tunnel down, ${label}` };
-  if (tunnel === 'none') return { level: 'bad', why: `no WireGuard peer, ${label}` };
-  if (member.status === 'suspect') return { level: 'doubt', why: label };
+export const isPlanned = (member) => member.status !== 'alive' && member.reason in PLANNED;
+const capital = (text) => text[0].toUpperCase() + text.slice(1);
+
+/** How much attention a member needs: `bad`, `doubt`, `fine` or `gone`, and why. The agent has judged its link; the past has none. */
+export function concern(member) {
+  const why = label(member).toLowerCase();
+  const { level = 'fine', summary } = member.tunnel ?? {};
+  if (isGone(member)) return { level: 'gone', why };
+  if (level !== 'fine') return { level, why: summary };
+  if (isPlanned(member)) return { level, why };
+  if (member.status === 'dead' && !summary) return { level: 'bad', why };
+  if (member.status === 'suspect') return { level: 'doubt', why };
   if (member.lagging) return { level: 'doubt', why: 'does not confirm the decisions' };
   if (member.forked) return { level: 'doubt', why: 'forked' };
   if (member.self && member.status === 'unknown' && moment !== null) return { level: 'doubt', why: 'off or disconnected' };
@@ -57,21 +54,30 @@ export function judge(member) {
 }
 
 export const statusLabel = (code) => STATUSES[code]?.[0] ?? code;
-export const tunnelLabel = (code) => TUNNELS[code]?.[0] ?? code;
-export const status = (member) => statusLabel(member.status) + (member.forked ? ' (forked)' : '');
-export const statusMeans = (member) => STATUSES[member.status]?.[1] ?? '';
+export const tunnelLabel = (code) => TUNNELS[code] ?? code;
+
+/** A member that programs see as dead need not be offline. */
+export function label(member) {
+  if (member.status === 'dead' && member.tunnel?.summary) return capital(member.tunnel.summary);
+  return isPlanned(member) ? PLANNED[member.reason] : statusLabel(member.status);
+}
+
+/** The class that gives the label its colour and shape. */
+export function mark(member) {
+  if (isPlanned(member)) return 'unknown';
+  return member.status === 'dead' ? { bad: 'dead', doubt: 'suspect', fine: 'unknown' }[concern(member).level] : member.status;
+}
+
+export const status = (member) => label(member) + (member.forked ? ' (forked)' : '');
+export const statusMeans = (member) => (member.detail ? sentence(member.detail) : STATUSES[member.status]?.[1] ?? '');
 
 export function tunnel(member) {
   if (member.self || !member.tunnel) return '';
   const { state, relay, relayCanRead, overTcp } = member.tunnel;
-  if (state === 'up' && member.status === 'dead') return 'Direct (agent offline)';
   return tunnelLabel(state) + (relay ? ` via ${relay.name}` : '') + (relayCanRead ? ', readable' : '') + (overTcp ? ', over TCP' : '');
 }
 
-export function tunnelMeans(member) {
-  if (member.tunnel?.state === 'up' && member.status === 'dead') return 'Its agent is offline, but the machine is still reachable.';
-  return TUNNELS[member.tunnel?.state]?.[1] ?? '';
-}
+export const tunnelMeans = (member) => sentence(member.tunnel.detail);
 
 export function lastSeen(member) {
   if (member.status === 'alive') return moment === null ? 'Now' : '';

@@ -1,0 +1,85 @@
+package dev.weft.agent.link;
+
+import dev.weft.agent.wireguard.RelayPorts;
+import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.Service;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.identity.NodeId;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Puts a verdict into words. */
+final class LinkText {
+    private LinkText() {}
+
+    static String of(Cause cause, Link.State state, Member member, @Nullable Member relay, Snapshot snapshot) {
+        String through = relay == null ? "a relay" : "the relay " + relay.name();
+        return switch (cause) {
+            case WORKS ->
+                state == Link.State.UP
+                        ? "its tunnel responds"
+                        : "there is no direct path, so its traffic goes through " + through;
+            case UNUSED, UNCHECKED, GONE, NO_PEER -> of(state);
+            case CONNECTING -> "a handshake with it has just begun";
+            case RESTARTING -> "its agent is restarting, and " + of(state);
+            case STOPPED, STAYS_STOPPED -> "its agent was shut down, and " + of(state);
+            case AGENT_DOWN, UNTESTED -> "its agent does not answer, and " + of(state);
+            case COORDINATOR_LOST ->
+                "its agent answers through the tunnel, but its reports do not reach the coordinator";
+            case UNREPORTED -> "its reports do not reach the coordinator, and " + of(state);
+            case NO_HANDSHAKE ->
+                "its WireGuard does not answer" + tried(member)
+                        + ": a firewall may block that UDP port, or both machines are behind NATs that allow no direct path"
+                        + relayAdvice(member, snapshot);
+            case SILENT ->
+                "nothing comes back through its tunnel although there is a session: its firewall may drop"
+                        + " what comes from the mesh, or its WireGuard port has been blocked since";
+            case RELAY_SILENT ->
+                "nothing comes back from it through " + through
+                        + ": a firewall there may drop what is forwarded from the mesh interface to itself";
+            case CLONED -> "its tunnel does not respond, and two machines run with the keys of one of its ends";
+            case ROUTE_CONFLICT -> "another route on this machine takes its traffic";
+            case NO_ANSWER ->
+                (state == Link.State.DOWN ? of(state) : "its agent does not answer through the tunnel")
+                        + ", and it is not known to be running";
+            case OFFLINE -> "its tunnel does not respond either, so programs here cannot reach it";
+        };
+    }
+
+    private static String of(Link.State state) {
+        return switch (state) {
+            case UP, RELAYED -> "its tunnel still responds";
+            case DOWN -> "its tunnel does not respond";
+            case IDLE -> "its tunnel is idle until the first packet";
+            case UNKNOWN -> "it is not known yet whether its tunnel responds";
+            case NONE -> "this machine has no WireGuard peer for it";
+        };
+    }
+
+    private static String tried(Member member) {
+        return member.endpoints().isEmpty()
+                ? ""
+                : member.endpoints().stream()
+                        .map(Endpoint::toString)
+                        .collect(Collectors.joining(", ", " (tried: ", ")"));
+    }
+
+    private static String relayAdvice(Member peer, Snapshot snapshot) {
+        NodeId relay = snapshot.reach().relays().get(peer.id());
+        if (relay != null && !RelayPorts.canNest(snapshot.view(), snapshot.self(), peer.id(), relay)) {
+            return "; their relay could read the traffic, which both ends must allow with 'readableRelays = true'"
+                    + (snapshot.view().owners().refusesReadableRelays()
+                            ? " (it is off by default in this network)"
+                            : "")
+                    + ": upgrade Weft on the relay and on both ends";
+        }
+        boolean hasRelay = snapshot.view().members().stream()
+                .anyMatch(member -> member.status().isPresent()
+                        && member.services().stream()
+                                .anyMatch(service -> service.name().equals(Service.RELAY)));
+        return hasRelay
+                ? "; no relay that both have a tunnel with was found"
+                : "; a member that both reach can carry their traffic ('weft config set relay true' there)";
+    }
+}

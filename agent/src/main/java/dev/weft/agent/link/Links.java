@@ -1,0 +1,40 @@
+package dev.weft.agent.link;
+
+import dev.weft.agent.path.TunnelState;
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.TunnelProbe;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.PublicKey32;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * All evidence on this machine's links at one moment, from which alone the verdicts follow.
+ *
+ * @param isCurrent whether the control plane hears from its source, so that the members' states are up to date
+ * @param unreached members that have had time to get a direct session but have none
+ * @param obstacles what is known to be in the way to a member, so that no firewall is blamed
+ */
+public record Links(
+        Snapshot snapshot,
+        boolean isCurrent,
+        Map<PublicKey32, TunnelState> paths,
+        Set<NodeId> unreached,
+        Map<NodeId, TunnelProbe> probes,
+        Map<NodeId, Cause> obstacles) {
+
+    /** The verdict on the link to a member of the snapshot. */
+    public Link to(Member member) {
+        return new Verdict(this, member).link();
+    }
+
+    /** The verdicts for all members but this machine, also former ones. */
+    public List<Link> all() {
+        return snapshot.view().members().stream()
+                .filter(member -> !member.id().equals(snapshot.self()))
+                .map(this::to)
+                .toList();
+    }
+}
