@@ -13,11 +13,13 @@ import dev.weft.lab.process.Launcher;
 import dev.weft.lab.process.NodeFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -75,6 +77,9 @@ class StoreStateLabTest {
             if (isAtLeast(5)) {
                 namesAndExpectations();
             }
+            if (isAtLeast(6)) {
+                banAndSession();
+            }
             stop(2);
             await(
                     "node2 is dead",
@@ -83,6 +88,12 @@ class StoreStateLabTest {
                             .asText()
                             .equals("dead"));
             ask();
+            if (isAtLeast(6)) {
+                Files.deleteIfExists(node(1).state().resolve("recovery-phrase"));
+                weft(1, "backup " + scratch.resolve("backup.tar.gz"));
+                Files.createDirectories(stored);
+                Files.write(stored.resolve("backup.tar.gz"), Files.readAllBytes(scratch.resolve("backup.tar.gz")));
+            }
             otherPlanes();
             stop(1);
             keep(node(1).state(), "weft");
@@ -203,6 +214,37 @@ class StoreStateLabTest {
         // An address of the lab's own, at which nothing listens.
         weft(1, "rendezvous on --bootstrap 198.18.0.5:6881 --yes");
         settle();
+    }
+
+    /** node2 opens the owner's page, and changes something there. */
+    private void banAndSession() {
+        rules(
+                1,
+                networkRules(
+                        "tag people = node2",
+                        "tag temps =",
+                        "allow node2 to node1",
+                        "expect tag:phones never reaches node1 port 22"));
+        weft(1, "guest add temp --via node1 --tag temps --endpoint 198.18.0.1 --output -");
+        weft(1, "revoke tag:temps --yes");
+        answers.put("ban", "tag:temps");
+        settle();
+
+        URI link = URI.create(new AgentClient(node(1).socket(), LIMIT)
+                .post("/v1/console/links", Map.of("device", "node2"), JsonNode.class)
+                .path("url")
+                .asText());
+        JsonNode session = postFromNode2(link.resolve("/v1/console/session"), link.getFragment());
+        postFromNode2(link.resolve("/v1/invites"), session.path("token").asText());
+        answers.set("session", session);
+        answers.set("sessions", get(1, "/v1/console/sessions").path("sessions"));
+    }
+
+    private JsonNode postFromNode2(URI url, String secret) {
+        return json(sh(
+                2,
+                "curl -fsS --noproxy '*' -m 60 -H 'X-Weft-Console: 1' -H 'Authorization: Bearer %s' --json '{}' %s"
+                        .formatted(secret, url)));
     }
 
     private void ask() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weft.agent.cli.CommandRun;
 import dev.weft.agent.finding.Health;
 import dev.weft.agent.http.AgentServer;
 import dev.weft.agent.http.client.AgentClient;
@@ -21,7 +22,6 @@ import dev.weft.chat.terminal.DaemonAddress;
 import dev.weft.chat.terminal.DaemonClient;
 import dev.weft.chat.terminal.DaemonException;
 import dev.weft.chat.web.WebServer;
-import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.coordinator.service.CoordinatorService;
 import dev.weft.controlplane.coordinator.service.CoordinatorSettings;
@@ -36,6 +36,7 @@ import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
+import dev.weft.controlplane.ledger.inquiry.Ban;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.NodePlaneConfig;
 import dev.weft.controlplane.nodeplane.StoredEntries;
@@ -53,6 +54,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -91,13 +93,33 @@ class StoredStatesTest {
     @ParameterizedTest
     @MethodSource(VERSIONS)
     void ledgerKeepsItsMeaning(String version) throws IOException {
-        Snapshot snapshot = open(version);
+        assertLedgerMeansTheSame(version, open(version));
+    }
+
+    @Test
+    void backupOfVersion06RestoresTheMachine() throws IOException {
+        Path stored = StoredStates.folder("0.6");
+        CommandRun.print(folder, "restore", stored.resolve("backup.tar.gz").toString());
+
+        for (String key : List.of("identity", "control", "wireguard", "guests")) {
+            assertThat(state().resolve("keys/" + key + ".key"))
+                    .hasSameBinaryContentAs(stored.resolve("weft/keys/" + key + ".key"));
+        }
+        assertLedgerMeansTheSame("0.6", open());
+    }
+
+    private void assertLedgerMeansTheSame(String version, Snapshot snapshot) throws IOException {
         FakeAgentNode agent = new FakeAgentNode();
         agent.controlPlane.snapshot = snapshot;
         NetworkId network = snapshot.view().network();
         try (SqliteFeedStore store =
                 SqliteFeedStore.open(state().resolve("ledger.db"), network, CRYPTO, LedgerLimits.MAX_ENTRY_BYTES)) {
-            agent.controlPlane.ledger = ledger(network, snapshot.self(), store.load());
+            Ledger ledger = ledger(network, snapshot.self(), store.load());
+            agent.controlPlane.ledger = ledger.copy();
+            if (answers(version).has("ban")) {
+                assertThat(Ban.of(ledger, answers(version).path("ban").asText()))
+                        .isPresent();
+            }
         }
         Health health = new Health();
         Reconciler reconciler = new Reconciler(
@@ -184,15 +206,19 @@ class StoredStatesTest {
 
     private Snapshot open(String version) throws IOException {
         StoredStates.copy(version, "weft", state());
+        return open();
+    }
+
+    private Snapshot open() {
         try (NodePlane plane = NodePlane.open(state(), NodePlaneConfig.of(LOOPBACK))) {
             return plane.snapshot();
         }
     }
 
-    private static LedgerCopy ledger(NetworkId network, NodeId self, List<Entry> entries) {
+    private static Ledger ledger(NetworkId network, NodeId self, List<Entry> entries) {
         Ledger ledger = new Ledger(network, CRYPTO, self);
         assertThat(StoredEntries.fill(ledger, entries)).isEmpty();
-        return ledger.copy();
+        return ledger;
     }
 
     private static JsonNode answers(String version) throws IOException {

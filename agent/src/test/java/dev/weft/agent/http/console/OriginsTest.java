@@ -2,7 +2,9 @@ package dev.weft.agent.http.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.testing.StoredStates;
 import dev.weft.controlplane.identity.SecretFiles;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -16,6 +18,13 @@ class OriginsTest {
         Runnable end = origins.begin(device);
         last++;
         end.run();
+    }
+
+    @Test
+    void aChangeThatVersion06NotedKeepsItsDevice(@TempDir Path state) throws IOException {
+        StoredStates.copy("0.6", "weft", state);
+        assertThat(new Origins(() -> 0, state.resolve(Origins.FILE)).deviceOf(68))
+                .contains("node2");
     }
 
     @Test

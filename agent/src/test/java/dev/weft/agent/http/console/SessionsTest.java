@@ -3,7 +3,10 @@ package dev.weft.agent.http.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weft.agent.os.Clock;
+import dev.weft.agent.testing.StoredStates;
 import dev.weft.controlplane.identity.SecretFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -69,6 +73,23 @@ class SessionsTest {
 
     private String session() {
         return open(link()).orElseThrow();
+    }
+
+    @Test
+    void aSessionThatVersion06OpenedGoesOn() throws IOException {
+        JsonNode answers = new ObjectMapper()
+                .readTree(StoredStates.folder("0.6").resolve("answers.json").toFile());
+        StoredStates.copy("0.6", "weft/" + Sessions.FILE, file);
+        wall = Duration.between(
+                        Instant.EPOCH,
+                        Instant.parse(answers.at("/sessions/0/endsAt").asText()))
+                .minus(HOUR);
+        restart();
+
+        Pass pass = sessions.find(answers.at("/session/token").asText()).orElseThrow();
+        assertThat(pass.terms().isAdmin()).isTrue();
+        assertThat(Optional.ofNullable(pass.terms().device()).map(Device::name)).contains("node2");
+        assertThat(sessions.timeLeft(pass)).isEqualTo(HOUR);
     }
 
     @Test
