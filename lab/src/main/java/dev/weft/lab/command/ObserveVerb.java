@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "observe",
         description = {
-            "Let a three-node mesh and its chat go through the failures that matter, and write down what each node showed.",
+            "Let a five-node mesh and its chat go through the failures that matter, and write down what each node showed.",
             "Fails when that differs from what Weft promises. Takes some minutes.",
         },
         footer = {

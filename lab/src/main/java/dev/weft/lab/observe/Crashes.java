@@ -1,7 +1,7 @@
 package dev.weft.lab.observe;
 
 import static dev.weft.lab.observe.Actions.ALL;
-import static dev.weft.lab.observe.Actions.PAIR;
+import static dev.weft.lab.observe.Actions.OTHERS;
 import static dev.weft.lab.observe.Actions.THIRD;
 
 import dev.weft.lab.Lab;
@@ -25,42 +25,26 @@ final class Crashes {
     private Crashes() {}
 
     static void kill(Stage stage) {
-        List<RunningPing> pings = pings(stage);
+        List<RunningPing> pings = Actions.pings(stage);
         Actions.killThird(stage);
-        stage.checkDetectionTime(Promise.KILL_IS_NOTICED, KILL_IS_NOTICED, PAIR, 3);
+        stage.checkDetectionTime(Promise.KILL_IS_NOTICED, KILL_IS_NOTICED, OTHERS, 3);
         stage.writeToAbsent(1, 3);
         Actions.start(stage, 3);
-        checkTunnels(stage, pings);
+        Actions.checkTunnels(stage, Promise.TUNNELS_GO_ON, pings);
         checkOneFeed(stage, Promise.WORDS_SURVIVE);
     }
 
     static void restart(Stage stage) {
-        List<RunningPing> pings = pings(stage);
+        List<RunningPing> pings = Actions.pings(stage);
         stage.step(
                 "The agent of node3 is stopped",
                 "agent stops",
                 THIRD,
                 () -> stage.lab().end(THIRD, false),
-                () -> stage.mesh().allSee(PAIR, 3, "dead"));
+                () -> stage.mesh().allSee(OTHERS, 3, "dead"));
         stage.writeToAbsent(1, 3);
         Actions.start(stage, 3);
-        checkTunnels(stage, pings);
-    }
-
-    private static List<RunningPing> pings(Stage stage) {
-        return List.of(
-                RunningPing.start(stage.lab(), 1, stage.mesh().addresses(3).get(0)),
-                RunningPing.start(stage.lab(), 3, stage.mesh().addresses(2).get(0)));
-    }
-
-    private static void checkTunnels(Stage stage, List<RunningPing> pings) {
-        List<RunningPing.Result> results = pings.stream().map(RunningPing::stop).toList();
-        int lost = results.stream().mapToInt(RunningPing.Result::lost).sum();
-        boolean answered = results.stream().allMatch(result -> result.answered() > 0);
-        stage.found(
-                Promise.TUNNELS_GO_ON,
-                lost == 0 && answered ? "no ping to or from node3 was lost" : "pings to and from node3: " + results,
-                lost == 0 && answered);
+        Actions.checkTunnels(stage, Promise.TUNNELS_GO_ON, pings);
     }
 
     private static void checkOneFeed(Stage stage, Promise promise) {
@@ -86,7 +70,7 @@ final class Crashes {
                     lab.end(THIRD, false);
                     disks.forEach(StateCopy::make);
                 },
-                () -> stage.mesh().allSee(PAIR, 3, "dead"));
+                () -> stage.mesh().allSee(OTHERS, 3, "dead"));
         Actions.start(stage, 3);
         stage.writeToPresent(1, 3);
         stage.letters().forget(3);
@@ -108,13 +92,13 @@ final class Crashes {
     static void killDuringRecovery(Stage stage) {
         Actions.killThird(stage);
         stage.writeToAbsent(1, 3);
-        PAIR.forEach(stage.letters()::writeBurst);
+        Actions.PAIR.forEach(stage.letters()::writeBurst);
         stage.step(
                 "node3 starts and is killed again",
                 "starts, is killed",
                 THIRD,
                 () -> killWhenConnected(stage),
-                () -> stage.mesh().allSee(PAIR, 3, "dead"));
+                () -> stage.mesh().allSee(OTHERS, 3, "dead"));
         Actions.start(stage, 3);
     }
 

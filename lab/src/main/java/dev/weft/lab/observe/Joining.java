@@ -8,14 +8,13 @@ import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.nodeplane.Enrolment;
 import dev.weft.lab.Lab;
 import dev.weft.lab.network.LabState;
-import dev.weft.lab.process.LabException;
-import dev.weft.lab.process.LabTool;
 import java.nio.file.Path;
 import java.util.List;
 
-/** From three bare machines to a network with a chat. */
+/** From five bare machines to a network with a chat. */
 final class Joining {
     private static final List<Integer> FOUNDER = List.of(1);
+    private static final List<Integer> LATE = List.of(4, 5);
 
     private Joining() {}
 
@@ -50,7 +49,21 @@ final class Joining {
                 },
                 () -> stage.mesh().allAlive(List.of(2, 3)));
         stage.found(Promise.ANY_MEMBER_ADMITS, "node2 let node3 in while node1 was down", true);
-        Actions.start(stage, 1);
+        stage.step(
+                "node1 restarts",
+                "starts",
+                FOUNDER,
+                () -> lab.start(FOUNDER),
+                () -> stage.mesh().allAlive(List.of(1, 2, 3)));
+        stage.step(
+                "node4 and node5 join",
+                "join",
+                LATE,
+                () -> {
+                    LATE.forEach(node -> Enrolment.join(state(lab, node), invite(lab)));
+                    lab.start(LATE);
+                },
+                () -> stage.mesh().allAlive(ALL));
         lab.startChats(ALL);
         stage.writeToPresent(1, 3);
     }
@@ -60,10 +73,6 @@ final class Joining {
     }
 
     private static String invite(Lab lab) {
-        LabTool.Outcome outcome = lab.attempt(1, List.of("weft", "invite"));
-        if (outcome.exitCode() != 0) {
-            throw new LabException("'weft invite' in node1: " + outcome.errors().strip());
-        }
-        return outcome.output().strip();
+        return Actions.run(lab, 1, "weft", "invite");
     }
 }

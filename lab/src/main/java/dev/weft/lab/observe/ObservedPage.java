@@ -66,7 +66,7 @@ public final class ObservedPage {
         page.append("""
                 # Observed behaviour
 
-                Three nodes with real agents, WireGuard and chats go through failures. This page compares their logs with the
+                Five nodes with real agents, WireGuard and chats go through failures. This page compares their logs with the
                 [guarantees](../1-decide/guarantees.md).
 
                 `%s` wrote this page with Weft %s, in %d s.

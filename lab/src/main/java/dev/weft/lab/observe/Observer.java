@@ -16,14 +16,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Runs all scenarios in sequence in one lab. */
+/** Runs all scenarios in sequence in a lab for each control plane. */
 public final class Observer {
-    private static final int NODES = 3;
+    private static final int NODES = Actions.ALL.size();
 
     private final LabFolder folder;
     private final Consumer<String> progress;
     private Lab lab;
     private NodeLogs logs;
+    private boolean hasCoordinator;
 
     private Observer(LabFolder folder, Consumer<String> progress) {
         this.folder = folder;
@@ -35,7 +36,7 @@ public final class Observer {
     private static NodeLogs logs(Lab lab) {
         return new NodeLogs(
                 lab.folder(),
-                lab.state().nodes().stream().map(LabState.Node::name).toList());
+                lab.state().hosts().stream().map(LabState.Node::name).toList());
     }
 
     /**
@@ -50,6 +51,9 @@ public final class Observer {
         List<ScenarioReport> reports = new ArrayList<>();
         reports.add(observer.play(Scenario.JOIN));
         Scenario.FAILURES.forEach(scenario -> reports.add(observer.play(scenario)));
+        observer.hasCoordinator = true;
+        observer.startAnew();
+        Scenario.UNDER_A_COORDINATOR.forEach(scenario -> reports.add(observer.play(scenario)));
         return new Observation(
                 command,
                 observer.logged("starting", "version"),
@@ -79,7 +83,7 @@ public final class Observer {
     /** The next scenario needs a healthy mesh. */
     private void startAnew() {
         LabDown.run(folder);
-        lab = LabUp.run(folder, NODES, true, line -> {});
+        lab = LabUp.run(folder, NODES, true, hasCoordinator, line -> {});
         logs = logs(lab);
     }
 

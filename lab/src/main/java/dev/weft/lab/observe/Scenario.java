@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A scenario for a network of three machines, each running a chat.
+ * A scenario for a network of five machines, each running a chat.
  *
  * @param title a heading
  * @param text describes the scenario in a sentence or two
@@ -28,8 +28,13 @@ record Scenario(String title, String text, Consumer<Stage> play) {
                     Crashes::restart),
             new Scenario(
                     "The network splits and heals",
-                    "Nothing gets through between node3 and the others for a while.",
+                    "For a while, nothing gets through between node1 and node2 on one side and the other three.",
                     Partitions::partition),
+            new Scenario(
+                    "A machine loses its link",
+                    "node3 loses four members at once, which it records as an [outage](membership.md#outages). The others"
+                            + " read that after the heal, and know better.",
+                    Partitions::lostLink),
             new Scenario(
                     "A machine comes back with an old disk",
                     "A backup of node3 is made. The machine goes on, fails, and is restored from the backup. What was"
@@ -43,4 +48,18 @@ record Scenario(String title, String text, Consumer<Stage> play) {
                     "An agent is killed while it recovers",
                     "node3 was down and has much to catch up with. It is killed again as soon as its chat is connected.",
                     Crashes::killDuringRecovery));
+
+    static final List<Scenario> UNDER_A_COORDINATOR = List.of(
+            new Scenario(
+                    "An agent is killed under the coordinator",
+                    "From here on, a coordinator on a sixth machine leads. The agent and the chat of node3 get SIGKILL.",
+                    CoordinatorFailures::kill),
+            new Scenario(
+                    "A member loses its route to the coordinator",
+                    "node3 still reaches the other members. It keeps the view that it had.",
+                    CoordinatorFailures::lostRoute),
+            new Scenario(
+                    "The coordinator is lost and comes back",
+                    "The coordinator gets SIGKILL, and starts again from its disk.",
+                    CoordinatorFailures::lostCoordinator));
 }

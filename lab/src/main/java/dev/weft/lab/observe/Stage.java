@@ -80,7 +80,17 @@ final class Stage {
 
     /** Whether the node has logged this event since the last step ended. */
     boolean hasLogged(int node, String event) {
-        Instant since = steps.isEmpty() ? begin : steps.get(steps.size() - 1).end();
+        return hasLogged(
+                node,
+                event,
+                steps.isEmpty() ? begin : steps.get(steps.size() - 1).end());
+    }
+
+    boolean hasLoggedInScenario(int node, String event) {
+        return hasLogged(node, event, begin);
+    }
+
+    private boolean hasLogged(int node, String event, Instant since) {
         String name = LabState.nameOf(node);
         return logs.has(
                 since, entry -> entry.node().equals(name) && entry.event().equals(event));
@@ -158,6 +168,21 @@ final class Stage {
                 "%s showed %s as dead after %s at the latest"
                         .formatted(Words.nodes(observers), LabState.nameOf(subject), Words.seconds(slowest)),
                 slowest <= promised.toMillis() * Promise.TOLERANCE);
+    }
+
+    /** Checks that none of these nodes has shown another of them as dead during the scenario. */
+    void checkStayedAlive(Promise promise, List<Integer> nodes) {
+        List<String> among = nodes.stream().map(LabState::nameOf).toList();
+        List<String> deaths = MemberChange.in(logs.since(begin), names()).stream()
+                .filter(change -> change.status().equals("dead")
+                        && among.contains(change.observer())
+                        && among.contains(change.subject()))
+                .map(change -> change.observer() + " showed " + change.subject() + " as dead")
+                .toList();
+        found(
+                promise,
+                deaths.isEmpty() ? Words.nodes(nodes) + " never showed each other as dead" : Words.list(deaths),
+                deaths.isEmpty());
     }
 
     /** Ends the scenario after recovery: checks the views of all nodes and the delivery of the messages. */

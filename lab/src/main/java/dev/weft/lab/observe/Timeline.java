@@ -40,6 +40,6 @@ final class Timeline {
                 ? ""
                 : "–%.3f".formatted(group.get(group.size() - 1).afterMillis() / 1000.0);
         String nodes = group.stream().map(LogLine::node).collect(Collectors.joining(","));
-        return "%7.3f%-7s  %-11s  %s\n".formatted(first.afterMillis() / 1000.0, until, nodes, first.text());
+        return "%7.3f%-7s  %-23s  %s\n".formatted(first.afterMillis() / 1000.0, until, nodes, first.text());
     }
 }
