@@ -75,6 +75,7 @@ record AllowedEffect(Effect effect, String type, String reason) {
                     "controlplane.underlay.Underlay",
                     "the way to name servers, TCP listeners and a coordinator"),
             allow(Effect.THREAD, "controlplane.coordinator.ClientLoop", "drives the client's core"),
+            allow(Effect.CLOCK, "controlplane.coordinator.ClientLoop", "pauses after a failed turn"),
             allow(Effect.FILE, "controlplane.planes.MembersFileReader", "the signed file of a static plane"),
             allow(Effect.THREAD, "controlplane.planes.PlaneSwitch", "looks for a newer file now and then"),
             allow(Effect.CONSOLE, "chat.cli.WeftChat", "a command's pages are its standard output"),

@@ -22,6 +22,7 @@ import dev.weft.controlplane.StopNotice;
 import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.routing.Gateway;
 import dev.weft.controlplane.routing.Resident;
+import dev.weft.controlplane.time.Loops;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Objects;
@@ -43,6 +44,7 @@ public final class OwnAnnouncement {
 
     private final FactsSource facts;
     private final Reconciler reconciler;
+    private final Loops.Loop stating = Loops.PROCESS.open("facts");
     private final ControlPlane controlPlane;
     private final OwnAddresses addresses;
     private final FaultStatements faults = new FaultStatements();
@@ -200,8 +202,10 @@ public final class OwnAnnouncement {
             Resident.toState(routing.topology().residents(), snapshot.self(), snapshot.view())
                     .forEach((key, residents) -> Statements.state(
                             controlPlane, Resident.TOPIC, key, residents.isEmpty() ? null : residents));
+            stating.worked();
         } catch (RuntimeException e) {
             LOG.debug("cannot announce the data plane's facts yet", e);
+            stating.failed(e);
         }
     }
 

@@ -40,13 +40,17 @@ import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.metrics.Labels;
 import dev.weft.controlplane.metrics.MetricsText;
 import dev.weft.controlplane.naming.DnsServers;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.replication.CloneEvidence;
 import dev.weft.controlplane.routing.Gateway;
+import dev.weft.controlplane.time.Loops;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -55,6 +59,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -125,26 +130,28 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
 
     private final OwnAddresses addresses;
     private final OwnAnnouncement announcement;
+    private volatile Loops loops = new Loops();
     private volatile Runnable loopListener = () -> {};
     /** One network change causes several notifications; a single check after the last one covers them all. */
-    private final DelayedTask addressesSoon = new DelayedTask(worker, ADDRESSES_SETTLE_MILLIS, this::announceIfChanged);
+    private final DelayedTask addressesSoon =
+            new DelayedTask("addresses", worker, ADDRESSES_SETTLE_MILLIS, this::announceIfChanged);
 
     private final DelayedTask routesSoon =
-            new DelayedTask(worker, ADDRESSES_SETTLE_MILLIS, this::restMillis, this::checkRoutes);
-    private final DelayedTask announceNow = new DelayedTask(worker, 0, this::announceIfChanged);
+            new DelayedTask("routes", worker, ADDRESSES_SETTLE_MILLIS, this::restMillis, this::checkRoutes);
+    private final DelayedTask announceNow = new DelayedTask("announcement", worker, 0, this::announceIfChanged);
     private final DelayedTask stateNow;
     private final DelayedTask rotateNow;
     private final DelayedTask namesSoon =
-            new DelayedTask(worker, NAMES_SETTLE_MILLIS, this::restMillis, this::updateNames);
+            new DelayedTask("names", worker, NAMES_SETTLE_MILLIS, this::restMillis, this::updateNames);
     private boolean closed;
 
     private AgentDaemon(Parts parts, String version, AnswerText text, String interfaceName) {
         this.parts = parts;
         this.addresses = new OwnAddresses(parts.machine(), parts.facts(), parts.reconciler()::addressChanged);
         this.announcement = new OwnAnnouncement(parts.controlPlane(), parts.facts(), addresses, parts.reconciler());
-        this.stateNow = new DelayedTask(worker, 0, this::stateFacts);
+        this.stateNow = new DelayedTask("statements", worker, 0, this::stateFacts);
         this.rotation = new KeyRotation(parts, announcement);
-        this.rotateNow = new DelayedTask(worker, 0, rotation::replaceIfRetired);
+        this.rotateNow = new DelayedTask("key-rotation", worker, 0, rotation::replaceIfRetired);
         this.version = version;
         this.text = text;
         this.interfaceName = interfaceName;
@@ -191,21 +198,25 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
                 checkAddressesSoon();
             }
         });
-        subscription = controlPlane().subscribe((snapshot, events) -> changed(snapshot));
+        Loops.Loop changes = Loops.PROCESS.open("changes");
+        subscription = controlPlane().subscribe((snapshot, events) -> changes.run(() -> changed(snapshot)));
         parts.hints().start(controlPlane()::snapshot);
         parts.health().register(this::diagnose);
         server = AgentServer.start(this, listen);
-        every(PERIODIC_CHECK_SECONDS, this::runPeriodicChecks);
-        every(ADDRESSES_SECONDS, addresses::mayHaveChanged);
-        // The kernel's reports do not cover routing rules.
-        every(ADDRESSES_SECONDS, routesSoon::ask);
+        every("checks", PERIODIC_CHECK_SECONDS, this::runPeriodicChecks);
+        every("network-poll", ADDRESSES_SECONDS, () -> {
+            addresses.mayHaveChanged();
+            // The kernel's reports do not cover routing rules.
+            routesSoon.ask();
+        });
         routesSoon.ask();
         // The resolver listens on the interface's addresses.
         onInterfaceUp(namesSoon::ask);
     }
 
-    private void every(int seconds, Runnable task) {
-        worker.scheduleWithFixedDelay(task, seconds, seconds, TimeUnit.SECONDS);
+    private void every(String name, int seconds, Runnable task) {
+        Loops.Loop loop = Loops.PROCESS.open(name);
+        worker.scheduleWithFixedDelay(() -> loop.run(task), seconds, seconds, TimeUnit.SECONDS);
     }
 
     /** Runs on the control plane's thread. */
@@ -354,12 +365,21 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
 
     @Override
     public List<String> failures() {
-        return loopWatch.failures();
+        return Stream.concat(loopWatch.failures().stream(), loops.failures().stream())
+                .toList();
+    }
+
+    /** Lets these loops count for the agent's health. */
+    void answerFor(Loops watched) {
+        loops = watched;
     }
 
     @Override
     public void writeMetrics(MetricsText text) {
         loopWatch.write(text);
+        Map<Labels, Long> failed = new LinkedHashMap<>();
+        loops.failedTurns().forEach((task, count) -> failed.put(Labels.of("task", task), count));
+        text.counters("weft_task_failures_total", "Runs of the agent's recurring tasks that have failed.", failed);
         parts.metrics().accept(text);
     }
 

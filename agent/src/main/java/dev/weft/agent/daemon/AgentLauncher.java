@@ -59,6 +59,7 @@ import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.NodePlaneConfig;
 import dev.weft.controlplane.nodeplane.StoredContacts;
 import dev.weft.controlplane.planes.PlaneSwitch;
+import dev.weft.controlplane.time.Loops;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -91,6 +92,7 @@ public final class AgentLauncher {
             RunningSettings settings, Consumer<AgentConfig> beforeStart, String version, AnswerText text) {
         while (true) {
             beforeStart.accept(settings.config());
+            Loops.PROCESS.clear();
             try {
                 runOnce(settings, version, text);
             } catch (RuntimeException e) {
@@ -138,6 +140,7 @@ public final class AgentLauncher {
             hook.close();
             throw e;
         }
+        daemon.answerFor(Loops.PROCESS);
         running.started();
 
         ServiceManager manager = ServiceManager.of(System.getenv());

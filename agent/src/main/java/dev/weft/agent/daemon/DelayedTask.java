@@ -1,6 +1,7 @@
 package dev.weft.agent.daemon;
 
 import dev.weft.agent.os.Clock;
+import dev.weft.controlplane.time.Loops;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -16,21 +17,24 @@ final class DelayedTask {
     private final ScheduledExecutorService worker;
     private final long settleMillis;
     private final Runnable task;
+    private final Loops.Loop loop;
     private final AtomicBoolean asked = new AtomicBoolean();
 
     private final LongSupplier restMillis;
     private final Clock clock = Clock.system();
     private volatile long restedMillis = Long.MIN_VALUE / 2;
 
-    DelayedTask(ScheduledExecutorService worker, long settleMillis, Runnable task) {
-        this(worker, settleMillis, () -> 0, task);
+    DelayedTask(String name, ScheduledExecutorService worker, long settleMillis, Runnable task) {
+        this(name, worker, settleMillis, () -> 0, task);
     }
 
-    DelayedTask(ScheduledExecutorService worker, long settleMillis, LongSupplier restMillis, Runnable task) {
+    DelayedTask(
+            String name, ScheduledExecutorService worker, long settleMillis, LongSupplier restMillis, Runnable task) {
         this.restMillis = restMillis;
         this.worker = worker;
         this.settleMillis = settleMillis;
         this.task = task;
+        this.loop = Loops.PROCESS.open(name);
     }
 
     /** Requests a run without blocking. */
@@ -48,12 +52,13 @@ final class DelayedTask {
     }
 
     private void run() {
-        restedMillis = clock.monotonicMillis() + restMillis.getAsLong();
-        asked.set(false);
-        try {
+        loop.run(() -> {
+            try {
+                restedMillis = clock.monotonicMillis() + restMillis.getAsLong();
+            } finally {
+                asked.set(false);
+            }
             task.run();
-        } catch (RuntimeException e) {
-            LOG.error("a task of the agent failed", e);
-        }
+        });
     }
 }

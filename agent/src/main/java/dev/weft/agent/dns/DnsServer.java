@@ -2,12 +2,15 @@ package dev.weft.agent.dns;
 
 import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.time.Loops;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
+import java.nio.channels.CancelledKeyException;
 import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
@@ -43,6 +46,7 @@ final class DnsServer implements AutoCloseable {
     private static final int IDLE_CHECK_MILLIS = 1_000;
     private static final Logger LOG = LoggerFactory.getLogger(DnsServer.class);
 
+    private final Loops.Loop loop = Loops.PROCESS.open("dns");
     private final Clock clock;
 
     // These three belong to the thread.
@@ -126,7 +130,7 @@ final class DnsServer implements AutoCloseable {
             Selector opened = Selector.open();
             Thread thread = new Thread(() -> run(opened), "dns");
             thread.setDaemon(true);
-            thread.start();
+            loop.start(thread);
             selector = opened;
         }
         return selector;
@@ -146,7 +150,7 @@ final class DnsServer implements AutoCloseable {
         } catch (ClosedSelectorException e) {
             LOG.debug("the resolver has stopped");
         } catch (IOException e) {
-            LOG.error("the resolver has failed", e);
+            throw new UncheckedIOException(e);
         } finally {
             clients.forEach(TcpClient::close);
             if (resolver != null) {
@@ -164,8 +168,11 @@ final class DnsServer implements AutoCloseable {
             } else {
                 accept((ServerSocketChannel) key.channel(), key.selector());
             }
-        } catch (IOException | RuntimeException e) {
+            loop.worked();
+        } catch (IOException | CancelledKeyException e) {
             LOG.debug("cannot answer a DNS question", e);
+        } catch (RuntimeException e) {
+            loop.failed(e);
         }
     }
 

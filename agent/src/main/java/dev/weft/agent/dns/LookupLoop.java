@@ -3,6 +3,7 @@ package dev.weft.agent.dns;
 import dev.weft.agent.os.ClientSocket;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.SocketWatch;
+import dev.weft.controlplane.time.Loops;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -36,6 +37,9 @@ final class LookupLoop implements AutoCloseable {
     private int streams;
     private volatile boolean closed;
 
+    /** Only the loop with a thread of its own counts for the agent's health. */
+    private Loops.Loop answers = new Loops().open("dns-answers");
+
     private LookupLoop(Clock clock) throws IOException {
         this.clock = clock;
     }
@@ -45,7 +49,8 @@ final class LookupLoop implements AutoCloseable {
         LookupLoop loop = new LookupLoop(clock);
         Thread thread = new Thread(() -> loop.run(false), "dns-lookups");
         thread.setDaemon(true);
-        thread.start();
+        loop.answers = Loops.PROCESS.open("dns-answers");
+        loop.answers.start(thread);
         return loop;
     }
 
@@ -90,11 +95,13 @@ final class LookupLoop implements AutoCloseable {
         }
     }
 
-    private static void runTask(Runnable task) {
+    private void runTask(Runnable task) {
         try {
             task.run();
+            answers.worked();
         } catch (RuntimeException e) {
             LOG.debug("cannot answer a DNS question", e);
+            answers.failed(e);
         }
     }
 

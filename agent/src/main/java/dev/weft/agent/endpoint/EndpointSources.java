@@ -6,6 +6,7 @@ import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.invite.Contact;
+import dev.weft.controlplane.time.Loops;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -30,6 +31,10 @@ public final class EndpointSources implements AutoCloseable {
 
     private final Supplier<List<Contact>> stored;
     private final List<EndpointSource> sources;
+    private final Loops.Loop loop = Loops.PROCESS.open("endpoints");
+    private final Loops.Loop asking = Loops.PROCESS.open("endpoint-sources");
+
+    private final Loops.Loop calls = Loops.PROCESS.open("calls");
     private final Consumer<Hints> receiver;
     private final BiConsumer<NodeId, List<Endpoint>> caller;
     private final ScheduledExecutorService worker = Executors.newSingleThreadScheduledExecutor(task -> {
@@ -73,7 +78,7 @@ public final class EndpointSources implements AutoCloseable {
 
     public void start(Supplier<Snapshot> snapshot) {
         sources.forEach(source -> source.start(this::refreshSoon));
-        refresh = () -> refresh(snapshot.get());
+        refresh = () -> loop.run(() -> refresh(snapshot.get()));
         worker.scheduleWithFixedDelay(refresh, 0, REFRESH_SECONDS, TimeUnit.SECONDS);
     }
 
@@ -106,45 +111,55 @@ public final class EndpointSources implements AutoCloseable {
     }
 
     private void refresh(Snapshot snapshot) {
+        List<Contact> contacts;
         try {
-            Search search = Search.of(snapshot, stored.get(), paths);
-            for (EndpointSource source : sources) {
-                search = ask(source, search);
-            }
-            if (!search.hints().equals(known)) {
-                receiver.accept(search.hints());
-                known = search.hints();
-                if (!isCalling) {
-                    callUrgent();
-                }
-            }
+            contacts = stored.get();
         } catch (RuntimeException e) {
             // For example, root has replaced the file and not yet given it to the service's user.
             LOG.debug("cannot refresh the contacts", e);
+            asking.failed(e);
+            return;
+        }
+        Search search = askAll(Search.of(snapshot, contacts, paths));
+        if (!search.hints().equals(known)) {
+            receiver.accept(search.hints());
+            known = search.hints();
+            if (!isCalling) {
+                callUrgent();
+            }
         }
     }
 
     /** A source that fails must not cost the candidates of the others. */
-    private static Search ask(EndpointSource source, Search search) {
-        try {
-            return search.knowing(source.hints(search));
-        } catch (RuntimeException e) {
-            LOG.debug("a source of endpoints has failed", e);
-            return search;
+    private Search askAll(Search first) {
+        Search search = first;
+        RuntimeException failure = null;
+        for (EndpointSource source : sources) {
+            try {
+                search = search.knowing(source.hints(search));
+            } catch (RuntimeException e) {
+                LOG.debug("a source of endpoints has failed", e);
+                failure = e;
+            }
         }
+        if (failure == null) {
+            asking.worked();
+        } else {
+            asking.failed(failure);
+        }
+        return search;
     }
 
     private void callUrgent() {
-        isCalling = false;
-        known.found().forEach((member, candidates) -> {
-            if (candidates.isUrgent()) {
-                isCalling = true;
-                caller.accept(member, candidates.control());
-            }
-        });
+        isCalling = known.found().values().stream().anyMatch(candidates -> candidates.isUrgent());
         if (isCalling) {
             worker.schedule(this::callUrgent, URGENT_SECONDS, TimeUnit.SECONDS);
         }
+        calls.run(() -> known.found().forEach((member, candidates) -> {
+            if (candidates.isUrgent()) {
+                caller.accept(member, candidates.control());
+            }
+        }));
     }
 
     @Override

@@ -79,9 +79,10 @@ public enum Code {
     AGENT_STUCK(
             Symptom.START,
             Severity.WARNING,
-            "The thread that talks to the other members has stopped responding, usually because the disk hangs or"
-                    + " the machine is swapping.",
-            "Check the disk and the memory, then run 'weft restart'. Under systemd, the watchdog restarts the agent."),
+            "One of the agent's tasks has stopped responding, keeps failing or has ended, so what the agent shows may be"
+                    + " out of date. A task usually stops responding because the disk hangs or the machine is swapping.",
+            "Check the disk and the memory, look for task.failed in the log, then run 'weft restart'. Under systemd, the"
+                    + " watchdog restarts an agent whose event loop hangs."),
 
     NOT_A_MEMBER(
             Symptom.MEMBERSHIP,

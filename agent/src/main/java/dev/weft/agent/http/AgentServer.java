@@ -12,6 +12,7 @@ import dev.weft.agent.http.monitoring.MembershipTimes;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.ControlPlane;
+import dev.weft.controlplane.time.Loops;
 import java.io.IOException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
@@ -46,6 +47,7 @@ public final class AgentServer implements AutoCloseable {
     private final long requestWithinMillis;
     private final ServerSocketChannel socket;
     private final MembershipTimes times = new MembershipTimes(CLOCK);
+    private final Loops.Loop maintenance = Loops.PROCESS.open("http-ports");
     private final ScheduledThreadPoolExecutor worker = new ScheduledThreadPoolExecutor(1, task -> {
         Thread thread = new Thread(task, "http-worker");
         thread.setDaemon(true);
@@ -107,7 +109,9 @@ public final class AgentServer implements AutoCloseable {
         begun.start(this::scheduleMaintenance);
         server = begun;
         scheduleMaintenance();
-        every(HEARTBEAT_MILLIS, hub::heartbeat);
+        Loops.Loop beats = Loops.PROCESS.open("event-streams");
+        worker.scheduleWithFixedDelay(
+                () -> beats.run(hub::heartbeat), HEARTBEAT_MILLIS, HEARTBEAT_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private HttpServer httpServer() {
@@ -128,32 +132,18 @@ public final class AgentServer implements AutoCloseable {
         }
     }
 
-    /** Catches exceptions so that one failure does not cancel the periodic task. */
-    private void every(long millis, Runnable task) {
-        worker.scheduleWithFixedDelay(
-                () -> {
-                    try {
-                        task.run();
-                    } catch (RuntimeException e) {
-                        LOG.error("http.care-failed", e);
-                    }
-                },
-                millis,
-                millis,
-                TimeUnit.MILLISECONDS);
-    }
-
     private void maintain() {
         maintenanceDue.set(false);
-        boolean isWhole = false;
+        if (!maintenance.run(this::maintainPorts)) {
+            scheduleMaintenance();
+        }
+    }
+
+    private void maintainPorts() {
+        boolean isWhole = keeper.maintain();
         HttpServer serving = server;
-        try {
-            isWhole = keeper.maintain();
-            if (serving != null) {
-                serving.closeSlow();
-            }
-        } catch (RuntimeException e) {
-            LOG.error("http.care-failed", e);
+        if (serving != null) {
+            serving.closeSlow();
         }
         if (!isWhole || (serving != null && serving.connections() > 0)) {
             scheduleMaintenance();

@@ -2,10 +2,12 @@ package dev.weft.agent.plane;
 
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.time.Loops;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +22,8 @@ final class PlaneFollower implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PlaneFollower.class);
 
     private final PlaneKeeper keeper;
+    private final Loops.Loop loop = Loops.PROCESS.open("plane-order");
+
     /** A switch may take several seconds and must not block anything else. */
     private final ScheduledThreadPoolExecutor worker = new ScheduledThreadPoolExecutor(1, task -> {
         Thread thread = new Thread(task, "plane-follower");
@@ -64,10 +68,12 @@ final class PlaneFollower implements AutoCloseable {
     }
 
     private void follow() {
-        boolean done = open(keeper.planes().snapshot()).map(keeper::follow).orElse(true);
+        AtomicBoolean done = new AtomicBoolean();
+        loop.run(() ->
+                done.set(open(keeper.planes().snapshot()).map(keeper::follow).orElse(true)));
         synchronized (this) {
             planned = false;
-            if (!done) {
+            if (!done.get()) {
                 plan(RETRY_MILLIS);
             }
         }

@@ -1,9 +1,12 @@
 package dev.weft.agent.portmap;
 
 import dev.weft.agent.os.Clock;
+import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.netlink.Netlink;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.time.Loops;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +57,8 @@ public final class PortMapKeeper implements AutoCloseable {
      * @param listener is notified of each change
      */
     public void start(BooleanSupplier isDoubted, Consumer<PortMapping> listener) {
-        poll = () -> poll(isDoubted, listener);
+        Loops.Loop loop = Loops.PROCESS.open("port-mapping");
+        poll = () -> loop.run(() -> poll(isDoubted, listener));
         worker.scheduleWithFixedDelay(poll, 0, POLL_SECONDS, TimeUnit.SECONDS);
     }
 
@@ -99,7 +103,7 @@ public final class PortMapKeeper implements AutoCloseable {
                 }
                 listener.accept(now);
             }
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | UncheckedIOException | MachineException e) {
             LOG.debug("cannot ask the router for a mapping", e);
         }
     }

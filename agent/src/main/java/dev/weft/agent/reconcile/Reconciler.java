@@ -19,12 +19,14 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.time.Backoff;
+import dev.weft.controlplane.time.Loops;
 import java.net.InetAddress;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -351,8 +353,12 @@ public final class Reconciler implements AutoCloseable {
     }
 
     private void loop() {
-        for (long wakeMillis = Long.MIN_VALUE / 2; await(wakeMillis); ) {
-            wakeMillis = turn();
+        Loops.Loop loop = Loops.PROCESS.open("interface");
+        AtomicLong wakeMillis = new AtomicLong(Long.MIN_VALUE / 2);
+        while (await(wakeMillis.get())) {
+            if (!loop.run(() -> wakeMillis.set(turn()))) {
+                wakeMillis.set(clock.monotonicMillis() + pollMillis);
+            }
         }
     }
 

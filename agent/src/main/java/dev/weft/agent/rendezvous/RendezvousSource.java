@@ -19,6 +19,7 @@ import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.invite.Rendezvous;
 import dev.weft.controlplane.invite.RendezvousTicket;
 import dev.weft.controlplane.nodeplane.NodePlane;
+import dev.weft.controlplane.time.Loops;
 import dev.weft.controlplane.underlay.Underlay;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,6 +45,7 @@ public final class RendezvousSource implements EndpointSource, RendezvousControl
         return thread;
     });
     private final Supplier<Snapshot> snapshot;
+    private final Loops.Loop loop = Loops.PROCESS.open("rendezvous");
     private final Path stateFolder;
     private final Partners partners;
     private final Underlay underlay;
@@ -103,7 +105,9 @@ public final class RendezvousSource implements EndpointSource, RendezvousControl
         if (timer != null) {
             timer.cancel(false);
         }
-        schedule.dueMillis().ifPresent(due -> timer = worker.schedule(this::lookUp, due - now, TimeUnit.MILLISECONDS));
+        schedule.dueMillis()
+                .ifPresent(
+                        due -> timer = worker.schedule(() -> loop.run(this::lookUp), due - now, TimeUnit.MILLISECONDS));
         report(search.snapshot(), wanted, asked == null ? "" : asked.problem(), outer);
         return search.with(schedule.candidates(search.silent(), now)).withMeeting(meeting);
     }

@@ -3,6 +3,7 @@ package dev.weft.agent.tcp;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.path.TcpEndpoints;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.time.Loops;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -85,13 +86,13 @@ final class TcpListener implements Closeable {
         this.isMember = isMember;
         this.clock = clock;
         this.server = new ServerSocket(address.getPort(), MAX_MEMBERS, address.getAddress());
-        start("tcp-accept", this::acceptAll);
+        Loops.PROCESS.open("tcp-port").start(daemon("tcp-accept", this::acceptAll));
     }
 
-    private static void start(String name, Runnable task) {
+    private static Thread daemon(String name, Runnable task) {
         Thread thread = new Thread(task, name);
         thread.setDaemon(true);
-        thread.start();
+        return thread;
     }
 
     int port() {
@@ -105,7 +106,7 @@ final class TcpListener implements Closeable {
                 try {
                     Connection connection = new Connection(server.accept(), clock.monotonicMillis());
                     add(connection);
-                    start("tcp-receive", () -> serve(connection));
+                    daemon("tcp-receive", () -> serve(connection)).start();
                 } catch (IOException e) {
                     // The port was closed, or the process has no file descriptor left for now.
                     threads.release();

@@ -19,6 +19,7 @@ import dev.weft.controlplane.identity.SelfSignedTls;
 import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.ledger.NodeRecord;
 import dev.weft.controlplane.nodeplane.NodePlane;
+import dev.weft.controlplane.time.Loops;
 import dev.weft.controlplane.underlay.Underlay;
 import java.io.IOException;
 import java.util.List;
@@ -113,6 +114,7 @@ public final class TcpTransport implements EndpointSource {
             thread.setDaemon(true);
             return thread;
         });
+        private final Loops.Loop loop = Loops.PROCESS.open("tcp");
         private final Fallback fallback = new Fallback(this::dial, clock.monotonicMillis());
         private final Bridge.Ports ports = new Bridge.Ports(config.listenPort(), config.controlPort());
         private final Handshake handshake = new Handshake(
@@ -122,14 +124,11 @@ public final class TcpTransport implements EndpointSource {
         private String serverProblem = "";
 
         private void poll() {
-            try {
+            loop.run(() -> {
                 if (pollForChange()) {
                     listener.run();
                 }
-            } catch (RuntimeException e) {
-                // The timer would end without a word.
-                LOG.error("tcp.failed", e);
-            }
+            });
         }
 
         private boolean pollForChange() {

@@ -2,6 +2,7 @@ package dev.weft.agent.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weft.agent.announcement.FactsSource;
 import dev.weft.agent.cli.CommandText;
@@ -48,6 +49,7 @@ import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.nodeplane.Enrolment;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.NodePlaneConfig;
+import dev.weft.controlplane.time.Loops;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -127,6 +129,27 @@ class AgentDaemonTest {
     private NodePlane.KeyChange drawKey() {
         events.add("file has key 9");
         return new NodePlane.KeyChange(Samples.key(1), Samples.key(9), () -> events.add("file has key 1 again"));
+    }
+
+    @Test
+    void aTaskThatKeepsFailingShowsOnEveryScreenUntilItWorks() {
+        AtomicInteger seconds = new AtomicInteger();
+        Loops loops = new Loops(() -> 1_000L * seconds.get());
+        Loops.Loop loop = loops.open("names");
+        try (AgentDaemon daemon = start()) {
+            daemon.answerFor(loops);
+            AgentClient client = new AgentClient(socket);
+            while (seconds.incrementAndGet() <= 6) {
+                loop.failed(new IllegalStateException("planted"));
+            }
+
+            assertThat(client.text("/v1/status")).contains("agent-stuck", "the task 'names' keeps failing");
+            assertThat(client.text("/metrics"))
+                    .contains("weft_healthy 0", "weft_ready 0", "weft_task_failures_total{task=\"names\"} 6");
+            assertThatThrownBy(() -> client.text("/healthz")).hasMessageContaining("503");
+            loop.worked();
+            assertThat(client.text("/healthz")).contains("ok");
+        }
     }
 
     @Test

@@ -7,10 +7,12 @@ import dev.weft.controlplane.coordinator.Outgoing.Ask;
 import dev.weft.controlplane.coordinator.Outgoing.Failure;
 import dev.weft.controlplane.coordinator.protocol.Datagram;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.time.Loops;
 import dev.weft.controlplane.time.Moment;
 import dev.weft.controlplane.time.SystemTime;
 import dev.weft.controlplane.underlay.Underlay;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
@@ -23,6 +25,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -45,6 +48,8 @@ final class ClientLoop {
     private final BlockingQueue<Ask> asks = new ArrayBlockingQueue<>(1);
     private final ByteBuffer buffer = ByteBuffer.allocate(Datagram.MAX_BYTES + 1);
     private final CountDownLatch goodbye = new CountDownLatch(1);
+    private final Loops.Loop turns = Loops.PROCESS.open("coordinator");
+    private final Loops.Loop requests = Loops.PROCESS.open("coordinator-requests");
     private final Thread thread;
     private final Thread asking;
     private @Nullable DatagramChannel channel;
@@ -68,8 +73,8 @@ final class ClientLoop {
     static ClientLoop start(HttpsLink https, Underlay underlay, ClientCore core, Listener listener) {
         try {
             ClientLoop loop = new ClientLoop(https, underlay, core, listener, Selector.open());
-            loop.thread.start();
-            loop.asking.start();
+            loop.turns.start(loop.thread);
+            loop.requests.start(loop.asking);
             return loop;
         } catch (IOException e) {
             throw new IllegalStateException("cannot watch sockets: " + e.getMessage(), e);
@@ -102,6 +107,8 @@ final class ClientLoop {
 
     void stop() {
         stopping = true;
+        turns.close();
+        requests.close();
         selector.wakeup();
         asking.interrupt();
         try {
@@ -135,9 +142,12 @@ final class ClientLoop {
 
     private Answer answer(Ask ask) {
         try {
-            return https.ask(ask);
+            Answer answer = https.ask(ask);
+            requests.worked();
+            return answer;
         } catch (RuntimeException e) {
             LOG.error("coordinator.request-failed", e);
+            requests.failed(e);
             return Answer.none(Failure.UNREACHABLE, String.valueOf(e.getMessage()));
         }
     }
@@ -145,32 +155,24 @@ final class ClientLoop {
     private void run() {
         listener.state(published.state());
         while (!stopping) {
-            try {
-                turn();
-            } catch (IOException | RuntimeException e) {
-                if (!stopping) {
-                    LOG.warn("coordinator-client.failed", e);
-                    waitFor(LONGEST_WAIT_MILLIS);
-                }
+            if (!turns.run(this::turn) && !stopping) {
+                // Waiting on the selector would return at once while a datagram is unread.
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LONGEST_WAIT_MILLIS));
             }
         }
         closeQuietly();
     }
 
-    private void waitFor(long millis) {
-        try {
-            selector.select(millis);
-        } catch (IOException e) {
-            LOG.warn("coordinator-client.failed", e);
-        }
-    }
-
-    private void turn() throws IOException {
+    private void turn() {
         long wait = core.nextWakeMillis() - SystemTime.now().millis();
-        if (wait > 0 && commands.isEmpty()) {
-            selector.select(Math.min(wait, LONGEST_WAIT_MILLIS));
-        } else {
-            selector.selectNow();
+        try {
+            if (wait > 0 && commands.isEmpty()) {
+                selector.select(Math.min(wait, LONGEST_WAIT_MILLIS));
+            } else {
+                selector.selectNow();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
         selector.selectedKeys().clear();
         receive();

@@ -4,8 +4,11 @@ import dev.weft.controlplane.feed.StoreException;
 import dev.weft.controlplane.nodeplane.core.NodeCore;
 import dev.weft.controlplane.nodeplane.step.CoreClock;
 import dev.weft.controlplane.nodeplane.step.ThrottledLog;
+import dev.weft.controlplane.time.Loops;
 import dev.weft.controlplane.time.Moment;
 import dev.weft.controlplane.time.SystemTime;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +29,7 @@ final class StepGuard {
     private final Supplier<NodeCore> core;
     private final CoreClock clock = new CoreClock();
     private final ThrottledLog throttledLog = new ThrottledLog(clock);
+    private final Map<String, Loops.Loop> parts = new HashMap<>();
     private long timersAt = Long.MIN_VALUE;
 
     StepGuard(Supplier<NodeCore> core) {
@@ -39,13 +43,16 @@ final class StepGuard {
      * @throws StoreException if the action throws it
      */
     boolean survives(String part, Runnable action) {
+        Loops.Loop loop = parts.computeIfAbsent(part, name -> Loops.PROCESS.open("node-" + name));
         try {
             action.run();
+            loop.worked();
             return true;
         } catch (StoreException e) {
             throw e;
         } catch (RuntimeException | StackOverflowError e) {
             failed(part, e);
+            loop.failed(e);
             return false;
         }
     }

@@ -8,6 +8,7 @@ import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.nodeplane.NodePlane;
+import dev.weft.controlplane.time.Loops;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -26,6 +27,7 @@ final class StaticPlane extends LedPlane {
 
     private static final Logger LOG = LoggerFactory.getLogger(StaticPlane.class);
 
+    private final Loops.Loop loop = Loops.PROCESS.open("members-file");
     private final Path file;
     private final ScheduledExecutorService worker;
     private final Subscription following;
@@ -75,7 +77,7 @@ final class StaticPlane extends LedPlane {
     @Override
     CompletableFuture<Void> begin() {
         polling = worker.scheduleWithFixedDelay(
-                this::poll, POLL_INTERVAL_SECONDS, POLL_INTERVAL_SECONDS, TimeUnit.SECONDS);
+                () -> loop.run(this::poll), POLL_INTERVAL_SECONDS, POLL_INTERVAL_SECONDS, TimeUnit.SECONDS);
         return load();
     }
 
@@ -87,11 +89,12 @@ final class StaticPlane extends LedPlane {
 
     /** A bad file does not affect the members that are already known. */
     private CompletableFuture<Void> load() {
-        stamp = MembersFileReader.stamp(file);
+        MembersFileReader.Stamp seen = MembersFileReader.stamp(file);
         MembersFile members;
         try {
             members = read(file, node.snapshot().view().network());
         } catch (ControlPlaneException e) {
+            stamp = seen;
             freshness = new Freshness(freshness.asOf(), String.valueOf(e.getMessage()));
             LOG.atWarn()
                     .setMessage("members-file.refused")
@@ -99,6 +102,7 @@ final class StaticPlane extends LedPlane {
                     .log();
             return CompletableFuture.failedFuture(e);
         }
+        stamp = seen;
         return node.take(members.entries())
                 .thenCompose(left -> node.tookAll().thenApply(unused -> left))
                 .thenAccept(left -> {
@@ -116,12 +120,20 @@ final class StaticPlane extends LedPlane {
                             .addKeyValue("exportedAt", members.exportedAt())
                             .addKeyValue("entries", members.entries().size())
                             .log();
+                })
+                .whenComplete((done, failure) -> {
+                    if (failure != null) {
+                        stamp = MembersFileReader.Stamp.NONE;
+                        freshness = new Freshness(
+                                freshness.asOf(), "the entries of " + file + " could not be taken; trying again");
+                    }
                 });
     }
 
     @Override
     public void close() {
         following.close();
+        loop.close();
         Future<?> begun = polling;
         if (begun != null) {
             begun.cancel(false);

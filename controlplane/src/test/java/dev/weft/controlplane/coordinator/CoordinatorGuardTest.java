@@ -19,6 +19,7 @@ import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.ledger.Author;
+import dev.weft.controlplane.time.Moment;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -100,6 +101,24 @@ class CoordinatorGuardTest {
         for (String path : List.of("/v1/register", "/v1/compare", "/v1/entries", "/v1/entries/wanted")) {
             refused(post(path, body.getBytes(StandardCharsets.UTF_8)), Reason.MALFORMED);
         }
+    }
+
+    @Test
+    void aPartThatHasFailedShowsInTheHealthAndTheMetrics() throws InterruptedException {
+        Moment now = new Moment(0, 0);
+        assertThat(coordinator.ask("GET", "/healthz", "", new byte[0], now).getKey())
+                .isEqualTo(200);
+        Thread thread = new Thread(() -> {
+            throw new IllegalStateException("planted");
+        });
+        coordinator.loops.open("reports").start(thread);
+        thread.join(20_000);
+
+        assertThat(coordinator.ask("GET", "/healthz", "", new byte[0], now).getKey())
+                .isEqualTo(503);
+        assertThat(coordinator.ask("GET", "/metrics", "", new byte[0], now).getValue())
+                .asString(StandardCharsets.UTF_8)
+                .contains("weft_coordinator_healthy 0");
     }
 
     @Test

@@ -17,6 +17,7 @@ import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.identity.SecretFiles;
 import dev.weft.controlplane.ledger.Author;
+import dev.weft.controlplane.time.Loops;
 import dev.weft.controlplane.underlay.Underlay;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -174,6 +175,17 @@ class CoordinatorServiceTest {
             assertThat(clients.get(0).state().text()).isNotEmpty();
         }
         inStep();
+    }
+
+    @Test
+    void clientWhoseTurnsKeepFailingIsReportedAndRecovers() {
+        machines.get(2).isBroken = true;
+        waitUntil(() -> Loops.PROCESS.failures().toString().contains("'coordinator' keeps failing"));
+        assertThat(clients.get(2).state().inStep()).isFalse();
+
+        machines.get(2).isBroken = false;
+        inStep();
+        waitUntil(() -> !Loops.PROCESS.failures().toString().contains("'coordinator'"));
     }
 
     /** The backup has stale data, but the key that the machines know. */

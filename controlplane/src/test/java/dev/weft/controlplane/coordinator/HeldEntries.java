@@ -15,6 +15,7 @@ import java.util.function.Function;
 /** A machine's ledger and the statuses that its client received, for tests with real sockets. */
 final class HeldEntries implements LocalEntries, CoordinatorClient.Listener {
     final Author author;
+    volatile boolean isBroken;
     private final Ledger ledger;
     private volatile Map<NodeId, MemberStatus> statuses = Map.of();
 
@@ -27,6 +28,9 @@ final class HeldEntries implements LocalEntries, CoordinatorClient.Listener {
 
     @Override
     public synchronized <T> T read(Function<FeedSet, T> reader) {
+        if (isBroken) {
+            throw new IllegalStateException("planted");
+        }
         return reader.apply(ledger.feeds());
     }
 

@@ -112,7 +112,8 @@ public final class CoordinatorService implements AutoCloseable {
         ServiceLoop loop = ServiceLoop.start(settings.listen(), core, stores);
         try {
             InetSocketAddress bound = loop.address();
-            HttpsPort https = HttpsPort.open(bound, tls.context(), loop, new Routes(core, settings.times()));
+            HttpsPort https =
+                    HttpsPort.open(bound, tls.context(), loop, new Routes(core, settings.times(), loop.loops()));
             return new CoordinatorService(folder, network, tls.name(), loop, https);
         } catch (RuntimeException e) {
             loop.close();

@@ -28,7 +28,7 @@ final class MetricsPage {
 
     private MetricsPage() {}
 
-    static String of(CoordinatorCore core) {
+    static String of(CoordinatorCore core, boolean isHealthy) {
         MetricsText page = new MetricsText();
         Map<String, Long> machines = new TreeMap<>();
         for (Heard heard : Heard.values()) {
@@ -46,6 +46,7 @@ final class MetricsPage {
                 "weft_coordinator_can_store",
                 "1 when entries can be stored.",
                 core.storeFailure().isEmpty() ? 1 : 0);
+        page.gauge("weft_coordinator_healthy", "As /healthz says.", isHealthy ? 1 : 0);
         Map<Family, Map<String, Long>> counters = new LinkedHashMap<>();
         core.effects().counters().forEach((name, value) -> {
             int dot = name.indexOf('.');

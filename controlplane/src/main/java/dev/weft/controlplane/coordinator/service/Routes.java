@@ -13,6 +13,7 @@ import dev.weft.controlplane.coordinator.service.core.RefusedException;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.metrics.MetricsText;
+import dev.weft.controlplane.time.Loops;
 import dev.weft.controlplane.time.Moment;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,8 @@ import java.util.Map;
 final class Routes {
     private final CoordinatorCore core;
     private final HeartbeatTimes times;
+    private final Loops loops;
+    private final Loops.Loop requests;
 
     /** The result of the health check. */
     record Health(String status, String reason) {}
@@ -28,7 +31,9 @@ final class Routes {
     /** Public information about the network. */
     record Network(String network, long heartbeatMillis, long suspectMillis, long deadMillis) {}
 
-    Routes(CoordinatorCore core, HeartbeatTimes times) {
+    Routes(CoordinatorCore core, HeartbeatTimes times, Loops loops) {
+        this.loops = loops;
+        this.requests = loops.open("requests");
         this.core = core;
         this.times = times;
     }
@@ -36,11 +41,19 @@ final class Routes {
     /** Answers a request. Refusals are counted by reason. */
     Reply answer(Request request, Moment now) {
         try {
-            return route(request, now);
+            Reply reply = route(request, now);
+            // A monitor's own requests must not hide that those of the machines fail.
+            if (request.method().equals("POST")) {
+                requests.worked();
+            }
+            return reply;
         } catch (MalformedException e) {
             return refuse(Reason.MALFORMED, String.valueOf(e.getMessage()), 0);
         } catch (RefusedException e) {
             return refuse(e.reason(), String.valueOf(e.getMessage()), e.number());
+        } catch (RuntimeException e) {
+            requests.failed(e);
+            throw e;
         }
     }
 
@@ -55,7 +68,9 @@ final class Routes {
         }
         return switch (request.method() + " " + request.path()) {
             case "GET /healthz" -> health();
-            case "GET /metrics" -> Reply.text(MetricsText.CONTENT_TYPE, MetricsPage.of(core));
+            case "GET /metrics" ->
+                Reply.text(
+                        MetricsText.CONTENT_TYPE, MetricsPage.of(core, failure().isEmpty()));
             case "GET /v1/network" ->
                 Reply.pretty(
                         200,
@@ -93,11 +108,13 @@ final class Routes {
         };
     }
 
+    private String failure() {
+        return core.storeFailure().isEmpty() ? String.join("; ", loops.failures()) : core.storeFailure();
+    }
+
     private Reply health() {
-        String storeFailure = core.storeFailure();
-        return Reply.pretty(
-                storeFailure.isEmpty() ? 200 : 503,
-                new Health(storeFailure.isEmpty() ? "ok" : "failing", storeFailure));
+        String failure = failure();
+        return Reply.pretty(failure.isEmpty() ? 200 : 503, new Health(failure.isEmpty() ? "ok" : "failing", failure));
     }
 
     private static Wanted feedOf(Map<String, String> parameters) throws RefusedException {

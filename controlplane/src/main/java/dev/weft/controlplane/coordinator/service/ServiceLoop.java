@@ -4,6 +4,7 @@ import dev.weft.controlplane.coordinator.protocol.Datagram;
 import dev.weft.controlplane.coordinator.service.core.CoordinatorCore;
 import dev.weft.controlplane.coordinator.service.core.Effects;
 import dev.weft.controlplane.feed.StoreException;
+import dev.weft.controlplane.time.Loops;
 import dev.weft.controlplane.time.Moment;
 import dev.weft.controlplane.time.SystemTime;
 import dev.weft.controlplane.udp.AddressSockets;
@@ -47,6 +48,9 @@ final class ServiceLoop implements AutoCloseable {
     private final BlockingQueue<Runnable> requests = new ArrayBlockingQueue<>(MAX_REQUESTS);
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(Datagram.MAX_BYTES + 1);
     private final CompletableFuture<String> ended = new CompletableFuture<>();
+    private final Loops loops = new Loops();
+    private final Loops.Loop reports = loops.open("reports");
+    private final Loops.Loop answers = loops.open("answers");
     private final Thread thread;
     private volatile boolean stopping;
 
@@ -78,6 +82,11 @@ final class ServiceLoop implements AutoCloseable {
         } catch (IOException e) {
             throw CoordinatorService.cannotListen("UDP", listen, e);
         }
+    }
+
+    /** The parts that go on after a failure. Any other failure ends the coordinator. */
+    Loops loops() {
+        return loops;
     }
 
     /** The address that the loop listens on. */
@@ -169,10 +178,12 @@ final class ServiceLoop implements AutoCloseable {
             addresses.received(from, bound, now.millis());
             try {
                 core.receive(datagram, from, now);
+                reports.worked();
             } catch (RuntimeException e) {
                 // One machine's datagram must not take down the whole service.
                 core.effects().count("refused.failed");
                 LOG.error("datagram.failed", e);
+                reports.failed(e);
             }
             carryOut();
         }
@@ -194,9 +205,11 @@ final class ServiceLoop implements AutoCloseable {
                 if (!addresses.send(send.datagram(), send.to(), SystemTime.now().millis())) {
                     channel.send(ByteBuffer.wrap(send.datagram()), send.to());
                 }
+                answers.worked();
             } catch (IOException | RuntimeException e) {
                 // For example, no route back. Treat it as a lost datagram.
                 core.effects().count("datagrams.unsendable");
+                answers.failed(e);
             }
         }
         step.lines().forEach(ServiceLoop::log);

@@ -9,6 +9,7 @@ import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.Replay;
+import dev.weft.controlplane.time.Loops;
 import dev.weft.controlplane.time.Moment;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ public final class SimulatedCoordinator {
     private final byte[] secret = new byte[32];
     private List<Entry> stored = new ArrayList<>();
     private Map<NodeId, Effects.Saved> registrations = new HashMap<>();
+    public final Loops loops = new Loops();
     private CoordinatorCore core;
     private Routes routes;
 
@@ -56,7 +58,7 @@ public final class SimulatedCoordinator {
         Replay.fill(ledger, stored);
         core = new CoordinatorCore(
                 HeartbeatTimes.DEFAULT, crypto, ledger, secret, TLS_KEY, READER, registrations, random, now);
-        routes = new Routes(core, HeartbeatTimes.DEFAULT);
+        routes = new Routes(core, HeartbeatTimes.DEFAULT, loops);
     }
 
     public Backup backup() {
