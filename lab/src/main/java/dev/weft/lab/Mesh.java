@@ -63,7 +63,7 @@ public final class Mesh {
                                         member.name(),
                                         member.status(),
                                         member.incarnation(),
-                                        member.since()))
+                                        member.entryTime()))
                         .toList())
                 .orElse(List.of());
     }
