@@ -71,7 +71,7 @@ export class ReachMatrix {
   #state(from, to) {
     const report = this.#reports.get(from.id);
     if (!report) return { state: 'untold' };
-    if (to.status === 'dead') return { state: 'untold', isOffline: true };
+    if (to.status === 'dead') return { state: 'untold', absence: words.label(to) };
     const relay = report.relays[to.id];
     return relay ? { state: 'relayed', relay: this.#members.find((member) => member.id === relay)?.name ?? 'another member' }
       : { state: report.others[to.id] ?? report.usual };
@@ -193,5 +193,5 @@ export class ReachMatrix {
   }
 }
 
-const brief = ({ state, isOffline }) => (isOffline ? 'Offline' : LABELS[state]);
+const brief = ({ state, absence }) => absence ?? LABELS[state];
 const inWords = (link) => brief(link) + (link.relay ? ` via ${link.relay}` : '');
