@@ -76,11 +76,13 @@ public final class Echo {
 
     /** For IPv6, the kernel replaces the checksum. */
     private static byte[] request(boolean isIpv6, long mark) {
-        ByteBuffer message = ByteBuffer.allocate(MESSAGE_BYTES)
+        byte[] request = new byte[MESSAGE_BYTES];
+        ByteBuffer message = ByteBuffer.wrap(request)
                 .put(0, isIpv6 ? IPV6_REQUEST : IPV4_REQUEST)
                 .putLong(ID_OFFSET, Long.reverseBytes(mark));
         int sum = message.asCharBuffer().chars().sum();
-        return message.putShort(CHECKSUM_OFFSET, (short) ~(sum % 0xffff)).array();
+        message.putShort(CHECKSUM_OFFSET, (short) ~(sum % 0xffff));
+        return request;
     }
 
     /** Only IPv4 delivers its header too. */

@@ -54,7 +54,6 @@ public record TunnelJson(
     public static final String UP = "up";
     public static final String DOWN = "down";
     public static final String RELAYED = "relayed";
-    public static final String IDLE = "idle";
     public static final String UNKNOWN = "unknown";
     /** For a member of the past, whose tunnel is not recorded. */
     public static final TunnelJson NONE = new TunnelJson(
