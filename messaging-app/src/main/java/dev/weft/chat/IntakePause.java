@@ -23,7 +23,7 @@ final class IntakePause {
         int type = frame.length == 0 ? Frame.Kind.UNKNOWN.type : frame[0];
         if (type == Frame.Kind.LIVE.type) {
             pausedUntilMillis = nowMillis + PAUSE_MILLIS;
-        } else if (type != Frame.Kind.HAVE.type) {
+        } else if (type != Frame.Kind.HAVE.type && type != Frame.Kind.STORED.type) {
             exchangeUntilMillis = nowMillis + EXCHANGE_MILLIS;
         }
     }

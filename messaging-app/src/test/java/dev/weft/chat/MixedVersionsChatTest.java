@@ -2,25 +2,17 @@ package dev.weft.chat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.weft.chat.cli.command.DaemonFile;
-import dev.weft.chat.cli.text.ItemLine;
-import dev.weft.chat.terminal.DaemonAddress;
 import dev.weft.chat.terminal.DaemonClient;
 import dev.weft.chat.terminal.DaemonException;
 import dev.weft.chat.terminal.FileSaver;
 import dev.weft.chat.web.Await;
-import dev.weft.chat.web.WebServer;
-import dev.weft.controlplane.EarlierVersion;
 import dev.weft.controlplane.LongForm;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -50,103 +42,29 @@ class MixedVersionsChatTest {
     private Process process;
     private TestDaemon betaDaemon;
     private TestDaemon gammaDaemon;
-    private Client alpha;
-    private Client beta;
-    private Client gamma;
-
-    /** What a page does with a daemon. */
-    private record Client(DaemonClient daemon) {
-        JsonNode post(String path, String... fields) throws DaemonException {
-            ObjectNode body = DaemonClient.object();
-            for (int place = 0; place < fields.length; place += 2) {
-                body.put(fields[place], fields[place + 1]);
-            }
-            return daemon.post(path, body);
-        }
-
-        /** @param to empty for everyone */
-        String say(String to, String text, String replyTo) throws DaemonException {
-            return post(to.isEmpty() ? "/v1/messages" : "/v1/direct", "to", to, "text", text, "replyTo", replyTo)
-                    .path("id")
-                    .asText();
-        }
-
-        void operate(String id, String operation, String... fields) throws DaemonException {
-            post("/v1/messages/" + DaemonClient.encoded(id) + "/" + operation, fields);
-        }
-
-        JsonNode get(String path, Map<String, String> query) {
-            try {
-                return daemon.get(path, query);
-            } catch (DaemonException e) {
-                throw new AssertionError(path, e);
-            }
-        }
-
-        /** All messages by id, including operations. */
-        Map<String, JsonNode> messages() {
-            Map<String, JsonNode> messages = new LinkedHashMap<>();
-            get("/v1/conversation", Map.of("limit", "500")).path("items").forEach(item -> {
-                if (Set.of("message", "direct", "room")
-                        .contains(item.path("kind").asText())) {
-                    messages.put(item.path("id").asText(), item);
-                }
-            });
-            return messages;
-        }
-
-        List<String> shown() {
-            return messages().values().stream()
-                    .filter(ItemLine::isShown)
-                    .map(ItemLine::words)
-                    .toList();
-        }
-
-        void awaitOnline(int others) {
-            Await.until(
-                    "all are online",
-                    () -> get("/v1/status", Map.of()).at("/members/reachable").asInt() == others);
-        }
-    }
+    private ChatClient alpha;
+    private ChatClient beta;
+    private ChatClient gamma;
 
     @BeforeEach
     void start() throws IOException {
         mesh = new FakeMesh(folder);
         running.push(mesh);
         machine = mesh.join("alpha");
-        Path state = folder.resolve("state-" + machine.number);
-        process = new ProcessBuilder(
-                        EarlierVersion.chat("0.2").toString(),
-                        "run",
-                        "--state",
-                        state.toString(),
-                        "--agent-socket",
-                        machine.socket().toString(),
-                        "--port",
-                        Integer.toString(machine.port()),
-                        "--http-port",
-                        "0")
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("alpha.log").toFile())
-                .start();
+        process = ChatClient.launch("0.2", machine, folder);
         running.push(() -> process.destroyForcibly().waitFor());
         betaDaemon = TestDaemon.on(mesh.join("beta"), folder);
         gammaDaemon = TestDaemon.on(mesh.join("gamma"), folder);
         beta = serve(betaDaemon);
         gamma = serve(gammaDaemon);
-        Await.until("version 0.2 runs", () -> Files.exists(state.resolve("daemon.json")));
-        alpha = new Client(new DaemonClient(new DaemonFile(state).read()));
+        alpha = ChatClient.ofLaunched(machine, folder);
         beta.awaitOnline(2);
         gamma.awaitOnline(2);
         alpha.awaitOnline(2);
     }
 
-    private Client serve(TestDaemon daemon) {
-        String token = "0123456789abcdef0123456789abcdef";
-        running.push(daemon);
-        WebServer web = WebServer.start(daemon.daemon(), token, "run", "test", 0);
-        running.push(web);
-        return new Client(new DaemonClient(new DaemonAddress(web.url(), token)));
+    private ChatClient serve(TestDaemon daemon) {
+        return ChatClient.serve(daemon, running);
     }
 
     @AfterEach
@@ -162,13 +80,13 @@ class MixedVersionsChatTest {
                 () -> alpha.messages().keySet().equals(beta.messages().keySet()));
     }
 
-    private static void addToRoom(Client by, String path, String member) throws DaemonException {
+    private static void addToRoom(ChatClient by, String path, String member) throws DaemonException {
         ObjectNode body = DaemonClient.object().put("name", "vault");
         body.putArray("members").add(member);
-        by.daemon.post(path, body);
+        by.daemon().post(path, body);
     }
 
-    private static String roomPath(Client at) {
+    private static String roomPath(ChatClient at) {
         return "/v1/rooms/" + at.get("/v1/rooms", Map.of()).at("/rooms/0/id").asText() + "/members";
     }
 
@@ -228,7 +146,7 @@ class MixedVersionsChatTest {
         alpha.operate(typo, "edit", "text", "lunch?");
         alpha.say("", "🎉", typo);
         alpha.operate(alpha.say("", LONG, ""), "delete");
-        String link = alpha.daemon.upload("notes.txt", new ByteArrayInputStream(new byte[] {1, 2, 3}));
+        String link = alpha.daemon().upload("notes.txt", new ByteArrayInputStream(new byte[] {1, 2, 3}));
         String withFile = alpha.say("beta", "see\n" + link, "");
         alpha.operate(withFile, "edit", "text", "see this\n" + link);
         awaitSameMessages();
@@ -253,7 +171,7 @@ class MixedVersionsChatTest {
         Set<String> ids = alpha.messages().keySet();
         process.destroy();
         assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
-        Client upgraded = serve(TestDaemon.on(machine, folder));
+        ChatClient upgraded = serve(TestDaemon.on(machine, folder));
         assertThat(upgraded.messages().keySet()).containsExactlyElementsOf(ids);
         assertThat(upgraded.shown()).startsWith(shown.toArray(String[]::new)).hasSize(shown.size() + 260);
         assertThat(upgraded.messages().toString()).doesNotContain("swordfish", "one of many");
@@ -263,7 +181,7 @@ class MixedVersionsChatTest {
                         .at("/items/0/id")
                         .asText())
                 .isEqualTo(typo);
-        Path saved = new FileSaver(upgraded.daemon, words -> {})
+        Path saved = new FileSaver(upgraded.daemon(), words -> {})
                 .save(withFile, folder)
                 .get(0);
         assertThat(saved).hasBinaryContent(new byte[] {1, 2, 3});

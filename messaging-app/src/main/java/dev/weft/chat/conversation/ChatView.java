@@ -3,6 +3,8 @@ package dev.weft.chat.conversation;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +40,26 @@ public record ChatView(
         gaps = List.copyOf(gaps);
         rooms = List.copyOf(rooms);
         people = List.copyOf(people);
+    }
+
+    /**
+     * The others that a message to a room counts: those that have it, and those that the room lists and that may read
+     * it, even if they cannot get it. A reinstalled chat counts until its successor is a reader.
+     */
+    public List<NodeId> readers(Room room, long time, Set<NodeId> holders) {
+        Set<NodeId> readers = new TreeSet<>(holders);
+        room.members().stream().filter(member -> room.isIn(member, time)).forEach(readers::add);
+        List<MemberView> known = members.stream()
+                .filter(member -> member.chatId != null && readers.contains(member.chatId))
+                .toList();
+        for (MemberView former : known) {
+            if (former.isReplaced
+                    && known.stream().anyMatch(next -> !next.isReplaced && next.member.equals(former.member))) {
+                readers.remove(former.chatId);
+            }
+        }
+        readers.remove(self);
+        return List.copyOf(readers);
     }
 
     /**

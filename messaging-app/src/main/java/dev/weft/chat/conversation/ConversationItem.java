@@ -2,11 +2,11 @@ package dev.weft.chat.conversation;
 
 import dev.weft.chat.text.Content;
 import dev.weft.chat.text.ContentCodec;
-import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalLong;
 
 /** An item that is stored and shown in the conversation. Gaps are not stored: see {@link ChatView#gaps}. */
 public sealed interface ConversationItem {
@@ -30,6 +30,11 @@ public sealed interface ConversationItem {
 
         default NodeId author() {
             return position().author();
+        }
+
+        /** How an operation names this message. */
+        default Content.Target asTarget(String authorName) {
+            return new Content.Target(authorName, id().shortText());
         }
 
         default Content content() {
@@ -75,13 +80,18 @@ public sealed interface ConversationItem {
 
         /** The messages that its author had seen and not referenced before, including any that are missing here. */
         public List<MessageId.Group> parents() {
-            try {
-                return GroupBody.decode(entry.body()).parents().stream()
-                        .map(parent -> new MessageId.Group(parent.author(), parent.sequence()))
-                        .toList();
-            } catch (MalformedException e) {
-                throw new IllegalStateException("a stored message is malformed despite validation", e);
-            }
+            return GroupBody.ofStored(entry).parents().stream()
+                    .filter(parent -> !parent.author().equals(entry.author()))
+                    .map(parent -> new MessageId.Group(parent.author(), parent.sequence()))
+                    .toList();
+        }
+
+        @Override
+        public Content.Target asTarget(String authorName) {
+            return new Content.Target(
+                    authorName,
+                    id().shortText(),
+                    OptionalLong.of(Original.of(entry).shortHash()));
         }
 
         public static Position positionOf(Entry entry) {

@@ -4,7 +4,9 @@ import dev.weft.controlplane.identity.NodeId;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +60,15 @@ public record Evidence(
         public String word() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
+    }
+
+    /** The peers that have reported storing a room message, given its full history. */
+    public static Set<NodeId> storedBy(List<Evidence> all) {
+        return all.stream()
+                .filter(line -> line.what == What.STORED_BY)
+                .map(Evidence::peer)
+                .filter(Objects::nonNull)
+                .collect(Collectors.toSet());
     }
 
     /** The peers known to have a file, given the full history of a message that offers it. */

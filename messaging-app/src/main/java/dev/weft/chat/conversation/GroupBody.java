@@ -3,6 +3,7 @@ package dev.weft.chat.conversation;
 import dev.weft.controlplane.encoding.CborReader;
 import dev.weft.controlplane.encoding.CborWriter;
 import dev.weft.controlplane.encoding.MalformedException;
+import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -37,6 +38,15 @@ public record GroupBody(long writtenAtMillis, List<Parent> parents, String text)
             byte[] encoded = read.encode();
             return Arrays.equals(encoded, body) ? encoded : read.encode(CborWriter::legacyText);
         });
+    }
+
+    /** The body of an entry that was validated before. */
+    public static GroupBody ofStored(Entry entry) {
+        try {
+            return decode(entry.body());
+        } catch (MalformedException e) {
+            throw new IllegalStateException("a stored message is malformed despite validation", e);
+        }
     }
 
     public byte[] encode() {

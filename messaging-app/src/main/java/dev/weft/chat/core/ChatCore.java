@@ -11,6 +11,7 @@ import dev.weft.chat.conversation.Position;
 import dev.weft.chat.conversation.Preferences;
 import dev.weft.chat.conversation.Scope;
 import dev.weft.chat.core.attention.Additions;
+import dev.weft.chat.core.attention.Targets;
 import dev.weft.chat.core.files.FileExchange;
 import dev.weft.chat.core.frame.Frame;
 import dev.weft.chat.core.people.People;
@@ -207,6 +208,11 @@ public final class ChatCore {
         return parts.files;
     }
 
+    /** Which message an operation refers to. */
+    public Targets targets() {
+        return parts.targets;
+    }
+
     /** Additions to messages: reactions and edits. */
     public Additions additions() {
         return parts.additions;
@@ -233,6 +239,10 @@ public final class ChatCore {
         parts.pulls.giveUp(now);
         parts.directOutbox.expireAndRetry(now);
         parts.ownFeed.checkSettled(now);
+        if (parts.resends.writeDueCopies(now)) {
+            parts.retention.stored(context.self, now);
+            parts.changed();
+        }
         parts.files.wake(now);
         if (now.millis() >= housekeepingAt) {
             housekeepingAt = now.millis() + HOUSEKEEPING_MILLIS;
@@ -247,7 +257,7 @@ public final class ChatCore {
         next = Math.min(next, Math.min(parts.haves.nextWakeMillis(), parts.pulls.nextWakeMillis()));
         next = Math.min(next, Math.min(parts.marks.nextWakeMillis(), parts.attention.nextWakeMillis()));
         next = Math.min(next, Math.min(parts.files.nextWakeMillis(), parts.rooms.nextWakeMillis()));
-        return Math.min(next, parts.directOutbox.nextWakeMillis());
+        return Math.min(next, Math.min(parts.directOutbox.nextWakeMillis(), parts.resends.nextWakeMillis()));
     }
 
     /** Returns the work accumulated since the last step. */

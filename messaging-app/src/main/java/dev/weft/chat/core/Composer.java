@@ -109,11 +109,7 @@ public final class Composer {
     }
 
     private Content operation(Content.Kind kind, Message target, String words) {
-        return new Content(
-                kind,
-                new Content.Target(
-                        parts.peers.nameOf(target.author()), target.id().shortText()),
-                words);
+        return new Content(kind, parts.targets.naming(target), words);
     }
 
     private static Draft draft(Content content) {

@@ -86,6 +86,7 @@ final class FrameDispatch {
     private Optional<String> take(Connection connection, Frame frame, Moment now) throws MalformedException {
         switch (frame.kind()) {
             case HAVE -> have(connection, (Frame.Have) frame);
+            case STORED -> parts.marks.confirmed(connection, (Frame.Stored) frame);
             case PULL -> parts.pullServer.answer(connection, (Frame.Pull) frame, now);
             case ENTRIES -> entries(connection, (Frame.Entries) frame, now);
             case LIVE -> {
@@ -119,7 +120,7 @@ final class FrameDispatch {
                 connection.has.put(held.author(), held);
             }
         }
-        parts.marks.said(connection);
+
         parts.pulls.said(connection);
         parts.changed();
     }
@@ -164,10 +165,24 @@ final class FrameDispatch {
         List<Entry> given = parts.pulls.answered(connection, answer);
         given.forEach(parts.signatures::came);
         for (Entry entry : given) {
-            Verdict verdict = parts.intake.take(entry, connection, Origin.RECOVERED, now);
-            taken(connection, entry, verdict, now);
+            if (entry.author().equals(context.self)) {
+                returned(connection, entry, now);
+            } else {
+                taken(connection, entry, parts.intake.take(entry, connection, Origin.RECOVERED, now), now);
+            }
         }
         parts.changed();
+    }
+
+    /** An entry of this node's own feed proves a delivery, or reveals a history that was lost. */
+    private void returned(Connection connection, Entry entry, Moment now) {
+        Verdict verdict = parts.intake.take(entry, connection, Origin.RECOVERED, now);
+        parts.marks.returned(connection, entry);
+        if (verdict == Verdict.MISFIT) {
+            parts.resends.conflictsWith(entry, now);
+        } else if (verdict != Verdict.KNOWN) {
+            taken(connection, entry, verdict, now);
+        }
     }
 
     private void taken(Connection connection, Entry entry, Verdict verdict, Moment now) {
@@ -175,7 +190,7 @@ final class FrameDispatch {
         switch (verdict) {
             case STORED -> {
                 connection.addHeld(author, entry.sequence());
-                parts.haves.changed(author, now);
+                parts.haves.stored(entry, now);
                 parts.retention.stored(author, now);
                 parts.changed();
             }
@@ -183,7 +198,9 @@ final class FrameDispatch {
                 connection.addHeld(author, entry.sequence());
                 parts.haves.changed(author, now);
             }
-            case MISFIT, NOBODYS, FORGED -> parts.pulls.rejectEntry(connection, entry);
+            // The peer does hold what it reported, and must remain a source for the author's other entries.
+            case MISFIT -> parts.changed();
+            case NOBODYS, FORGED -> parts.pulls.rejectEntry(connection, entry);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.weft.chat.text;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * What a message means: a text, or an operation that names another message by its id. {@link ContentCodec} has the form
@@ -33,9 +34,31 @@ public record Content(Kind kind, Target target, String words) {
      *
      * @param author its author's name, for chats that do not have the message
      * @param reference the short form of its id
+     * @param shortHash of a message to everyone, whose id a restored chat may use again; versions up to 0.6 give none
      */
-    public record Target(String author, String reference) {
+    public record Target(String author, String reference, OptionalLong shortHash) {
         public static final Target NONE = new Target("", "");
+
+        public Target(String author, String reference) {
+            this(author, reference, OptionalLong.empty());
+        }
+
+        /** The same message under the id of a copy. */
+        public Target at(String copy) {
+            return new Target(author, copy, shortHash);
+        }
+
+        /** The same for a message and its copies, and different for two messages with one number if it has a hash. */
+        public String key() {
+            return shortHash.isEmpty()
+                    ? reference
+                    : reference.substring(0, reference.indexOf('/') + 1) + "#" + shortHash.getAsLong();
+        }
+
+        /** The keys under which operations of any version name the message. */
+        public List<String> keys() {
+            return shortHash.isEmpty() ? List.of(reference) : List.of(reference, key());
+        }
     }
 
     public static Content text(String words) {

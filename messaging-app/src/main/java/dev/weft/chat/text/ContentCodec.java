@@ -1,7 +1,9 @@
 package dev.weft.chat.text;
 
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -10,7 +12,8 @@ import java.util.stream.Stream;
  * Encodes a {@link Content} in a message's text field, the only part of a message that every version of the chat
  * accepts and passes on. An operation starts with the header {@code > beta (picoxvrf/41): …}, and the start of the next
  * line gives its kind. Words that could be mistaken for either are escaped, so nothing typed becomes an operation.
- * Earlier versions put a quote where the header has its ellipsis.
+ * Earlier versions put a quote where the header has its ellipsis. The hash of a message to everyone follows the
+ * ellipsis, so they take it for a quote.
  */
 public final class ContentCodec {
     /** An invisible separator: what follows it is literal. Earlier versions show nothing in its place. */
@@ -24,6 +27,7 @@ public final class ContentCodec {
     private static final String NO_QUOTE = "…";
     private static final Pattern HEADER =
             Pattern.compile("> ([^\\n(]{1,80}) \\(([a-z2-7]{8}/[1-9][0-9]{0,12}|[0-9a-f]{32})\\): ([^\\n]{0,1000})\\n");
+    private static final Pattern HASH = Pattern.compile(NO_QUOTE + "#([0-9a-f]{16})");
     private static final Pattern AUTHOR = Pattern.compile("[^\\n(]{1,80}");
 
     private ContentCodec() {}
@@ -34,7 +38,12 @@ public final class ContentCodec {
             return body(content);
         }
         String author = AUTHOR.matcher(target.author()).matches() ? target.author() : NO_QUOTE;
-        return "> " + author + targetSign(target.reference()) + NO_QUOTE + "\n" + body(content);
+        return "> " + author + targetSign(target.reference()) + hashSign(target) + body(content);
+    }
+
+    private static String hashSign(Content.Target target) {
+        OptionalLong hash = target.shortHash();
+        return NO_QUOTE + (hash.isEmpty() ? "" : "#" + HexFormat.of().toHexDigits(hash.getAsLong())) + "\n";
     }
 
     /** What follows the header. */
@@ -76,7 +85,9 @@ public final class ContentCodec {
 
     /** The quote that an earlier version put into the header. */
     public static Optional<String> quote(String text) {
-        return header(text).map(header -> header.group(3)).filter(quote -> !quote.equals(NO_QUOTE));
+        return header(text)
+                .map(header -> header.group(3))
+                .filter(quote -> !quote.equals(NO_QUOTE) && !HASH.matcher(quote).matches());
     }
 
     private static Optional<Matcher> header(String text) {
@@ -84,7 +95,13 @@ public final class ContentCodec {
     }
 
     private static Content.Target target(Matcher header) {
-        return new Content.Target(header.group(1), header.group(2));
+        Matcher hash = HASH.matcher(header.group(3));
+        return new Content.Target(
+                header.group(1),
+                header.group(2),
+                hash.matches() && header.group(2).contains("/")
+                        ? OptionalLong.of(HexFormat.fromHexDigitsToLong(hash.group(1)))
+                        : OptionalLong.empty());
     }
 
     private static Content operation(Content.Target target, String body) {

@@ -139,11 +139,10 @@ final class EventHub implements ChatListener {
                     && changed.size() < MAX_MARKED) {
                 Content content = message.content();
                 if (content.isAddition() && content.kind() != Content.Kind.REACTION) {
-                    chat.core()
-                            .additions()
-                            .find(content.target())
-                            .ifPresent(target -> changed.put(
-                                    ContentCodec.targetSign(content.target().reference()), target));
+                    chat.core().targets().of(message).ifPresent(target -> {
+                        changed.put(ContentCodec.targetSign(content.target().reference()), target);
+                        changed.put(ContentCodec.targetSign(target.id().shortText()), target);
+                    });
                 }
             }
         }

@@ -10,6 +10,7 @@ import dev.weft.chat.conversation.DirectState;
 import dev.weft.chat.conversation.Evidence;
 import dev.weft.chat.conversation.Gap;
 import dev.weft.chat.conversation.Labels;
+import dev.weft.chat.conversation.Original;
 import dev.weft.chat.conversation.Room;
 import dev.weft.chat.conversation.StoredDirect;
 import dev.weft.chat.store.ChatStore;
@@ -24,7 +25,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Conversation items as JSON. */
 final class ItemJson {
@@ -84,10 +84,17 @@ final class ItemJson {
             json.set(
                     "marks",
                     marks(
-                            names.others(),
+                            names.others().stream()
+                                    .map(MemberView::chatId)
+                                    .filter(Objects::nonNull)
+                                    .toList(),
                             store.heldElsewhere(group.entry().sequence()).stream()
                                     .map(StoreWrite.HeldElsewhere::peer)
                                     .collect(Collectors.toSet())));
+        }
+        if (names.member(author).filter(MemberView::isForked).isPresent()
+                && Original.of(group.entry()).sequence() != group.entry().sequence()) {
+            json.put("sentAgain", true);
         }
         if (group.clockOffMillis() != 0) {
             json.put("clockOff", clockOff(group.clockOffMillis()));
@@ -95,19 +102,16 @@ final class ItemJson {
         json.put("unread", group.isUnread());
     }
 
-    private ObjectNode marks(List<MemberView> others, Set<NodeId> holders) {
+    private ObjectNode marks(List<NodeId> others, Set<NodeId> holders) {
         ObjectNode marks = Json.object();
         ArrayNode missing = Json.array();
         int stored = 0;
-        for (MemberView other : others) {
-            if (holders.contains(other.chatId())) {
+        for (NodeId other : others) {
+            if (holders.contains(other)) {
                 stored++;
             } else {
-                ObjectNode one = missing.addObject()
-                        .put("name", other.name())
-                        .put("label", names.of(other))
-                        .put("why", why(other));
-                names.person(other, one);
+                missing.add(names.json(other)
+                        .put("why", names.member(other).map(ItemJson::why).orElse("its chat is not known here")));
             }
         }
         marks.put("stored", stored).put("of", others.size());
@@ -116,6 +120,9 @@ final class ItemJson {
     }
 
     private static String why(MemberView other) {
+        if (other.isReplaced()) {
+            return "its chat was reinstalled, and has to be added to the room again";
+        }
         if (!other.knowsRooms()) {
             return "its chat is too old for rooms";
         }
@@ -166,24 +173,14 @@ final class ItemJson {
         }
         json.set("author", person(message.from()));
 
-        Set<NodeId> holders = store.evidence(message.id()).stream()
-                .filter(line -> line.what() == Evidence.What.STORED_BY)
-                .map(Evidence::peer)
-                .filter(Objects::nonNull)
-                .collect(Collectors.toSet());
-        List<MemberView> readers = names.others().stream()
-                .filter(other -> holders.contains(other.chatId()) || isReader(room, other.chatId(), message.time()))
-                .toList();
+        Set<NodeId> holders = Evidence.storedBy(store.evidence(message.id()));
+        List<NodeId> readers = room == null ? List.of() : view.readers(room, message.time(), holders);
         content.add(json, item, readers.size());
         json.put("verified", true);
         if (message.isOutgoing()) {
             json.set("marks", marks(readers, holders));
         }
         json.put("unread", item.isUnread());
-    }
-
-    private static boolean isReader(@Nullable Room room, @Nullable NodeId chatId, long time) {
-        return room != null && chatId != null && room.isMember(chatId) && room.isIn(chatId, time);
     }
 
     private void membership(ObjectNode json, ConversationItem.Membership item) {

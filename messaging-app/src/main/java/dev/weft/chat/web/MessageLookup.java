@@ -28,7 +28,7 @@ final class MessageLookup {
 
     private static Optional<Message> lookUp(ChatAccess chat, String field, String id) {
         if (SHORT_GROUP_ID.matcher(id).matches()) {
-            return chat.core().additions().find(new Content.Target("", id));
+            return chat.core().targets().find(new Content.Target("", id));
         }
         if (SHORT_DIRECT_ID.matcher(id).matches()) {
             List<ConversationItem.Direct> found = chat.store().directsBetween(padded(id, "0"), padded(id, "f"), 2);

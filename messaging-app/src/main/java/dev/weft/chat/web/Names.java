@@ -80,6 +80,10 @@ final class Names {
         return people.called(typed).filter(person -> !person.machines().contains(view.self()));
     }
 
+    Optional<MemberView> member(NodeId chatId) {
+        return Optional.ofNullable(byChatId.get(chatId));
+    }
+
     PersonLabels people() {
         return people;
     }

@@ -65,19 +65,19 @@ final class ShownMessage {
 
     /** Whether it has no place of its own in the conversation. */
     boolean isHidden() {
-        return content.isAddition() || (isContinuation() && isDeleted());
+        return content.isAddition()
+                || (isContinuation() && isDeleted())
+                || chat.core().targets().isDuplicate(message);
     }
 
     /** The message that it refers to, if that is stored here and is not private to another conversation. */
     Optional<ShownMessage> target() {
-        return content.kind() == Content.Kind.TEXT
-                ? Optional.empty()
-                : chat.core()
-                        .additions()
-                        .find(content.target())
-                        .filter(found -> found instanceof ConversationItem.Group
-                                || Scope.of(found).equals(Scope.of(message)))
-                        .map(found -> new ShownMessage(chat, found));
+        return chat.core()
+                .targets()
+                .of(message)
+                .filter(found -> found instanceof ConversationItem.Group
+                        || Scope.of(found).equals(Scope.of(message)))
+                .map(found -> new ShownMessage(chat, found));
     }
 
     /** The current words, with the links of its files. An edit has words only while they are its target's. */

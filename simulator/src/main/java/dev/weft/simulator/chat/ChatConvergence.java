@@ -189,6 +189,9 @@ final class ChatConvergence {
             }
             first = shown;
             checkDirects(machine);
+            ShownOracle oracle = new ShownOracle(world, machine);
+            oracle.check();
+            good.stream().filter(other -> !other.equals(machine)).forEach(oracle::checkAtRest);
             new GapOracle(world).check(machine);
             StoreOracles.checkFeeds("on " + machine + ": it", machine.disk, this::writesOnce);
         }
@@ -210,7 +213,8 @@ final class ChatConvergence {
     private void checkDirects(ChatMachine machine) {
         for (ConversationItem item : machine.disk.all(Scope.ALL)) {
             if (item instanceof ConversationItem.Direct direct
-                    && direct.message().isOutgoing()) {
+                    && direct.message().isOutgoing()
+                    && !direct.message().isToRoom()) {
                 StoredDirect message = direct.message();
                 world.report.ended(message.state());
                 boolean isOver = !message.reason().isEmpty();

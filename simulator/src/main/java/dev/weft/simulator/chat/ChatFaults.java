@@ -102,6 +102,9 @@ final class ChatFaults {
             machine.wasRestored = true;
             long down = random.nextLong(1, 20_000);
             machines.restartIn(machine, down);
+            if (random.nextBoolean()) {
+                cut(sideOf(machine, 4), false, world.now() + down + random.nextLong(3_000, 15_000));
+            }
             // A user writes on the machine before it has learned what its disk has lost.
             for (int i = 0; i < 3; i++) {
                 world.schedule.in(down + random.nextLong(1, 4_000), () -> talk.write(machine, false));

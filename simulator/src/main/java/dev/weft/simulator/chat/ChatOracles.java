@@ -2,8 +2,11 @@ package dev.weft.simulator.chat;
 
 import dev.weft.chat.conversation.ChatLimits;
 import dev.weft.chat.conversation.ConversationItem;
+import dev.weft.chat.conversation.ConversationItem.Message;
 import dev.weft.chat.conversation.DirectState;
+import dev.weft.chat.conversation.Evidence;
 import dev.weft.chat.conversation.GroupBody;
+import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.conversation.Origin;
 import dev.weft.chat.conversation.Scope;
 import dev.weft.chat.conversation.StoredDirect;
@@ -12,10 +15,10 @@ import dev.weft.chat.core.step.ChatStep;
 import dev.weft.chat.core.step.Notice;
 import dev.weft.chat.store.StoreWrite;
 import dev.weft.controlplane.feed.Entry;
-import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -45,6 +48,18 @@ final class ChatOracles {
                 delivered(machine, moved);
             } else if (write instanceof StoreWrite.HeldElsewhere held) {
                 heldElsewhere(machine, held);
+            } else if (write instanceof StoreWrite.EvidenceAdded added
+                    && added.evidence().what() == Evidence.What.STORED_BY) {
+                NodeId peer = Objects.requireNonNull(added.evidence().peer());
+                MessageId.Direct id = (MessageId.Direct) added.evidence().message();
+                require(
+                        !world.isGood(peer) || truth.wasOnDisk(peer, id),
+                        machine,
+                        "says that",
+                        peer,
+                        "has",
+                        id,
+                        "which that one never stored");
             }
         }
     }
@@ -55,7 +70,9 @@ final class ChatOracles {
             standsLast(machine, group);
         } else if (item instanceof ConversationItem.Group group && !machine.isBad) {
             came(machine, group.entry());
-        } else if (item instanceof ConversationItem.Direct direct && !machine.isBad) {
+        } else if (item instanceof ConversationItem.Direct direct
+                && !machine.isBad
+                && !direct.message().isToRoom()) {
             direct(machine, direct.message());
         }
         truth.stored(machine.chatId(), item, world.now());
@@ -197,7 +214,8 @@ final class ChatOracles {
         }
         for (long sequence = held.first(); sequence <= held.last(); sequence++) {
             require(
-                    truth.wasOnDisk(held.peer(), new EntryRef(machine.chatId(), sequence)),
+                    machine.disk.item(new MessageId.Group(machine.chatId(), sequence)).stream()
+                            .allMatch(item -> truth.wasOnDisk(held.peer(), ChatTruth.Said.of((Message) item))),
                     machine,
                     "says that a peer has message",
                     sequence,

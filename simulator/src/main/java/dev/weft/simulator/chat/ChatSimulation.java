@@ -51,6 +51,9 @@ final class ChatSimulation {
         faults.begin();
         memory.begin();
         world.schedule.runUntil(world.plan.harmMillis());
+        world.machines.stream()
+                .filter(machine -> machine.isRunning() && !machine.isBad && !machine.hasGathered)
+                .forEach(machine -> new ShownOracle(world, machine).check());
         faults.heal();
         ChatConvergence convergence = new ChatConvergence(world);
         ChatReport report = world.report;

@@ -1,6 +1,7 @@
 package dev.weft.simulator.chat;
 
 import dev.weft.chat.conversation.ConversationItem;
+import dev.weft.chat.conversation.ConversationItem.Message;
 import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.conversation.StoredDirect;
 import dev.weft.controlplane.feed.Entry;
@@ -24,6 +25,23 @@ final class ChatTruth {
     private final Map<NodeId, Map<EntryRef, Long>> groupOnDisk = new HashMap<>();
 
     private final Map<NodeId, Set<MessageId.Direct>> directOnDisk = new HashMap<>();
+    private final Map<NodeId, Set<Said>> saidOnDisk = new HashMap<>();
+
+    /** What each reply, edit and reaction was written for. */
+    final Map<Said, Said> targets = new HashMap<>();
+
+    /** The machines with which each room was made; the simulated users remove nobody. */
+    final Map<NodeId, Set<ChatMachine>> rooms = new HashMap<>();
+
+    /** A message as its user knows it, without the numbers and hashes on which the chat relies. */
+    record Said(NodeId author, long atMillis, String words) {
+        static Said of(Message message) {
+            return new Said(
+                    message.author(),
+                    message.writtenAtMillis(),
+                    message.content().words());
+        }
+    }
 
     void wrote(Entry entry) {
         written.computeIfAbsent(entry.ref(), ref -> new HashSet<>()).add(entry);
@@ -34,6 +52,7 @@ final class ChatTruth {
             groupOnDisk
                     .computeIfAbsent(disk, key -> new HashMap<>())
                     .put(group.entry().ref(), now);
+            saidOnDisk.computeIfAbsent(disk, key -> new HashSet<>()).add(Said.of(group));
         } else if (item instanceof ConversationItem.Direct direct) {
             directOnDisk
                     .computeIfAbsent(disk, key -> new HashSet<>())
@@ -45,8 +64,8 @@ final class ChatTruth {
         return groupOnDisk.getOrDefault(disk, Map.of()).getOrDefault(ref, Long.MAX_VALUE);
     }
 
-    boolean wasOnDisk(NodeId disk, EntryRef ref) {
-        return onDiskSince(disk, ref) < Long.MAX_VALUE;
+    boolean wasOnDisk(NodeId disk, Said said) {
+        return saidOnDisk.getOrDefault(disk, Set.of()).contains(said);
     }
 
     boolean wasOnDisk(NodeId disk, MessageId.Direct id) {

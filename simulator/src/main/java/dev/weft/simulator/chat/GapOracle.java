@@ -8,6 +8,7 @@ import dev.weft.controlplane.identity.NodeId;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 
 /** Checks, by recomputing gaps from the disk, that every gap shown is real and every real gap is shown. */
 final class GapOracle {
@@ -21,7 +22,20 @@ final class GapOracle {
         Map<NodeId, Ranges> shown = new TreeMap<>();
         List<Gap> gaps = machine.core().view().gaps();
         for (Gap gap : gaps) {
-            shown.computeIfAbsent(gap.author(), author -> new Ranges()).add(gap.first(), gap.last());
+            NodeId room = gap.with().peer();
+            if (room == null) {
+                shown.computeIfAbsent(gap.author(), author -> new Ranges()).add(gap.first(), gap.last());
+            } else {
+                ChatOracles.require(
+                        LongStream.rangeClosed(gap.first(), gap.last())
+                                .allMatch(number -> machine.disk
+                                        .rooms()
+                                        .message(room, gap.author(), number)
+                                        .isEmpty()),
+                        machine,
+                        "shows a gap where it has messages",
+                        gap);
+            }
         }
         boolean hasBad = world.machines.stream().anyMatch(other -> other.isBad);
         for (StoredState.FeedState feed : machine.disk.load().feeds()) {

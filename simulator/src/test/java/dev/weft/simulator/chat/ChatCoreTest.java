@@ -73,7 +73,7 @@ class ChatCoreTest {
 
         beta.store.write(taken.writes());
         List<ChatStep.Outgoing> said = beta.core.takeStep().sends();
-        assertThat(said).extracting(send -> (int) send.frame()[0]).containsExactly(16);
+        assertThat(said).extracting(send -> (int) send.frame()[0]).containsExactly(30, 16);
         Stream.concat(taken.sends().stream(), said.stream())
                 .forEach(send -> alpha.core.received(connection, send.frame(), circle.time()));
         circle.carryOut(alpha);

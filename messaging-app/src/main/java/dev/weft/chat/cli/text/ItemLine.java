@@ -120,16 +120,17 @@ public final class ItemLine {
 
     private static String marks(JsonNode item) {
         JsonNode marks = item.path("marks");
-        String clock =
-                item.has("clockOff") ? "  [clock " + item.path("clockOff").asText() + "]" : "";
+        String notes =
+                (item.has("clockOff") ? "  [clock " + item.path("clockOff").asText() + "]" : "")
+                        + (item.has("sentAgain") ? "  [sent again after a restore]" : "");
         if (marks.isMissingNode()) {
-            return clock;
+            return notes;
         }
         List<String> missing = new ArrayList<>();
         marks.path("missing").forEach(one -> missing.add(where(one)));
         return "  [delivered to " + marks.path("stored").asInt() + " of "
                 + marks.path("of").asInt() + (missing.isEmpty() ? "" : "; not yet to " + String.join(", ", missing))
                 + "]"
-                + clock;
+                + notes;
     }
 }

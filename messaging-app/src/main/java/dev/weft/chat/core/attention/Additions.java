@@ -3,10 +3,10 @@ package dev.weft.chat.core.attention;
 import dev.weft.chat.conversation.ConversationItem;
 import dev.weft.chat.conversation.ConversationItem.Message;
 import dev.weft.chat.conversation.MessageId;
+import dev.weft.chat.conversation.Original;
 import dev.weft.chat.conversation.Scope;
 import dev.weft.chat.core.step.CoreContext;
 import dev.weft.chat.core.step.Notice;
-import dev.weft.chat.core.step.Peers;
 import dev.weft.chat.store.StoreWrite;
 import dev.weft.chat.text.Content;
 import dev.weft.chat.text.ContentCodec;
@@ -16,7 +16,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -30,20 +29,27 @@ public final class Additions {
     private static final int MAX_PER_TARGET = 500;
 
     private final CoreContext context;
-    private final Peers peers;
-    /** By the target's reference, because its author may not be known yet. */
+    private final Targets targets;
+    /** By the target's key, because its author may not be known yet. */
     private final Map<String, List<Given>> byTarget = new LinkedHashMap<>();
 
-    /** @param order among its author's additions to one message */
-    private record Given(MessageId id, NodeId author, Scope with, long atMillis, Content content, long order) {
+    /**
+     * @param key the same for an addition and its copies
+     * @param order among its author's additions to one message
+     */
+    private record Given(
+            MessageId id, String key, NodeId author, Scope with, long atMillis, Content content, long order) {
         static Given of(Message message) {
             // An edit in a room has the hybrid time of its target, so only the numbers tell which came last.
             long order = message instanceof ConversationItem.Direct direct
                             && direct.message().isToRoom()
                     ? direct.message().number()
-                    : message.position().time();
+                    : message instanceof ConversationItem.Group group
+                            ? Original.of(group.entry()).time()
+                            : message.position().time();
             return new Given(
                     message.id(),
+                    message.asTarget("").key(),
                     message.author(),
                     Scope.of(message),
                     message.writtenAtMillis(),
@@ -78,9 +84,9 @@ public final class Additions {
     }
 
     /** Loads the stored additions. */
-    public Additions(CoreContext context, Peers peers) {
+    public Additions(CoreContext context, Targets targets) {
         this.context = context;
-        this.peers = peers;
+        this.targets = targets;
         context.store.containing(ContentCodec.additionSigns(), MAX_TARGETS).forEach(this::add);
     }
 
@@ -88,7 +94,7 @@ public final class Additions {
     public void processStep() {
         for (Notice notice : List.copyOf(context.outbox.notices())) {
             if (notice instanceof Notice.ItemAdded added) {
-                add(added.item()).ifPresent(target -> context.outbox.notice(new Notice.MessageMarked(target)));
+                add(added.item()).forEach(target -> context.outbox.notice(new Notice.MessageMarked(target)));
             }
         }
         for (StoreWrite write : context.outbox.writes()) {
@@ -101,17 +107,17 @@ public final class Additions {
         }
     }
 
-    /** Records the item if it is an addition, and returns its target. */
-    private Optional<MessageId> add(ConversationItem item) {
+    /** Records the item if it is an addition, and returns the ids of its target. */
+    private List<MessageId> add(ConversationItem item) {
         if (!(item instanceof Message message) || !message.content().isAddition()) {
-            return Optional.empty();
+            return List.of();
         }
         Given next = Given.of(message);
         Content.Target target = next.content.target();
-        List<Given> given = byTarget.computeIfAbsent(target.reference(), missing -> new ArrayList<>());
+        List<Given> given = byTarget.computeIfAbsent(target.key(), missing -> new ArrayList<>());
         if (given.size() < MAX_PER_TARGET
                 || (given.size() < 2 * MAX_PER_TARGET
-                        && find(target)
+                        && targets.of(message)
                                 .filter(found -> found.author().equals(message.author()))
                                 .isPresent())) {
             given.add(next);
@@ -119,32 +125,29 @@ public final class Additions {
         if (byTarget.size() > MAX_TARGETS) {
             byTarget.remove(byTarget.keySet().iterator().next());
         }
-        return idOf(target);
-    }
-
-    /** The message that an operation names, if it is stored here. */
-    public Optional<Message> find(Content.Target target) {
-        return idOf(target).flatMap(context.store::item).map(Message.class::cast);
-    }
-
-    private Optional<MessageId> idOf(Content.Target target) {
-        String reference = target.reference();
-        int slash = reference.indexOf('/');
-        return slash < 0
-                ? Optional.of(MessageId.parse(reference))
-                : author(reference.substring(0, slash))
-                        .map(author -> new MessageId.Group(author, Long.parseLong(reference.substring(slash + 1))));
-    }
-
-    private Optional<NodeId> author(String shortId) {
-        return Stream.concat(Stream.of(context.self), peers.all().stream().map(StoreWrite.PeerKnown::chatId))
-                .filter(chatId -> chatId.shortText().equals(shortId))
-                .findFirst();
+        return targets.idsOf(target);
     }
 
     private Stream<Given> to(Message target) {
-        return byTarget.getOrDefault(target.id().shortText(), List.of()).stream()
-                .filter(given -> given.appliesTo(target));
+        if (byTarget.isEmpty()) {
+            return Stream.empty();
+        }
+        Map<String, Given> once = new LinkedHashMap<>();
+        targets.keysOf(target).stream()
+                .flatMap(key -> byTarget.getOrDefault(key, List.of()).stream())
+                .filter(given -> given.appliesTo(target) && isCertain(given))
+                .forEach(given -> once.putIfAbsent(given.key, given));
+        return once.values().stream();
+    }
+
+    private boolean isCertain(Given given) {
+        return given.id instanceof MessageId.Direct
+                || given.content.target().shortHash().isPresent()
+                || context.store
+                        .item(given.id)
+                        .map(Message.class::cast)
+                        .flatMap(targets::of)
+                        .isPresent();
     }
 
     /** A message's reactions: each emoji with its authors. Only reactions from the same conversation count. */
@@ -167,7 +170,8 @@ public final class Additions {
         List<Change> changes = new ArrayList<>();
         to(target)
                 .filter(given -> given.content.kind() != Content.Kind.REACTION)
-                .sorted(Comparator.comparingLong(Given::order))
+                // A restored chat can use a number in a room twice.
+                .sorted(Comparator.comparingLong(Given::order).thenComparingLong(Given::atMillis))
                 .forEach(given -> {
                     Change next = new Change(given.content.words(), given.atMillis, List.of(given.id));
                     int last = changes.size() - 1;
@@ -187,8 +191,6 @@ public final class Additions {
     public boolean isAddition(ConversationItem item) {
         return item instanceof Message message
                 && message.content().isAddition()
-                && find(message.content().target())
-                        .map(Given.of(message)::appliesTo)
-                        .orElse(true);
+                && targets.of(message).map(Given.of(message)::appliesTo).orElse(true);
     }
 }

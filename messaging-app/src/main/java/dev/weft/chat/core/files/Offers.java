@@ -33,7 +33,7 @@ final class Offers {
     /** Deletions by anybody, because the message may arrive later. Only one by the message's author counts. */
     private final Set<Deletion> deletions = new LinkedHashSet<>();
 
-    private record Deletion(String reference, NodeId by) {}
+    private record Deletion(String key, NodeId by) {}
 
     Offers(NodeId self, Readers readers) {
         this.self = self;
@@ -49,9 +49,9 @@ final class Offers {
     /**
      * A message's conversation and position, and whether this node wrote it.
      *
-     * @param reference the message whose deletion withdraws the offer: itself, or the one that it edits
+     * @param keys of the message whose deletion withdraws the offer: itself, or the one that it edits
      */
-    record Place(Scope with, Position at, boolean isOwn, String reference) {
+    record Place(Scope with, Position at, boolean isOwn, List<String> keys) {
         boolean isFor(NodeId reader, Readers readers) {
             NodeId peer = with.peer();
             return peer == null || readers.mayRead(peer, reader, at.time());
@@ -106,11 +106,9 @@ final class Offers {
                     file, id -> new Offered(id, link.size(), new LinkedHashMap<>(), new LinkedHashMap<>()));
             if (known.size == link.size() && known.messages.size() < MAX_MESSAGES_PER_FILE) {
                 Content content = message.content();
-                String reference = content.isEdit()
-                        ? content.target().reference()
-                        : message.id().shortText();
+                Content.Target target = content.isEdit() ? content.target() : message.asTarget("");
                 Place place = new Place(
-                        Scope.of(item), item.position(), message.author().equals(self), reference);
+                        Scope.of(item), item.position(), message.author().equals(self), target.keys());
                 if (isTakenBack(place)) {
                     known.takenBack.put(message.id(), place);
                 } else {
@@ -126,7 +124,7 @@ final class Offers {
     }
 
     private boolean isTakenBack(Place place) {
-        return deletions.contains(new Deletion(place.reference, place.at.author()));
+        return place.keys.stream().anyMatch(key -> deletions.contains(new Deletion(key, place.at.author())));
     }
 
     /** Applies the item if it deletes a message; returns the files that are no longer offered. */
@@ -135,7 +133,7 @@ final class Offers {
                 || message.content().kind() != Content.Kind.DELETION) {
             return List.of();
         }
-        deletions.add(new Deletion(message.content().target().reference(), message.author()));
+        deletions.add(new Deletion(message.content().target().key(), message.author()));
         if (deletions.size() > MAX_OFFERED) {
             deletions.remove(deletions.iterator().next());
         }

@@ -25,6 +25,7 @@ public sealed interface Frame {
         SEALED(27),
         CLAIMS(28),
         FILES_GONE(29),
+        STORED(30),
         /** Any other type. */
         UNKNOWN(-1);
 
@@ -72,6 +73,14 @@ public sealed interface Frame {
      * @param held the newest {@link ChatLimits#MAX_RANGES_PER_AUTHOR} ranges that the sender has
      */
     record Held(NodeId author, long base, Ranges held) {}
+
+    /** The sender has these entries of the receiver on disk. Each follows the one before, so one hash covers them. */
+    record Stored(long first, long last, long lastShortHash) implements Frame {
+        @Override
+        public Kind kind() {
+            return Kind.STORED;
+        }
+    }
 
     /** Asks for entries. */
     record Pull(long request, NodeId author, long first, long last) implements Frame {

@@ -8,6 +8,7 @@ import dev.weft.controlplane.encoding.CborReader;
 import dev.weft.controlplane.encoding.CborWriter;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.identity.NodeId;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -31,6 +32,7 @@ import java.util.List;
  * <tr><td>27</td><td>sealed</td><td>sealed frame</td></tr>
  * <tr><td>28</td><td>claims</td><td>digest of all, [claim …]</td></tr>
  * <tr><td>29</td><td>files gone</td><td>[hash …]</td></tr>
+ * <tr><td>30</td><td>stored</td><td>first, last, first 8 bytes of the last one's hash</td></tr>
  * </table>
  */
 public final class FrameCodec {
@@ -87,6 +89,13 @@ public final class FrameCodec {
                 entries.wires().forEach(writer::bytes);
                 writer.end();
             }
+            case STORED -> {
+                Frame.Stored stored = (Frame.Stored) frame;
+                writer.number(stored.first()).number(stored.last());
+                writer.bytes(ByteBuffer.allocate(Long.BYTES)
+                        .putLong(stored.lastShortHash())
+                        .array());
+            }
             case LIVE -> writer.bytes(((Frame.Live) frame).wire());
             case DIRECT -> writer.bytes(((Frame.Direct) frame).wire());
             case RECEIPT -> writer.bytes(((Frame.ReceiptGiven) frame).wire());
@@ -119,7 +128,7 @@ public final class FrameCodec {
         return switch (kind) {
             case HAVE, CLAIMS -> 3;
             case PULL, ENTRIES -> 5;
-            case PIECE_ASKED, PIECE -> 4;
+            case PIECE_ASKED, PIECE, STORED -> 4;
             case LIVE, DIRECT, RECEIPT, RECEIPT_ASKED, OUTDATED, FILES, FILES_GONE, SEALED, UNKNOWN -> 2;
         };
     }
@@ -144,6 +153,11 @@ public final class FrameCodec {
                         reader.number(1, ChatLimits.MAX_SEQUENCE),
                         reader.number(1, ChatLimits.MAX_SEQUENCE));
             case ENTRIES -> readEntries(reader);
+            case STORED ->
+                new Frame.Stored(
+                        reader.number(1, ChatLimits.MAX_SEQUENCE),
+                        reader.number(1, ChatLimits.MAX_SEQUENCE),
+                        ByteBuffer.wrap(reader.bytes(Long.BYTES)).getLong());
             case LIVE -> new Frame.Live(reader.bytes(1, ChatLimits.MAX_ENTRY_BYTES));
             case DIRECT -> new Frame.Direct(reader.bytes(1, ChatLimits.MAX_DIRECT_BYTES));
             case RECEIPT -> new Frame.ReceiptGiven(reader.bytes(1, MAX_RECEIPT_BYTES));

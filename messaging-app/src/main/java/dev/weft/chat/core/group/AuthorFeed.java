@@ -1,9 +1,12 @@
 package dev.weft.chat.core.group;
 
+import dev.weft.chat.conversation.Original;
 import dev.weft.chat.conversation.Position;
 import dev.weft.chat.conversation.Ranges;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The local state of one author's group messages. */
@@ -17,6 +20,9 @@ final class AuthorFeed {
 
     /** The numbers of received entries that conflict with stored ones. They are not requested again. */
     final Ranges conflicts = new Ranges();
+
+    /** The held entries that are copies, by number. */
+    final NavigableMap<Long, Original> copies = new TreeMap<>();
 
     /** The highest number that another author's entry references as a parent. */
     long named;

@@ -1,19 +1,24 @@
 package dev.weft.chat.core.group;
 
 import dev.weft.chat.conversation.Ranges;
+import dev.weft.chat.core.frame.Frame;
 import dev.weft.chat.core.step.Connection;
 import dev.weft.chat.core.step.CoreContext;
 import dev.weft.chat.core.step.Notice;
 import dev.weft.chat.store.StoreWrite;
 import dev.weft.chat.store.StoredState;
+import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.time.Moment;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Set;
 import java.util.TreeMap;
 
-/** Tracks which of this node's group messages each peer reports as stored. */
+/**
+ * Tracks which of this node's group messages each peer has stored. A number proves nothing, since this node may be a
+ * restored copy that has used it twice: the peer must name the entry's hash, or send the entry back.
+ */
 public final class DeliveryMarks {
     /** After marks are written, further reports are batched for this long. */
     public static final long MARK_MILLIS = 50;
@@ -22,7 +27,7 @@ public final class DeliveryMarks {
     private final Feeds feeds;
     private final NavigableMap<NodeId, Ranges> held = new TreeMap<>();
     /** Connections with unprocessed reports; at most one element per open or just closed connection. */
-    private final Set<Connection> news = new LinkedHashSet<>();
+    private final Map<Connection, Ranges> news = new LinkedHashMap<>();
 
     private long markedAtMillis = Long.MIN_VALUE / 2;
 
@@ -32,11 +37,39 @@ public final class DeliveryMarks {
         state.heldElsewhere().forEach((peer, ranges) -> held.put(peer, ranges.copy()));
     }
 
-    /** The peer has reported which entries it has. */
-    public void said(Connection from) {
-        if (!fresh(from).isEmpty()) {
-            news.add(from);
+    /** The peer has named the hash of a run of entries. */
+    public void confirmed(Connection from, Frame.Stored run) {
+        AuthorFeed own = feeds.of(context.self);
+        if (run.first() <= run.last()
+                && feeds.get(context.self, run.last())
+                        .filter(last -> last.shortHash() == run.lastShortHash())
+                        .isPresent()) {
+            // With a gap or two histories here, the entries before the last one may not be its ancestors.
+            boolean isChain = !own.isForked && own.held.containsAll(run.first(), run.last());
+            proven(from, isChain ? run.first() : run.last(), run.last());
         }
+    }
+
+    /** The peer has sent back an entry that this node signed. */
+    public void returned(Connection from, Entry entry) {
+        feeds.get(context.self, entry.sequence()).ifPresent(here -> {
+            from.compared.add(entry.sequence());
+            if (here.equals(entry)) {
+                proven(from, entry.sequence(), entry.sequence());
+            }
+        });
+    }
+
+    private void proven(Connection from, long first, long last) {
+        from.compared.add(first, last);
+        news.computeIfAbsent(from, key -> new Ranges()).add(first, last);
+    }
+
+    /** The entries of which the peer has reported only the numbers. */
+    Ranges unproven(Connection from) {
+        Ranges unproven = unmarked(from.peer, from.heldOf(context.self));
+        unproven.removeAll(from.compared);
+        return unproven;
     }
 
     /** Writes marks for the pending reports, unless marks were just written: each write waits for the disk. */
@@ -44,8 +77,10 @@ public final class DeliveryMarks {
         if (now.millis() < nextWakeMillis()) {
             return;
         }
-        for (Connection from : news) {
-            for (Ranges.Range range : fresh(from).list()) {
+        for (Map.Entry<Connection, Ranges> report : news.entrySet()) {
+            Connection from = report.getKey();
+            for (Ranges.Range range :
+                    unmarked(from.peer, withOriginals(report.getValue())).list()) {
                 marked(from.peer).add(range.first(), range.last());
                 context.outbox.write(new StoreWrite.HeldElsewhere(
                         from.peer, range.first(), range.last(), now.wallMillis(), from.id));
@@ -60,11 +95,24 @@ public final class DeliveryMarks {
         return news.isEmpty() ? Long.MAX_VALUE : markedAtMillis + MARK_MILLIS;
     }
 
-    /** The entries that the peer reports and that are not marked yet. */
-    private Ranges fresh(Connection from) {
+    /** Whoever has a copy has the message. */
+    private Ranges withOriginals(Ranges proven) {
+        Ranges all = proven.copy();
+        for (Ranges.Range range : proven.list()) {
+            feeds.of(context.self)
+                    .copies
+                    .subMap(range.first(), true, range.last(), true)
+                    .forEach((number, original) -> feeds.carriers(context.self, number, original.shortHash())
+                            .headSet(number)
+                            .forEach(all::add));
+        }
+        return all;
+    }
+
+    private Ranges unmarked(NodeId peer, Ranges numbers) {
         // No peer can have entries that were never written, and pruned entries need no mark.
-        Ranges fresh = from.heldOf(context.self).and(feeds.of(context.self).held);
-        fresh.removeAll(marked(from.peer));
+        Ranges fresh = numbers.and(feeds.of(context.self).held);
+        fresh.removeAll(marked(peer));
         return fresh;
     }
 

@@ -1,5 +1,7 @@
 package dev.weft.chat.core.group;
 
+import dev.weft.chat.conversation.GroupBody;
+import dev.weft.chat.conversation.Original;
 import dev.weft.chat.conversation.Ranges;
 import dev.weft.chat.store.ChatStore;
 import dev.weft.chat.store.StoredState;
@@ -11,8 +13,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** All local group messages: their numbers in memory, their entries in the store. */
@@ -41,7 +45,51 @@ public final class Feeds {
             feed.named = stored.named();
             feed.namedAt = stored.namedAt();
             byAuthor.put(stored.author(), feed);
+            if (feed.isForked) {
+                loadCopies(feed);
+            }
         }
+    }
+
+    private void loadCopies(AuthorFeed feed) {
+        for (long next = feed.held.first(); next > 0; next = feed.held.above(next + MAX_RECENT - 1)) {
+            store.entries(feed.author, next, next + MAX_RECENT - 1, MAX_RECENT).forEach(entry -> noteCopy(feed, entry));
+        }
+    }
+
+    private static void noteCopy(AuthorFeed feed, Entry entry) {
+        Original.ofCopy(entry, GroupBody.ofStored(entry))
+                .ifPresent(original -> feed.copies.put(entry.sequence(), original));
+    }
+
+    /**
+     * The numbers under which a message is held: its original and its copies.
+     *
+     * @param sequence one of its numbers, which need not be held
+     * @param shortHash that of its original
+     */
+    public NavigableSet<Long> carriers(NodeId author, long sequence, long shortHash) {
+        NavigableSet<Long> found = new TreeSet<>();
+        long first = sequence;
+        for (Map.Entry<Long, Original> copy : copiesBy(author).entrySet()) {
+            if (copy.getValue().shortHash() == shortHash) {
+                found.add(copy.getKey());
+                first = copy.getValue().sequence();
+            }
+        }
+        get(author, first)
+                .filter(entry -> entry.shortHash() == shortHash)
+                .ifPresent(entry -> found.add(entry.sequence()));
+        return found;
+    }
+
+    /** Whether a copy shows that its author may have used this number twice. */
+    public boolean isAmbiguous(NodeId author, long sequence) {
+        return copiesBy(author).values().stream().anyMatch(original -> original.sequence() == sequence);
+    }
+
+    private Map<Long, Original> copiesBy(NodeId author) {
+        return isForked(author) ? of(author).copies : Map.of();
     }
 
     /** Called when the step is taken; its entries are in the store from then on. */
@@ -65,6 +113,9 @@ public final class Feeds {
         feed.held.add(entry.sequence());
         fresh.put(entry.ref(), entry);
         recent.put(entry.ref(), entry);
+        if (feed.isForked) {
+            noteCopy(feed, entry);
+        }
     }
 
     public boolean isForked(NodeId author) {
@@ -117,6 +168,7 @@ public final class Feeds {
         feed.base = base;
         feed.held.remove(0, base - 1);
         feed.conflicts.remove(0, base - 1);
+        feed.copies.headMap(base).clear();
         fresh.keySet().removeIf(ref -> ref.author().equals(feed.author) && ref.sequence() < base);
     }
 }

@@ -6,6 +6,7 @@ import dev.weft.chat.conversation.Evidence;
 import dev.weft.chat.conversation.GroupBody;
 import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.conversation.Origin;
+import dev.weft.chat.conversation.Original;
 import dev.weft.chat.core.step.Connection;
 import dev.weft.chat.core.step.CoreContext;
 import dev.weft.chat.core.step.Notice;
@@ -14,6 +15,7 @@ import dev.weft.chat.store.StoreWrite;
 import dev.weft.chat.text.ContentCodec;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.time.Moment;
 import java.util.Optional;
 
@@ -73,8 +75,14 @@ public final class GroupIntake {
         }
         if (!fitsNeighbours(entry, feed, now) || !parents.areBefore(entry, body)) {
             feed.conflicts.add(entry.sequence());
+            if (feed.author.equals(context.self)) {
+                prove(feed, entry, now);
+            }
             keepTip(feed, entry);
             return refuse("entries.not-later", Verdict.MISFIT);
+        }
+        if (Original.ofCopy(entry, body).isPresent()) {
+            prove(feed, entry, now);
         }
         store(entry, body, from, origin, now);
         return Verdict.STORED;
@@ -143,7 +151,7 @@ public final class GroupIntake {
         feed.isForked = true;
         context.outbox.write(new StoreWrite.Forked(feed.author, other.sequence(), other.wire()));
         context.evidence(
-                new MessageId.Group(feed.author, other.sequence()),
+                new MessageId.Group(feed.author, Original.of(other).sequence()),
                 Evidence.What.CONTRADICTED,
                 now,
                 feed.author,
@@ -154,6 +162,7 @@ public final class GroupIntake {
     }
 
     private void store(Entry entry, GroupBody body, Connection from, Origin origin, Moment now) {
+        boolean isDuplicate = feeds.isForked(entry.author()) && isHeld(entry.author(), Original.of(entry));
         feeds.add(entry);
         if (entry.author().equals(context.self)) {
             context.follow(entry.time());
@@ -171,10 +180,16 @@ public final class GroupIntake {
                 origin,
                 from.peer,
                 from.id,
-                !context.isOwn(entry.author())
+                !isDuplicate
+                        && !context.isOwn(entry.author())
                         && !ContentCodec.decode(body.text()).isAddition());
         context.outbox.write(new StoreWrite.ItemAdded(item));
         context.outbox.notice(new Notice.ItemAdded(item));
+    }
+
+    private boolean isHeld(NodeId author, Original original) {
+        return !feeds.carriers(author, original.sequence(), original.shortHash())
+                .isEmpty();
     }
 
     /** Decodes an entry; empty when it is malformed. */

@@ -6,6 +6,7 @@ import dev.weft.chat.core.frame.Frame;
 import dev.weft.chat.core.step.Connection;
 import dev.weft.chat.core.step.Connections;
 import dev.weft.chat.core.step.CoreContext;
+import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.time.Moment;
 import java.util.ArrayList;
@@ -25,6 +26,9 @@ public final class Haves {
 
     /** The limit on a frame's estimated size. */
     private static final int MAX_COUNTED_BYTES = 100_000;
+
+    /** The most runs that one report confirms by their hashes; the author reads any others back. */
+    public static final int MAX_RUNS = 32;
 
     private static final int BYTES_PER_AUTHOR = 32;
     private static final int BYTES_PER_RANGE = 20;
@@ -52,6 +56,21 @@ public final class Haves {
         }
     }
 
+    /** Schedules a report of a new entry, which tells its author the hash too. */
+    public void stored(Entry entry, Moment now) {
+        changed(entry.author(), now);
+        connections.to(entry.author()).ifPresent(author -> {
+            List<Frame.Stored> runs = author.unconfirmed;
+            Entry before = author.lastStored;
+            boolean continues = !runs.isEmpty() && before != null && entry.follows(before);
+            long first = continues ? runs.remove(runs.size() - 1).first() : entry.sequence();
+            if (runs.size() < MAX_RUNS) {
+                runs.add(new Frame.Stored(first, entry.sequence(), entry.shortHash()));
+                author.lastStored = entry;
+            }
+        });
+    }
+
     /** Sends the reports that are due. */
     public void report(Moment now) {
         for (Connection connection : connections.all()) {
@@ -66,6 +85,8 @@ public final class Haves {
     }
 
     private void report(Connection connection, Collection<NodeId> authors, boolean isComplete) {
+        connection.unconfirmed.forEach(run -> context.send(connection, run));
+        connection.unconfirmed.clear();
         boolean isFirst = isComplete;
         List<Frame.Held> reported = new ArrayList<>();
         int bytes = 0;

@@ -3,7 +3,6 @@ package dev.weft.chat.core.group;
 import dev.weft.chat.conversation.ConversationItem;
 import dev.weft.chat.conversation.Evidence;
 import dev.weft.chat.conversation.GroupBody;
-import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.conversation.Origin;
 import dev.weft.chat.core.frame.Frame;
 import dev.weft.chat.core.step.Connection;
@@ -120,10 +119,22 @@ public final class OwnFeed {
     }
 
     public ConversationItem.Group write(String text, Moment now) {
+        ConversationItem.Group item = append(new GroupBody(Math.max(0, now.wallMillis()), parents.next(), text), now);
+        parents.stored(item.entry(), new GroupBody(item.writtenAtMillis(), List.of(), text));
+        context.outbox.sendToAll(
+                connections.all(), context.start(), new Frame.Live(item.entry().wire()));
+        for (Connection connection : connections.all()) {
+            context.evidence(item.id(), Evidence.What.SENT, now, connection.peer, connection.id, "");
+        }
+        return item;
+    }
+
+    /** Signs and stores the next entry. */
+    ConversationItem.Group append(GroupBody body, Moment now) {
         AuthorFeed own = feeds.of(context.self);
         Optional<Entry> head = last(own);
         head.ifPresent(entry -> context.follow(entry.time()));
-        GroupBody body = new GroupBody(Math.max(0, now.wallMillis()), parents.next(), text);
+
         Entry entry = Entry.sign(
                 context.crypto,
                 context.identity.signing(),
@@ -134,11 +145,11 @@ public final class OwnFeed {
                 GroupBody.KIND,
                 body.encode());
         feeds.add(entry);
-        parents.stored(entry, new GroupBody(body.writtenAtMillis(), List.of(), text));
+
         ConversationItem.Group item = new ConversationItem.Group(
                 context.nextArrival(),
                 entry,
-                text,
+                body.text(),
                 body.writtenAtMillis(),
                 now.wallMillis(),
                 Origin.WRITTEN,
@@ -148,11 +159,7 @@ public final class OwnFeed {
         context.counters.count("entries.written");
         context.outbox.write(new StoreWrite.ItemAdded(item));
         context.outbox.notice(new Notice.ItemAdded(item));
-        MessageId.Group id = item.id();
-        context.outbox.sendToAll(connections.all(), context.start(), new Frame.Live(entry.wire()));
-        for (Connection connection : connections.all()) {
-            context.evidence(id, Evidence.What.SENT, now, connection.peer, connection.id, "");
-        }
+
         return item;
     }
 }

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Fetches missing entries from the peers that report them, a few ranges per peer at a time, each author's newest first.
- * If a peer turns out not to have an entry, others are asked.
+ * If a peer turns out not to have an entry, others are asked. It also reads this node's own entries back where a
+ * delivery is unproven.
  */
 public final class Pulls {
     private static final int MAX_OPEN_PER_CONNECTION = 4;
@@ -32,6 +33,7 @@ public final class Pulls {
     private final Feeds feeds;
     private final Peers peers;
     private final Connections connections;
+    private final DeliveryMarks marks;
     private final NavigableMap<Long, Open> open = new TreeMap<>();
     /** The ranges with outstanding requests, by author. */
     private final Map<NodeId, Ranges> asked = new HashMap<>();
@@ -46,11 +48,12 @@ public final class Pulls {
     /** An outstanding request. */
     private record Open(long connection, NodeId author, long first, long last, long untilMillis) {}
 
-    public Pulls(CoreContext context, Feeds feeds, Peers peers, Connections connections) {
+    public Pulls(CoreContext context, Feeds feeds, Peers peers, Connections connections, DeliveryMarks marks) {
         this.context = context;
         this.feeds = feeds;
         this.peers = peers;
         this.connections = connections;
+        this.marks = marks;
     }
 
     /** Requests missing entries, up to the limit on outstanding requests. */
@@ -105,6 +108,9 @@ public final class Pulls {
     private Optional<Ranges.Range> next(Connection connection, NodeId author) {
         AuthorFeed feed = feeds.of(author);
         Ranges wanted = feed.missingOf(connection.heldOf(author));
+        if (author.equals(context.self)) {
+            marks.unproven(connection).list().forEach(range -> wanted.add(range.first(), range.last()));
+        }
         if (wanted.isEmpty()) {
             return Optional.empty();
         }
@@ -225,10 +231,12 @@ public final class Pulls {
             if (now.millis() >= late.untilMillis) {
                 close(pull.getKey());
                 context.counters.count("pulls.no-answer");
+                boolean stallsWriting = late.author.equals(context.self)
+                        && !feeds.of(context.self).held.containsAll(late.first, late.last);
                 connections
                         .get(late.connection)
-                        .ifPresent(connection -> connection.removeHeld(
-                                late.author, late.first, late.last, late.author.equals(context.self)));
+                        .ifPresent(
+                                connection -> connection.removeHeld(late.author, late.first, late.last, stallsWriting));
             }
         }
     }

@@ -197,6 +197,7 @@ final class RoomExchange {
 
     private void message(Connection from, byte[] wire, Moment now) throws MalformedException {
         RoomMessage message = RoomMessage.decode(wire);
+        List<Connection> holders = pulls.holders(message.id());
         pulls.came(message.id(), from, now);
         if (log.get(message.id()).isPresent()) {
             context.counters.count("rooms.repeated");
@@ -215,5 +216,7 @@ final class RoomExchange {
         log.add(message, wire, now);
         context.evidence(message.id(), Evidence.What.RECEIVED, now, from.peer, from.id, "");
         post.stored(message, now);
+        // A restored chat gets its own messages back, and their holders do not report them a second time.
+        holders.forEach(holder -> mark(holder, message.room(), List.of(message.id()), now));
     }
 }

@@ -60,6 +60,16 @@ final class RoomPulls {
         }
     }
 
+    /** The connected peers that have offered a wanted message. */
+    List<Connection> holders(MessageId.Direct id) {
+        Wanted found = wanted.get(id);
+        return found == null
+                ? List.of()
+                : found.holders.stream()
+                        .flatMap(holder -> connections.get(holder).stream())
+                        .toList();
+    }
+
     void came(MessageId.Direct id, Connection from, Moment now) {
         boolean wasAsked = wanted.remove(id) != null;
         deliveredAtMillis.put(from.id, now.millis());

@@ -4,16 +4,20 @@ import dev.weft.chat.conversation.ChatLimits;
 import dev.weft.chat.conversation.FileId;
 import dev.weft.chat.conversation.Ranges;
 import dev.weft.chat.core.frame.Frame;
+import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.time.TokenBucket;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** One connection, and the state that its peer has reported. */
 public final class Connection {
@@ -54,6 +58,14 @@ public final class Connection {
      * {@code reportAtMillis}.
      */
     public final NavigableSet<NodeId> unreported = new TreeSet<>();
+
+    /** Runs of the peer's own entries that were stored since the last report, and the last of those entries. */
+    public final List<Frame.Stored> unconfirmed = new ArrayList<>();
+
+    public @Nullable Entry lastStored;
+
+    /** The numbers of this node's entries that were compared with the peer's, whatever the result. */
+    public final Ranges compared = new Ranges();
 
     public long reportAtMillis = Long.MAX_VALUE;
     public long fullReportAtMillis;

@@ -136,6 +136,9 @@ public record Item(
 
     private static String note(Kind kind, boolean own, JsonNode json) {
         List<String> parts = new ArrayList<>();
+        if (json.has("sentAgain")) {
+            parts.add("sent again after a restore");
+        }
         if (json.has("clockOff")) {
             parts.add("clock off by " + json.path("clockOff").asText());
         }

@@ -240,6 +240,7 @@ function answered({ id, author, text }, lead) {
 
 function foot(item, own, open) {
   const parts = [];
+  if (item.sentAgain) parts.push(el('p', 'odd', 'Sent again after a restore; it may be older than the messages above.'));
   if (item.clockOff) parts.push(el('p', 'odd', `The sender's clock is off by ${item.clockOff}.`));
   if (item.verified === false) parts.push(el('p', 'odd', 'The signature could not be verified.'));
   if (own && (item.kind === 'direct' || item.marks)) {
