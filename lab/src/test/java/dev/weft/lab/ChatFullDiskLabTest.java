@@ -160,6 +160,12 @@ class ChatFullDiskLabTest {
         judge.take(waiting);
         judge.delivered(1, 2);
         assertThat(cramped.runs()).isTrue();
+        assertThat(Deadline.of(SOON).until(() -> {
+                    writeUntilRefused();
+                    return posts.status(2).path("failure").asText().contains("full");
+                }))
+                .isTrue();
+        assertThat(cramped.run("log", "--limit", "500")).contains("before to node1");
 
         makeRoom();
         long millis = judge.awaitSettled();

@@ -8,7 +8,7 @@ public interface ChatListener {
     /** Reports events that have been stored. */
     void happened(List<Notice> notices, ChatAccess chat);
 
-    /** The chat has restarted from its store, so earlier notices may be outdated. */
+    /** The chat has failed, or restarted from its store, so earlier notices may be outdated. */
     void restarted();
 
     /** Whether a page, a terminal or a program is waiting for events. */

@@ -4,11 +4,13 @@ import dev.weft.chat.agent.AgentException;
 import dev.weft.chat.agent.AgentView;
 import dev.weft.chat.conversation.ChatIdentity;
 import dev.weft.chat.conversation.ChatRefusedException;
+import dev.weft.chat.core.ChatCore;
 import dev.weft.chat.core.Roster;
 import dev.weft.chat.core.step.ChatConfig;
 import dev.weft.chat.core.step.Notice;
 import dev.weft.chat.files.FileFolder;
 import dev.weft.chat.files.FileWorker;
+import dev.weft.chat.store.sqlite.SqliteChatStore;
 import dev.weft.controlplane.feed.StoreException;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.Entropy;
@@ -16,6 +18,7 @@ import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.time.Backoff;
 import dev.weft.controlplane.time.SystemTime;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -63,6 +66,8 @@ final class ChatLoop {
     private String announceProblem = "";
     private String sessionProblem = "waiting for the agent to report which network this machine is in";
     private final Counts counts = new Counts();
+    private final Failures failures = new Failures();
+    private @Nullable ReadOnlySession readOnly;
     private long retryAtMillis;
     private final Backoff backoff = new Backoff(FIRST_RETRY_MILLIS, LONGEST_RETRY_MILLIS);
 
@@ -126,17 +131,25 @@ final class ChatLoop {
     }
 
     void members(AgentView view) {
-        submit(() -> applyView(view));
+        if (!submit(() -> applyView(view))) {
+            // The link then starts over, so that the list does not stay out of date.
+            throw new ChatException("the chat is overloaded or shutting down");
+        }
     }
 
     void agentUnreachable(String cause) {
         submit(() -> {
             agentProblem = cause;
-            AgentView last = agentView;
-            List<Roster.Member> known =
-                    last == null ? List.of() : roles.roster(last).members();
-            inSession(now -> now.roster(new Roster(false, known)));
+            inSession(now -> now.roster(roster()));
         });
+    }
+
+    /** The members as last reported. */
+    private Roster roster() {
+        AgentView last = agentView;
+        return new Roster(
+                agentProblem.isEmpty(),
+                last == null ? List.of() : roles.roster(last).members());
     }
 
     void announced(String problem) {
@@ -171,6 +184,7 @@ final class ChatLoop {
         try {
             work();
             inSession(Session::close);
+            endReadOnly();
         } finally {
             refuseAll(new ChatException(stopping ? "the chat is shutting down" : "the chat broke down: see its log"));
         }
@@ -240,7 +254,7 @@ final class ChatLoop {
     private <T> void answer(Asked<T> asked) {
         Session current = session;
         if (current == null) {
-            asked.answer.completeExceptionally(new ChatException(sessionProblem));
+            answerReadOnly(asked);
             return;
         }
         try {
@@ -265,17 +279,60 @@ final class ChatLoop {
         }
     }
 
+    private <T> void answerReadOnly(Asked<T> asked) {
+        ChatException refusal = new ChatException(sessionProblem);
+        try {
+            folder.network()
+                    .flatMap(network -> readOnly(network).answer(asked.inquiry, () -> state(null)))
+                    .ifPresent(asked.answer::complete);
+        } catch (StoreException | UncheckedIOException e) {
+            refusal.addSuppressed(e);
+        } catch (RuntimeException e) {
+            asked.answer.completeExceptionally(e);
+        } finally {
+            // This does nothing if it was answered.
+            asked.refuse(refusal);
+        }
+    }
+
+    private ReadOnlySession readOnly(NetworkId network) {
+        if (readOnly == null) {
+            readOnly = new ReadOnlySession(SqliteChatStore.openToRead(folder.store(), identity.chatId()), store -> {
+                ChatCore core = new ChatCore(config(network), identity, crypto, random, store, SystemTime.now());
+                try {
+                    Session.loadFiles(core, files);
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+
+                return core;
+            });
+        }
+        return readOnly;
+    }
+
+    private void endReadOnly() {
+        ReadOnlySession ended = readOnly;
+        readOnly = null;
+        if (ended != null) {
+            ended.close();
+        }
+    }
+
     private ChatAccess access(Session current) {
-        return new ChatAccess(
-                current.core(),
-                current.store(),
-                SystemTime.now(),
-                () -> DaemonState.of(
-                        agentView,
-                        folder.network().orElseThrow(),
-                        agentProblem.isEmpty() ? announceProblem : agentProblem,
-                        current.network(),
-                        counts.with(current)));
+        return new ChatAccess(current.core(), current.store(), SystemTime.now(), () -> state(current));
+    }
+
+    private DaemonState state(@Nullable Session current) {
+        return DaemonState.of(
+                agentView,
+                folder.network().orElseThrow(),
+                agentProblem.isEmpty() ? announceProblem : agentProblem,
+                current == null ? null : current.network(),
+                current == null
+                        ? "The chat can neither send nor receive. The cause: " + sessionProblem
+                        : failures.warning(SystemTime.now().millis()),
+                counts.with(current));
     }
 
     private void applyView(AgentView view) {
@@ -295,7 +352,7 @@ final class ChatLoop {
     }
 
     private void applyView(Session to, AgentView view) {
-        to.roster(roles.roster(view));
+        to.roster(roster());
         to.peers(
                 roles.peers(view),
                 view.self().map(self -> self.addresses()).orElse(List.of()),
@@ -309,15 +366,19 @@ final class ChatLoop {
         }
     }
 
+    private ChatConfig config(NetworkId network) {
+        return ChatConfig.defaults(network)
+                .withRetention(settings.keptPerAuthor(), TimeUnit.DAYS.toMillis(settings.keptDays()))
+                .withFiles(settings.files());
+    }
+
     private void open(NetworkId network) {
+        endReadOnly();
         try {
-            ChatConfig config = ChatConfig.defaults(network)
-                    .withRetention(settings.keptPerAuthor(), TimeUnit.DAYS.toMillis(settings.keptDays()))
-                    .withFiles(settings.files());
             FileWorker worker =
                     new FileWorker(files, result -> submit(() -> inSession(now -> now.applyFileResult(result))));
-            Session opened =
-                    Session.begin(folder.store(), config, identity, crypto, random, settings.port(), files, worker);
+            Session opened = Session.begin(
+                    folder.store(), config(network), identity, crypto, random, settings.port(), files, worker);
             session = opened;
             LOG.atInfo()
                     .setMessage("chat.began")
@@ -341,6 +402,10 @@ final class ChatLoop {
         if (view != null) {
             inSession(now -> applyView(now, view));
         }
+        reloadFrontEnds();
+    }
+
+    private void reloadFrontEnds() {
         ChatListener frontEnd = listener;
         if (frontEnd != null) {
             frontEnd.restarted();
@@ -369,6 +434,8 @@ final class ChatLoop {
         session = null;
         if (broken != null) {
             counts.keep(broken);
+            failures.add(sessionProblem, SystemTime.now().millis());
+            reloadFrontEnds();
             broken.breakPromises(
                     e instanceof StoreException cause ? notStored(cause) : new ChatException(sessionProblem));
         }

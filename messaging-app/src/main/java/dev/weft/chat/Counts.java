@@ -2,6 +2,7 @@ package dev.weft.chat;
 
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Counters since the daemon started; they survive a failed session. Owner thread only. */
 final class Counts {
@@ -20,9 +21,11 @@ final class Counts {
     }
 
     /** The totals, including the current session's counts so far. */
-    Map<String, Long> with(Session current) {
+    Map<String, Long> with(@Nullable Session current) {
         Map<String, Long> all = new TreeMap<>(earlier);
-        addAll(all, current);
+        if (current != null) {
+            addAll(all, current);
+        }
         return all;
     }
 

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param name this machine's name; empty until then
  * @param agentProblem why the agent is unreachable, or does not announce this chat; empty when all is well
  * @param listenProblem why others cannot connect to this chat; empty when they can
+ * @param failure sentences that say why the chat does not work, or keeps failing; empty when it works
+ * @param isReadOnly whether it can neither send nor receive
  * @param since when each member's current status began
  * @param counters event counts since the daemon started, by name
  */
@@ -27,13 +29,16 @@ public record DaemonState(
         String name,
         String agentProblem,
         String listenProblem,
+        String failure,
+        boolean isReadOnly,
         Map<NodeId, Instant> since,
         Map<String, Long> counters) {
     static DaemonState of(
             @Nullable AgentView view,
             NetworkId network,
             String agentProblem,
-            ChatNetwork connections,
+            @Nullable ChatNetwork connections,
+            String failure,
             Map<String, Long> counters) {
         AgentMember self = view == null ? null : view.self().orElse(null);
         Map<NodeId, Instant> since = new HashMap<>();
@@ -46,7 +51,9 @@ public record DaemonState(
                 self == null ? null : self.id(),
                 self == null ? "" : self.name(),
                 agentProblem,
-                connections.listenProblem(),
+                connections == null ? "" : connections.listenProblem(),
+                failure,
+                connections == null,
                 since,
                 counters);
     }

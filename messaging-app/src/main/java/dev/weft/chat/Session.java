@@ -79,9 +79,7 @@ final class Session implements AutoCloseable {
         try {
             ChatCore core = new ChatCore(config, identity, crypto, random, store, SystemTime.now());
             LocalChat local = new LocalChat(config.network(), identity.key(), identity.signing(), core::startNumber);
-            files.list().forEach(found -> core.files().found(found.file(), found.bytes(), found.isWhole()));
-            files.unwanted().forEach(core.files()::unwanted);
-            core.files().begin(SystemTime.now());
+            loadFiles(core, files);
             session = new Session(store, core, worker, events -> new ChatNetwork(crypto, local, port, random, events));
             session.carryOut();
             return session;
@@ -94,6 +92,13 @@ final class Session implements AutoCloseable {
             }
             throw e;
         }
+    }
+
+    /** Tells a new core which files are on the disk. */
+    static void loadFiles(ChatCore core, FileFolder files) throws IOException {
+        files.list().forEach(found -> core.files().found(found.file(), found.bytes(), found.isWhole()));
+        files.unwanted().forEach(core.files()::unwanted);
+        core.files().begin(SystemTime.now());
     }
 
     ChatCore core() {

@@ -76,6 +76,11 @@ public final class AgentLink implements AutoCloseable {
                 cause = "the agent closed its event stream";
             } catch (AgentException | IOException e) {
                 cause = String.valueOf(e.getMessage());
+            } catch (RuntimeException | Error e) {
+                // If this thread ended, the member list would freeze and still look fresh. Start over with a whole
+                // list.
+                cause = "the chat failed to follow the agent: " + e;
+                lastEventId = "";
             }
             if (closing.getCount() > 0) {
                 LOG.atWarn()
@@ -102,13 +107,13 @@ public final class AgentLink implements AutoCloseable {
             Optional<AgentEvent> next = events.next();
             while (next.isPresent() && closing.getCount() > 0) {
                 heard(next.get());
+                backoff.reset();
                 next = events.next();
             }
         }
     }
 
     private void heard(AgentEvent event) {
-        backoff.reset();
         if (event.isHeartbeat()) {
             if (!announceProblem.isEmpty()) {
                 announce();

@@ -45,7 +45,7 @@ final class MemberReader {
                     services(node.path("services")),
                     node.path("self").asBoolean(),
                     "",
-                    ""));
+                    Reasons.shortened(node.path("detail").asText())));
         } catch (IllegalArgumentException | DateTimeException e) {
             return Optional.empty();
         }

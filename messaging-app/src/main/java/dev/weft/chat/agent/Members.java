@@ -1,10 +1,12 @@
 package dev.weft.chat.agent;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The member list, built from the events so far. A reason is fetched for each status change, but not for the initial
@@ -22,6 +24,9 @@ final class Members {
     private final Explainer explainer;
     private Map<NodeId, AgentMember> members = new LinkedHashMap<>();
 
+    /** From version 0.7 on, the agent itself says why a member is absent. */
+    private boolean hasAccounts;
+
     Members(Explainer explainer) {
         this.explainer = explainer;
     }
@@ -32,6 +37,7 @@ final class Members {
 
     void apply(AgentEvent event) {
         JsonNode data = event.data();
+        hasAccounts = data.findValue("entryTime") != null;
         if (event.name().equals("reset")) {
             reset(MemberReader.all(data.path("members")));
         } else if (data.has("member")) {
@@ -41,7 +47,7 @@ final class Members {
                 members.put(
                         member.id(),
                         isNews(before, member)
-                                ? explainer.explain(member, data.path("entry").asText(""))
+                                ? explain(before, member, data.path("entry").asText(""))
                                 : keepReason(before, member));
             });
         }
@@ -55,18 +61,26 @@ final class Members {
             AgentMember before = members.get(member.id());
             boolean explain = !first && isNews(before, member) && explained < MAX_EXPLAINED;
             explained += explain ? 1 : 0;
-            next.put(member.id(), explain ? explainer.explain(member, "") : keepReason(before, member));
+            next.put(member.id(), explain ? explain(before, member, "") : keepReason(before, member));
         }
         members = next;
     }
 
-    private static boolean isNews(@org.jspecify.annotations.Nullable AgentMember before, AgentMember member) {
+    /** The ledger explains joining and leaving; its newest entry need not be the cause of an absence or a return. */
+    private AgentMember explain(@Nullable AgentMember before, AgentMember member, String entry) {
+        AgentMember explained = explainer.explain(member, entry);
+        boolean isInLedger =
+                before == null || member.status() == MemberStatus.LEFT || member.status() == MemberStatus.REVOKED;
+        return hasAccounts && !isInLedger ? member.because(explained.entry(), member.reason()) : explained;
+    }
+
+    private static boolean isNews(@Nullable AgentMember before, AgentMember member) {
         return before == null || before.status() != member.status();
     }
 
-    private static AgentMember keepReason(@org.jspecify.annotations.Nullable AgentMember before, AgentMember member) {
+    private static AgentMember keepReason(@Nullable AgentMember before, AgentMember member) {
         return before == null || before.status() != member.status()
                 ? member
-                : member.because(before.entry(), before.reason());
+                : member.because(before.entry(), member.reason().isEmpty() ? before.reason() : member.reason());
     }
 }

@@ -29,8 +29,11 @@ final class Reasons {
         if (found == null) {
             return member.because(entry, "");
         }
-        String text = found.path("text").asText();
         return member.because(
-                found.path("entry").asText(), text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH) + "…");
+                found.path("entry").asText(), shortened(found.path("text").asText()));
+    }
+
+    static String shortened(String text) {
+        return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH) + "…";
     }
 }

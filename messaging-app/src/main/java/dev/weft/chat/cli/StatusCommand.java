@@ -5,6 +5,7 @@ import dev.weft.chat.cli.command.ChatCommand;
 import dev.weft.chat.cli.text.ItemLine;
 import dev.weft.chat.cli.text.PreferencesText;
 import dev.weft.chat.text.SafeText;
+import dev.weft.program.command.CliException;
 import dev.weft.program.json.Json;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +61,13 @@ final class StatusCommand extends ChatCommand {
     @Override
     protected void run() throws Exception {
         JsonNode status = daemon().get("/v1/status", Map.of("rules", "true"));
+        print(status);
+        if (!status.path("failure").asText().isEmpty()) {
+            throw new CliException("the chat is failing: see its log");
+        }
+    }
+
+    private void print(JsonNode status) {
         if (json) {
             out().println(Json.pretty(status));
             return;

@@ -68,7 +68,7 @@ public final class FileWorker implements AutoCloseable {
     private byte[] read(FileWork.Read read) {
         try {
             return folder.read(read.file(), read.offset(), read.length());
-        } catch (IOException e) {
+        } catch (IOException | RuntimeException e) {
             LOG.warn("files.not-read", e);
             return new byte[0];
         }
@@ -90,7 +90,7 @@ public final class FileWorker implements AutoCloseable {
     private void attempt(FileId file, Attempt attempt) {
         try {
             attempt.run();
-        } catch (IOException e) {
+        } catch (IOException | RuntimeException e) {
             long there = there(file);
             String reason = String.valueOf(e.getMessage());
             results.accept((files, now) -> files.failed(file, there, reason, now));

@@ -61,8 +61,7 @@ final class EventRoute {
         }
     }
 
-    private static void streamEvents(EventQueue queue, ServletOutputStream out)
-            throws IOException, InterruptedException {
+    private void streamEvents(EventQueue queue, ServletOutputStream out) throws IOException, InterruptedException {
         out.write(HEARTBEAT);
         out.flush();
         long silentMillis = 0;
@@ -76,11 +75,26 @@ final class EventRoute {
                 if (silentMillis < HEARTBEAT_MILLIS) {
                     continue;
                 }
+                if (!isChatAnswering()) {
+                    return;
+                }
                 event = HEARTBEAT;
             }
             silentMillis = 0;
             out.write(event);
             out.flush();
+        }
+    }
+
+    /** A heartbeat vouches for the owner thread too. Asking it also brings the warnings up to date. */
+    private boolean isChatAnswering() {
+        try {
+            return Answers.await(daemon.ask(chat -> {
+                hub.settle(chat);
+                return true;
+            }));
+        } catch (Problem e) {
+            return false;
         }
     }
 

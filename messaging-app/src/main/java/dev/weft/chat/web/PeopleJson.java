@@ -128,9 +128,15 @@ final class PeopleJson {
                 .put("id", chat.surroundings().network().toString())
                 .put("name", chat.surroundings().networkName());
         json.putObject("agent")
-                .put("reachable", view.isAgentReachable())
+                .put(
+                        "reachable",
+                        chat.surroundings().isReadOnly()
+                                ? chat.surroundings().agentProblem().isEmpty()
+                                : view.isAgentReachable())
                 .put("problem", chat.surroundings().agentProblem());
-        json.put("version", version).put("ready", view.isReady());
+        json.put("version", version)
+                .put("ready", view.isReady() && !chat.surroundings().isReadOnly());
+        json.put("failure", chat.surroundings().failure());
         json.put("problem", chat.surroundings().listenProblem());
         json.putObject("members").put("total", others.size()).put("reachable", others.size() - unreachable.size());
         ArrayNode missing = json.putArray("unreachable");
@@ -140,7 +146,7 @@ final class PeopleJson {
         json.put("warning", warning)
                 .put(
                         "banner",
-                        view.outBecause().isEmpty()
+                        view.outBecause().isEmpty() && !chat.surroundings().isReadOnly()
                                 ? (warning + " " + absences(names, unreachable, blocked)).strip()
                                 : warning);
         json.put("queued", view.queued()).put("unknown", view.unknown());
@@ -160,6 +166,9 @@ final class PeopleJson {
 
     /** The problems that need the user's attention. Machines that are offline are normal, and not among them. */
     private static String warning(ChatAccess chat, Names names, Map<NodeId, Long> givenUp) {
+        if (!chat.surroundings().failure().isEmpty()) {
+            return chat.surroundings().failure();
+        }
         StringBuilder text = new StringBuilder();
         givenUp.forEach((to, count) -> text.append(count == 1 ? "A message" : count + " messages")
                 .append(" to ")

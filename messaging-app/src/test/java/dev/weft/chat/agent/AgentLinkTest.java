@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -78,6 +79,25 @@ class AgentLinkTest {
     }
 
     @Test
+    void linkReportsItsOwnFailureAndGoesOn() throws Exception {
+        AtomicBoolean isBroken = new AtomicBoolean(true);
+        link = new AgentLink(
+                folder.resolve("sock"),
+                view -> {
+                    if (isBroken.get()) {
+                        throw new IllegalStateException("made by this test");
+                    }
+                    return Optional.of(CHAT);
+                },
+                heard);
+        link.start();
+
+        assertThat(Heard.await(heard.causes, any -> true)).contains("made by this test");
+        isBroken.set(false);
+        assertThat(Heard.await(heard.views, any -> true).members()).hasSize(2);
+    }
+
+    @Test
     void linkReportsTheCurrentMembers() throws Exception {
         link.start();
         AgentView view = Heard.await(heard.views, any -> true);
@@ -108,6 +128,11 @@ class AgentLinkTest {
         assertThat(dead.status()).isEqualTo(MemberStatus.DEAD);
         assertThat(dead.entry()).isEqualTo("x/9");
         assertThat(dead.reason()).isEqualTo("found dead by two");
+
+        String stopped = member(BETA, "beta", "suspect", "")
+                .replace("\"new\"", "\"entryTime\": \"\", \"detail\": \"its agent was shut down\", \"new\"");
+        agent.say(FakeAgent.event("r-3", "member-suspect", "{\"entry\": \"x/8\", \"member\": " + stopped + "}"));
+        assertThat(beta(Heard.await(heard.views, any -> true)).reason()).isEqualTo("its agent was shut down");
     }
 
     @Test

@@ -39,6 +39,7 @@ class PageMarkupTest extends PageInBrowser {
             "2*3*4 = 24",
             "rm *.log *.tmp",
             "a * b * c",
+            "/srv/*cache*/old and /srv/_tmp_/new and src/**/a/**",
             "** nothing **",
             "`open",
             "ftp://example.org",

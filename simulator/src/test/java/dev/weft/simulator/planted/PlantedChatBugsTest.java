@@ -60,6 +60,17 @@ class PlantedChatBugsTest extends PlantedBugs {
                         "StoredDirect found = fresh.get(id);",
                         "StoredDirect found = null;"),
                 bug(
+                        "another message with the same number counts as delivered",
+                        "core/group/DeliveryMarks.java",
+                        "if (here.equals(entry)) {",
+                        "if (true) {"),
+                bug("a displaced message is not sent again", "core/group/Resends.java", "displaced.add(sequence);", ""),
+                bug(
+                        "a reply finds its target by the number alone",
+                        "core/group/Feeds.java",
+                        "Original.of(entry).shortHash() == shortHash)",
+                        "true)"),
+                bug(
                         "a gap of one message is hidden",
                         "core/group/Gaps.java",
                         "if (gaps.size() < ChatLimits.MAX_GAPS) {",

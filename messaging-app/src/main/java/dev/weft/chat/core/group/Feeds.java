@@ -78,7 +78,7 @@ public final class Feeds {
             }
         }
         get(author, first)
-                .filter(entry -> entry.shortHash() == shortHash)
+                .filter(entry -> Original.of(entry).shortHash() == shortHash)
                 .ifPresent(entry -> found.add(entry.sequence()));
         return found;
     }

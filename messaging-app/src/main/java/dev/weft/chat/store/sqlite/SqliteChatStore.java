@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConfig.JournalMode;
 import org.sqlite.SQLiteConfig.SynchronousMode;
+import org.sqlite.SQLiteOpenMode;
 
 /**
  * Stores the chat in one SQLite file that only its owner may read (write-ahead log; every transaction is synced, except
@@ -96,6 +97,25 @@ public final class SqliteChatStore implements ChatStore {
         } catch (SQLException | RuntimeException e) {
             Sql.closeQuietly(sql, e);
             throw e instanceof StoreException refused ? refused : StoreErrors.toOpen(file, e);
+        }
+    }
+
+    /** Opens a store that {@link #open} has accepted before, without needing any room on the disk. */
+    public static SqliteChatStore openToRead(Path file, NodeId self) {
+        StoreFile.prepare(file);
+        SQLiteConfig config = new SQLiteConfig();
+        config.resetOpenMode(SQLiteOpenMode.CREATE);
+        // With this lock, SQLite keeps the index of its log in memory and not in a file.
+        config.setLockingMode(SQLiteConfig.LockingMode.EXCLUSIVE);
+        config.setTempStore(SQLiteConfig.TempStore.MEMORY);
+        config.setBusyTimeout(0);
+        Sql sql = null;
+        try {
+            sql = new Sql(config.createConnection("jdbc:sqlite:" + file));
+            return new SqliteChatStore(file, sql, self);
+        } catch (SQLException | RuntimeException e) {
+            Sql.closeQuietly(sql, e);
+            throw StoreErrors.toOpen(file, e);
         }
     }
 

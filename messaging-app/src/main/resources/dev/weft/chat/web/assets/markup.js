@@ -10,15 +10,15 @@ const QUOTE = /^ {0,3}> ?/;
 const OVERRIDES = /[\u202d\u202e]/g;
 const WORD = '\\p{L}\\p{N}';
 
-/** What stands within a line; the first that fits counts. */
+/** What stands within a line; the first that fits counts. Signs next to a slash belong to a path. */
 const INLINE = new RegExp([
   '(?<!`)(?<ticks>`+)(?!`)(?<code>.*?[^`])\\k<ticks>(?!`)',
   '\\[(?<label>[^\\[\\]\\n]{1,300})\\]\\((?<target>https?:\\/\\/[^\\s<>()]+(?:\\([^\\s<>()]*\\)[^\\s<>()]*)*)\\)',
   '(?<url>https?:\\/\\/[^\\s<>"]+)',
   `(?<![${WORD}_@./:-])@(?<name>[${WORD}](?:[${WORD}-]*[${WORD}])?)`,
-  `(?<![${WORD}*])\\*\\*(?=[^\\s*])(?<strong>.*?[^\\s*])\\*\\*(?![${WORD}*])`,
-  `(?<![${WORD}*])\\*(?=[^\\s*])(?<em>[^*\\n]*?[^\\s*])\\*(?![${WORD}*])`,
-  `(?<![${WORD}_])_(?=[^\\s_])(?<under>.*?[^\\s_])_(?![${WORD}_])`,
+  `(?<![${WORD}*/])\\*\\*(?=[^\\s*])(?<strong>.*?[^\\s*])\\*\\*(?![${WORD}*/])`,
+  `(?<![${WORD}*/])\\*(?=[^\\s*])(?<em>[^*\\n]*?[^\\s*])\\*(?![${WORD}*/])`,
+  `(?<![${WORD}_/])_(?=[^\\s_])(?<under>.*?[^\\s_])_(?![${WORD}_/])`,
   '~~(?=[^\\s~])(?<gone>.*?[^\\s~])~~',
 ].join('|'), 'gu');
 
