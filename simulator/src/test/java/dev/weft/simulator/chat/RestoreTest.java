@@ -3,12 +3,15 @@ package dev.weft.simulator.chat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.chat.conversation.ConversationItem;
+import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.conversation.Ranges;
 import dev.weft.chat.conversation.Scope;
 import dev.weft.chat.core.group.Haves;
 import dev.weft.chat.core.step.ChatStep;
 import dev.weft.chat.store.MemoryChatStore;
 import dev.weft.chat.store.StoreOracles;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.time.Moment;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -89,6 +92,20 @@ class RestoreTest {
                 .extracting(item -> item.text() + ": "
                         + beta.core.additions().changesOf(item).size())
                 .containsExactly("lost 1: 0", "new: 1");
+    }
+
+    @Test
+    void roomMessageArrivesAfterARestartWithASlowClock() throws Exception {
+        Moment ahead = new Moment(circle.now, circle.time().wallMillis() + 3_600_000);
+        NodeId room = beta.core.rooms().make("ops", List.of(alpha.id()), ahead).id();
+        circle.carryOut(beta);
+        meet(beta);
+        restart(alpha);
+        MessageId id = alpha.core.sendDirect(room, "hello", circle.time()).id();
+        circle.carryOut(alpha);
+        meet(beta);
+
+        assertThat(beta.store.item(id)).isPresent();
     }
 
     @Test

@@ -34,6 +34,8 @@ final class RoomRegistry {
         for (byte[] wire : context.store.rooms().changes()) {
             try {
                 RoomChange change = RoomChange.decode(wire);
+                // Or else a slow clock would date new messages before the change, and so choose the wrong readers.
+                context.witness(change.time());
                 changes.computeIfAbsent(change.room(), id -> new HashMap<>()).put(change.hash(), change);
             } catch (MalformedException e) {
                 throw new IllegalStateException("a stored room change is malformed despite validation", e);

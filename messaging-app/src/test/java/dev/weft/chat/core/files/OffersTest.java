@@ -3,17 +3,27 @@ package dev.weft.chat.core.files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.chat.conversation.ConversationItem;
+import dev.weft.chat.conversation.GroupBody;
 import dev.weft.chat.conversation.Origin;
 import dev.weft.chat.text.FileLink;
 import dev.weft.controlplane.identity.StandInCrypto;
 import dev.weft.controlplane.ledger.Author;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class OffersTest {
     private static ConversationItem.Group message(Author author, String text) {
         return new ConversationItem.Group(
-                0, author.write(1, new byte[0]), text, 0, 0, Origin.LIVE, author.id, 0, false);
+                0,
+                author.write(1, new GroupBody(0, List.of(), text).encode()),
+                text,
+                0,
+                0,
+                Origin.LIVE,
+                author.id,
+                0,
+                false);
     }
 
     @Test
