@@ -33,6 +33,9 @@ final class AccountKeeper {
 
     static final long CALM_MILLIS = 180_000;
 
+    /** A coordinator sends its statuses and the entries apart, and repeats what is lost after a heartbeat. */
+    static final long CATCH_UP_MILLIS = 2_000;
+
     private static final long NEVER = Long.MAX_VALUE;
 
     private final Instant startedAt;
@@ -44,6 +47,7 @@ final class AccountKeeper {
     private int restarts;
     private long calmAt = NEVER;
     private long graceEndsAt = NEVER;
+    private long heldUntil = NEVER;
 
     /** @param startedAt since when this machine's own agent runs */
     AccountKeeper(Account first, Instant startedAt) {
@@ -56,13 +60,13 @@ final class AccountKeeper {
     }
 
     long nextWakeMillis() {
-        return Math.min(calmAt, graceEndsAt);
+        return Math.min(heldUntil, Math.min(calmAt, graceEndsAt));
     }
 
     /** @param said what the plane says of that incarnation */
     void see(Observation said, long incarnation, StopNotice.@Nullable Purpose notice, Moment at) {
         boolean isRenewed = incarnation > account.incarnation();
-        Observation seen = withNotice(said, notice, isRenewed);
+        Observation seen = withNotice(unlessOutdated(said, isRenewed, at), notice, isRenewed);
         boolean isAway = seen.status() == MemberStatus.DEAD;
         boolean isExcused = isAway && seen.reason().isPlanned() && !account.isMissed() && at.millis() < graceEndsAt;
         graceEndsAt = isExcused ? Math.min(graceEndsAt, at.millis() + StopNotice.GRACE.toMillis()) : NEVER;
@@ -83,9 +87,28 @@ final class AccountKeeper {
         account = new Account(incarnation, now, history, isMissed, restarts >= MAX_RESTARTS);
     }
 
+    /**
+     * The coordinator has a member for dead that left it without a goodbye. That verdict shows for a moment when the
+     * member announces its return to that plane, or when this machine starts with an old ledger.
+     */
+    private Observation unlessOutdated(Observation said, boolean isRenewed, Moment at) {
+        Observation was = account.now();
+        boolean isSudden = said.reason() == Reason.COORDINATOR
+                && said.status() == MemberStatus.DEAD
+                && was.status() == MemberStatus.ALIVE;
+        if (!isSudden || at.millis() >= heldUntil) {
+            heldUntil = NEVER;
+        } else if (isRenewed || was.reason() == Reason.UNCHECKED) {
+            heldUntil = Math.min(heldUntil, at.millis() + CATCH_UP_MILLIS);
+        }
+        return heldUntil == NEVER ? said : was.because(Reason.UNCHECKED);
+    }
+
     private Observation withNotice(Observation said, StopNotice.@Nullable Purpose notice, boolean isRenewed) {
         Observation was = account.now();
-        boolean staysDead = said.reason() == Reason.UNCHECKED && was.status() == MemberStatus.DEAD && !isRenewed;
+        boolean staysDead = said.reason() == Reason.UNCHECKED
+                && (was.status() == MemberStatus.DEAD || account.isMissed())
+                && !isRenewed;
         Observation seen = staysDead ? was : said;
         if (notice != null) {
             return seen.because(notice == StopNotice.Purpose.SHUTDOWN ? Reason.STOPPED : Reason.RESTARTING);

@@ -78,6 +78,13 @@ public final class Accounts {
         } else if (said.reason() == Reason.COORDINATOR) {
             return said.from(clock);
         }
+        boolean isUnchecked = said.status() == MemberStatus.DEAD && said.reason() == Reason.REPORTED;
+        if (isUnchecked
+                && keeper != null
+                && keeper.account().now().status() == MemberStatus.DEAD
+                && keeper.account().incarnation() == member.incarnation()) {
+            return keeper.account().now();
+        }
         AccountKeeper accuser = keepers.get(member.cause().author());
         if (keeper == null
                 || said.witness() == null
@@ -87,7 +94,9 @@ public final class Accounts {
         }
         // Whoever is cut off accuses everybody. That counts only from when this machine has found the same.
         Observation was = keeper.account().now();
-        if (said.reason() == Reason.REPORTED && was.status() == MemberStatus.ALIVE) {
+        if (isUnchecked) {
+            return new Observation(MemberStatus.SUSPECT, clock, Reason.REPORTED, said.witness());
+        } else if (said.reason() == Reason.REPORTED && was.status() == MemberStatus.ALIVE) {
             return was.because(Reason.NONE);
         }
         boolean isOwnSilence = said.status() == MemberStatus.DEAD && said.reason() != Reason.REFUSED;

@@ -53,12 +53,21 @@ final class CoordinatorPlane extends LedPlane {
     Observation judge(Member member, Observation byLedger) {
         MemberStatus reported = statuses.get(member.id());
         if (!reports(member)) {
-            return byLedger;
+            return asHearsay(byLedger);
         } else if (reported == null) {
-            return byLedger.status() == MemberStatus.ALIVE ? byLedger.because(Observation.Reason.UNCHECKED) : byLedger;
+            return byLedger.status() == MemberStatus.ALIVE
+                    ? byLedger.because(Observation.Reason.UNCHECKED)
+                    : asHearsay(byLedger);
         }
         Observation state = Observation.of(member.withStatus(reported));
         return reported == MemberStatus.ALIVE ? state : state.because(Observation.Reason.COORDINATOR);
+    }
+
+    /** A passive node checks no verdict. */
+    private Observation asHearsay(Observation byLedger) {
+        return byLedger.reason().isSilence() && !node.snapshot().self().equals(byLedger.witness())
+                ? new Observation(byLedger.status(), byLedger.since(), Observation.Reason.REPORTED, byLedger.witness())
+                : byLedger;
     }
 
     private static boolean reports(Member member) {

@@ -2,6 +2,7 @@ package dev.weft.controlplane.planes;
 
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.HashMap;
@@ -16,11 +17,13 @@ import java.util.Set;
 final class InheritedStatuses {
     private final Map<NodeId, Member> doubted = new HashMap<>();
 
-    /** Records the dead and suspect members when another plane takes over. */
-    void take(View before) {
+    /** Records the dead, suspect and missed members when another plane takes over. */
+    void take(Snapshot before) {
         doubted.clear();
-        for (Member member : before.members()) {
-            if (member.status() == MemberStatus.DEAD || member.status() == MemberStatus.SUSPECT) {
+        for (Member member : before.view().members()) {
+            if (member.status() == MemberStatus.DEAD
+                    || member.status() == MemberStatus.SUSPECT
+                    || before.account(member).isMissed()) {
                 doubted.put(member.id(), member);
             }
         }

@@ -97,7 +97,7 @@ final class SnapshotForwarder {
         if (source > leading) {
             leading = source;
             if (source > 1) {
-                inheritedDoubts.take(shown.view());
+                inheritedDoubts.take(shown);
             }
         }
         latest = snapshot;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.Account;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.MembershipEvent;
 import dev.weft.controlplane.MembershipEvent.Kind;
 import dev.weft.controlplane.Observation;
@@ -17,6 +18,7 @@ import dev.weft.controlplane.account.AccountEvents;
 import dev.weft.controlplane.account.AccountFile;
 import dev.weft.controlplane.account.Accounts;
 import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Author;
 import dev.weft.controlplane.ledger.LedgerStory;
 import dev.weft.controlplane.ledger.event.Event;
@@ -27,6 +29,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -117,6 +120,29 @@ class AccountsTest extends LedgerStory {
 
         assertThat(events).allMatch(event -> event.member().id().equals(boris.id));
         assertThat(shown.account(member(boris)).now().since()).isAfter(healed);
+    }
+
+    @Test
+    void aVerdictFromBehindASplitThatNothingChecksIsASuspicion() {
+        Entry suspicion = boris.at(now).suspect(life(anna));
+        Entry verdict = boris.at(now).declareDead(life(anna), suspicion);
+        lose(boris, Evidence.SILENT);
+        take(suspicion, verdict);
+        View view = ledger.view();
+        Map<NodeId, Account> said = new HashMap<>(LedgerEvidence.of(view, ledger));
+        said.put(
+                anna.id,
+                Account.of(
+                        member(anna),
+                        new Observation(MemberStatus.DEAD, member(anna).since(), Reason.REPORTED, boris.id)));
+
+        shown = accounts.see(
+                new Snapshot(0, founder.id, Snapshot.Standing.MEMBER, view, Reach.NONE, said),
+                Set.of(),
+                new Moment(now, now));
+
+        assertThat(ofAnna().now().status()).isEqualTo(MemberStatus.SUSPECT);
+        assertThat(ofAnna().now().detail(shown)).isEqualTo("boris could not reach it");
     }
 
     @Test
