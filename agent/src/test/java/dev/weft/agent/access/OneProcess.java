@@ -1,12 +1,11 @@
 package dev.weft.agent.access;
 
-import java.io.ByteArrayOutputStream;
-import java.io.DataOutputStream;
+import dev.weft.agent.testing.ClassFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.function.BiFunction;
 
 /**
  * Makes {@link Machines} in this process. Commands and routes read the system's clock and draw from its entropy, so the
@@ -15,10 +14,19 @@ import java.nio.file.Path;
  */
 public final class OneProcess extends ClassLoader {
     private static final String VIRTUAL = "dev/weft/agent/access/virtual/";
-    private static final OneProcess LOADER = new OneProcess();
+    private static final OneProcess LOADER = new OneProcess(Machines.class, (name, file) -> file);
 
-    private OneProcess() {
+    private final Class<?> shared;
+    private final BiFunction<String, ClassFile, ClassFile> further;
+
+    /**
+     * @param shared the one type through which the test speaks to what this loads
+     * @param further gives a class further stand-ins
+     */
+    public OneProcess(Class<?> shared, BiFunction<String, ClassFile, ClassFile> further) {
         super(OneProcess.class.getClassLoader());
+        this.shared = shared;
+        this.further = further;
     }
 
     /** They share one clock, so close them before making others. */
@@ -35,7 +43,7 @@ public final class OneProcess extends ClassLoader {
 
     @Override
     protected synchronized Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        if (!name.startsWith("dev.weft.") || name.startsWith(Machines.class.getName())) {
+        if (!name.startsWith("dev.weft.") || name.startsWith(shared.getName())) {
             return super.loadClass(name, resolve);
         }
         Class<?> loaded = findLoadedClass(name);
@@ -46,37 +54,22 @@ public final class OneProcess extends ClassLoader {
             if (file == null) {
                 throw new ClassNotFoundException(name);
             }
-            byte[] bytes = redirected(name, file.readAllBytes());
+            byte[] bytes = redirected(name, new ClassFile(file.readAllBytes())).toBytes();
             return defineClass(name, bytes, 0, bytes.length, OneProcess.class.getProtectionDomain());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static byte[] redirected(String name, byte[] bytes) throws IOException {
+    private ClassFile redirected(String name, ClassFile file) {
         return switch (name) {
             case "dev.weft.agent.os.Clock$1", "dev.weft.controlplane.time.SystemTime" ->
-                replace(name, bytes, "java/lang/System", "VirtualTime");
+                file.replace("java/lang/System", VIRTUAL + "VirtualTime");
             case "dev.weft.agent.cli.rules.EnforcementReport", "dev.weft.agent.cli.command.Restart" ->
-                replace(name, bytes, "java/util/concurrent/locks/LockSupport", "VirtualTime");
+                file.replace("java/util/concurrent/locks/LockSupport", VIRTUAL + "VirtualTime");
             case "dev.weft.controlplane.identity.Entropy" ->
-                replace(name, bytes, "java/security/SecureRandom", "SeededEntropy");
-            default -> bytes;
+                file.replace("java/security/SecureRandom", VIRTUAL + "SeededEntropy");
+            default -> further.apply(name, file);
         };
-    }
-
-    /** Replaces the name of a class among the constants of a class file. */
-    private static byte[] replace(String user, byte[] bytes, String real, String standIn) throws IOException {
-        String file = new String(bytes, StandardCharsets.ISO_8859_1);
-        if (!file.contains(constant(real))) {
-            throw new AssertionError(user + " no longer uses " + real);
-        }
-        return file.replace(constant(real), constant(VIRTUAL + standIn)).getBytes(StandardCharsets.ISO_8859_1);
-    }
-
-    private static String constant(String text) throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        new DataOutputStream(bytes).writeUTF(text);
-        return bytes.toString(StandardCharsets.ISO_8859_1);
     }
 }

@@ -10,26 +10,21 @@ import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.machine.UserSpaceWireGuard;
 import dev.weft.agent.os.network.NetworkState;
 import dev.weft.agent.testing.FakeKernel;
+import dev.weft.agent.testing.Folders;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.nodeplane.SteppedPlane;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One machine: its files, its kernel, and its agent while that runs. */
@@ -160,18 +155,6 @@ final class VirtualMachine {
 
     /** Replaces one of its folders with a copy of another. */
     void copy(String from, String to) {
-        Path source = folder.resolve(from);
-        Path target = folder.resolve(to);
-        try (Stream<Path> former = Files.exists(target) ? Files.walk(target) : Stream.empty();
-                Stream<Path> files = Files.walk(source)) {
-            for (Path file : former.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-            for (Path file : files.toList()) {
-                Files.copy(file, target.resolve(source.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Folders.replace(folder.resolve(from), folder.resolve(to));
     }
 }

@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
@@ -50,15 +49,12 @@ public final class VirtualMachines implements Machines {
 
     private record Guest(PublicKey32 key, InetAddress address, InetAddress gateway) {}
 
-    @SuppressWarnings("StaticAssignmentInConstructor") // the product reads its clock and its entropy statically
     public VirtualMachines(Path folder, long seed) {
         this.folder = folder;
-        SeededEntropy.source = new SplittableRandom(seed);
-        VirtualTime.millis = 0;
-        VirtualTime.passing = millis -> {
+        VirtualTime.begin(seed, millis -> {
             running().forEach(VirtualMachine::restartIfAsked);
             run(millis);
-        };
+        });
     }
 
     private VirtualMachine machine(String label) {

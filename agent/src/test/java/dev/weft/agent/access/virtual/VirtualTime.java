@@ -1,6 +1,7 @@
 package dev.weft.agent.access.virtual;
 
 import java.time.Instant;
+import java.util.SplittableRandom;
 import java.util.function.LongConsumer;
 
 /** What the product's clocks and pauses call in place of the JDK's methods of the same names. */
@@ -14,6 +15,17 @@ public final class VirtualTime {
     static volatile LongConsumer passing = pauseMillis -> {};
 
     private VirtualTime() {}
+
+    /** Sets the clock and the entropy back, and names what lets time pass while a command pauses. */
+    public static void begin(long seed, LongConsumer pause) {
+        SeededEntropy.source = new SplittableRandom(seed);
+        millis = 0;
+        passing = pause;
+    }
+
+    public static void advanceTo(long sinceStartMillis) {
+        millis = sinceStartMillis;
+    }
 
     public static long currentTimeMillis() {
         return START_MILLIS + millis;

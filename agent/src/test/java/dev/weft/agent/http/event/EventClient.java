@@ -9,6 +9,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -77,6 +78,13 @@ public final class EventClient implements AutoCloseable {
 
     boolean isEnded() {
         return !reader.isAlive();
+    }
+
+    /** The events that have come so far. */
+    public List<Event> takeAll() {
+        List<Event> taken = new ArrayList<>();
+        events.drainTo(taken);
+        return taken;
     }
 
     public Event next() throws InterruptedException {

@@ -1,0 +1,29 @@
+package dev.weft.agent.testing;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Comparator;
+import java.util.stream.Stream;
+
+/** Backs up and restores folders. */
+public final class Folders {
+    private Folders() {}
+
+    /** Replaces the target with a copy of the source. */
+    public static void replace(Path source, Path target) {
+        try (Stream<Path> former = Files.exists(target) ? Files.walk(target) : Stream.empty();
+                Stream<Path> files = Files.walk(source)) {
+            for (Path file : former.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+            for (Path file : files.toList()) {
+                Files.copy(file, target.resolve(source.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

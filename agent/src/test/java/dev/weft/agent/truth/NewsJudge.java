@@ -1,0 +1,130 @@
+package dev.weft.agent.truth;
+
+import static dev.weft.agent.truth.Chronicle.GRACE_MILLIS;
+import static dev.weft.agent.truth.Chronicle.HOOK_MILLIS;
+import static dev.weft.agent.truth.Chronicle.NOTICE_MILLIS;
+import static dev.weft.agent.truth.Chronicle.VERDICT_MILLIS;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Holds the events and the hook of one run of an agent against the chronicle, and against what they said before. */
+final class NewsJudge {
+    private final Chronicle truth;
+    private final Falsehoods judge;
+    private final int self;
+    private final Map<Integer, JsonNode> shown = new HashMap<>();
+    private final Map<Integer, Long> deaths = new HashMap<>();
+    private final Map<Integer, String> paged = new HashMap<>();
+    private final Map<Integer, Long> owedSince = new HashMap<>();
+
+    NewsJudge(Chronicle truth, Falsehoods judge, int self) {
+        this.truth = truth;
+        this.judge = judge;
+        this.self = self;
+    }
+
+    void event(JsonNode event, long now) {
+        JsonNode member = event.required("member");
+        int other = Screens.number(member.required("name").asText());
+        if (other == self) {
+            return;
+        }
+        new StateJudge(truth, judge, self, other).judge(member, now);
+        JsonNode before = shown.put(other, member);
+        String status = member.required("status").asText();
+        String previous = event.path("previous").asText();
+        long since = Screens.millis(member.required("since"));
+        judge.require(
+                before == null || before.path("status").asText().equals(previous),
+                "events leave no gap",
+                previous,
+                member);
+        switch (event.required("event").asText()) {
+            case "member-recovered" ->
+                judge.require(
+                        Set.of("dead", "suspect").contains(previous), "no return without a death", previous, member);
+            case "member-dead" ->
+                judge.require(
+                        truth.ever(NOTICE_MILLIS, now, then -> !then.sees(self, other)),
+                        "no death is told of a member that is there",
+                        member);
+            case "member-updated" ->
+                judge.require(!event.path("changes").isEmpty(), "an update says what has changed", member);
+            default -> judge.require(status.equals("suspect"), "nobody has joined or left", event);
+        }
+        if (status.equals("dead")) {
+            deaths.put(other, since);
+        } else if (status.equals("alive")) {
+            judge.require(since >= deaths.getOrDefault(other, 0L), "a return follows the death", member);
+        }
+        if (event.path("alert").asBoolean()) {
+            owedSince.putIfAbsent(other, now);
+            alert(other, member, now);
+        }
+    }
+
+    private void alert(int other, JsonNode member, long now) {
+        String status = member.required("status").asText();
+        if (status.equals("dead")) {
+            judge.require(
+                    truth.ever(
+                                    GRACE_MILLIS + NOTICE_MILLIS,
+                                    now,
+                                    then -> !then.withoutPlannedStopOf(other).sees(self, other))
+                            || truth.ever(VERDICT_MILLIS, now - GRACE_MILLIS, then -> !then.runs(other)),
+                    "a brief planned stop alerts nobody",
+                    member);
+        } else if (status.equals("alive")) {
+            judge.require(
+                    truth.ever(NOTICE_MILLIS, now, then -> then.talk(self, other)),
+                    "nobody is alive again without a sign of life",
+                    member);
+        }
+    }
+
+    void hook(JsonNode input, long now) {
+        String text = input.required("text").asText();
+        for (JsonNode event : input.required("events")) {
+            JsonNode member = event.required("member");
+            int other = Screens.number(member.required("name").asText());
+            String kind = event.required("event").asText();
+            new StateJudge(truth, judge, self, other).judge(member, now);
+            owedSince.remove(other);
+            if (!kind.equals("member-updated")) {
+                String before = paged.put(other, kind);
+                boolean mayHaveTold = truth.ever(now, now, then -> !then.runs(self));
+                judge.require(
+                        before == null ? kind.equals("member-dead") || mayHaveTold : !before.equals(kind),
+                        "the hook tells deaths and returns in turn",
+                        text);
+                String words = "node" + other
+                        + (kind.equals("member-dead")
+                                ? " (is dead|was shut down|has not come back)"
+                                : " is alive again");
+                judge.require(
+                        Pattern.compile(words + "|more changes").matcher(text).find(),
+                        "the hook's text agrees with its events",
+                        text);
+            }
+        }
+    }
+
+    /** Whether the last event about each member says what the list does. */
+    boolean agreesWith(Screens screens) {
+        return shown.entrySet().stream()
+                .allMatch(last -> last.getValue()
+                        .path("status")
+                        .equals(screens.members().get(last.getKey()).path("status")));
+    }
+
+    void requireHookRuns(long now, long slackMillis) {
+        owedSince.forEach((other, since) -> judge.require(
+                now - since <= HOOK_MILLIS + slackMillis || truth.ever(HOOK_MILLIS, now, then -> !then.acts(self)),
+                "every alert reaches the hook",
+                other));
+    }
+}

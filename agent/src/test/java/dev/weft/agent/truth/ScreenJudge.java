@@ -1,0 +1,241 @@
+package dev.weft.agent.truth;
+
+import static dev.weft.agent.truth.Chronicle.GRACE_MILLIS;
+import static dev.weft.agent.truth.Chronicle.NOTICE_MILLIS;
+import static dev.weft.agent.truth.Chronicle.STALE_MILLIS;
+import static dev.weft.agent.truth.Chronicle.TUNNEL_MILLIS;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.weft.controlplane.planes.PlaneKind;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Holds what one agent shows against the chronicle, and its screens against each other. */
+final class ScreenJudge {
+    private static final Pattern OFFLINE = Pattern.compile("marked (node\\d) as offline");
+
+    private final Chronicle truth;
+    private final Falsehoods judge;
+    private final Screens screens;
+    private final int self;
+    private final long now;
+
+    ScreenJudge(Chronicle truth, Falsehoods judge, Screens screens) {
+        this.truth = truth;
+        this.judge = judge;
+        this.screens = screens;
+        this.self = screens.node();
+        this.now = screens.millis();
+    }
+
+    void judge() {
+        screens.members().forEach((other, member) -> {
+            new StateJudge(truth, judge, self, other).judge(member, now);
+            freshness(other, member);
+            tunnel(other, member.required("tunnel"));
+            agreement(member, screens.explanations().get(other));
+            explanation(other, screens.explanations().get(other));
+        });
+        plane();
+        screens.ledger().required("entries").forEach(this::entry);
+        screens.ledger().path("reports").forEach(this::report);
+        screens.status().required("findings").forEach(this::finding);
+    }
+
+    private void freshness(int other, JsonNode member) {
+        String status = member.required("status").asText();
+        if (truth.now().plane(self) == PlaneKind.STATIC) {
+            judge.require(status.equals("unknown"), "a members file knows no states", member);
+        } else if (truth.always(NOTICE_MILLIS, now, then -> then.misses(self, other))) {
+            judge.require(status.equals("dead"), "an absence is noticed", member);
+        } else if (truth.always(
+                NOTICE_MILLIS, now, then -> then.sees(self, other) && then.plane(self) != PlaneKind.STATIC)) {
+            judge.require(
+                    status.equals("alive")
+                            || member.path("reason").asText().equals("reported")
+                            || (truth.mayBeLate() && status.equals("suspect")),
+                    "a member that is there is alive",
+                    member);
+        }
+        boolean isMissed = screens.metric("weft_member_missed", "\"node" + other + "\"") == 1;
+        judge.require(
+                isMissed
+                        ? !status.equals("alive")
+                        : truth.ever(GRACE_MILLIS + NOTICE_MILLIS, now, then -> !then.misses(self, other)),
+                "who stays away is missed, and nobody else",
+                member);
+    }
+
+    private void tunnel(int other, JsonNode tunnel) {
+        if (isUp(tunnel)) {
+            judge.require(
+                    truth.ever(TUNNEL_MILLIS, now, then -> then.connects(self, other) || !then.acts(self)),
+                    "no tunnel is up without a link",
+                    other,
+                    tunnel);
+        } else if (tunnel.required("state").asText().equals("down")) {
+            judge.require(
+                    truth.ever(TUNNEL_MILLIS, now, then -> !then.talk(self, other)),
+                    "no tunnel is down without a cause",
+                    other,
+                    tunnel);
+        }
+    }
+
+    static boolean isUp(JsonNode tunnel) {
+        return Set.of("up", "relayed").contains(tunnel.required("state").asText());
+    }
+
+    private void agreement(JsonNode member, JsonNode explanation) {
+        String name = member.required("name").asText();
+        String status = member.required("status").asText();
+        JsonNode tunnel = member.required("tunnel");
+        judge.require(
+                Stream.of("status", "since", "reason", "detail")
+                        .allMatch(field -> member.path(field).equals(explanation.path(field))),
+                "explain agrees with the list",
+                member,
+                explanation);
+        long count = screens.members().values().stream()
+                        .filter(other -> other.path("status").asText().equals(status))
+                        .count()
+                + (status.equals("alive") ? 1 : 0);
+        judge.require(
+                screens.status().required("members").path(status).asLong() == count
+                        && screens.metric("weft_members", '"' + status + '"') == count,
+                "status and metrics count as the list does",
+                member);
+        // The metric leaves the dead out.
+        judge.require(
+                (isUp(tunnel) && !status.equals("dead")) == (screens.metric("weft_tunnel_up", '"' + name + '"') == 1),
+                "the metrics show the list's tunnels",
+                member,
+                tunnel);
+        judge.require(
+                hasLine(
+                        screens.membersText(),
+                        name + " +(" + status + "|" + member.path("reason").asText(status) + ") "),
+                "weft members agrees with the list",
+                member,
+                screens.membersText());
+        judge.require(
+                hasLine(screens.statusText(), tunnel.path("summary").asText() + " .*" + name)
+                        && (isUp(tunnel) || !hasLine(screens.statusText(), "connected .*" + name)),
+                "weft status agrees with the list",
+                member,
+                tunnel,
+                screens.statusText());
+    }
+
+    private static boolean hasLine(String text, String beginning) {
+        return Pattern.compile("^" + beginning, Pattern.MULTILINE).matcher(text).find();
+    }
+
+    private void explanation(int other, JsonNode explanation) {
+        for (String list : List.of("entries", "history")) {
+            List<Long> times = explanation.path(list).findValues("time").stream()
+                    .map(Screens::millis)
+                    .filter(time -> time > truth.startMillis())
+                    .toList();
+            judge.require(
+                    times.equals(times.stream().sorted().toList()),
+                    "explain keeps the order of time",
+                    explanation.path(list));
+        }
+        explanation.required("entries").forEach(this::entry);
+        for (JsonNode seen : explanation.path("history")) {
+            new StateJudge(truth, judge, self, other).past(seen);
+        }
+    }
+
+    private void entry(JsonNode entry) {
+        long time = Screens.millis(entry.required("time"));
+        if (time < truth.startMillis()) {
+            return;
+        }
+        int author = Screens.number(entry.required("authorName").asText());
+        String text = entry.required("text").asText();
+        if (text.contains("came back") || text.contains("started again")) {
+            judge.require(
+                    truth.ever(NOTICE_MILLIS, time, then -> !then.acts(author)), "only who has left comes back", entry);
+        }
+        Matcher offline = OFFLINE.matcher(text);
+        if (offline.find()) {
+            int other = Screens.number(offline.group(1));
+            judge.require(
+                    truth.ever(NOTICE_MILLIS, time, then -> !then.talk(author, other)), "a verdict has a cause", entry);
+        }
+    }
+
+    private void report(JsonNode report) {
+        int other = Screens.number(report.required("name").asText());
+        new StateJudge(truth, judge, self, other).past(report);
+    }
+
+    private void plane() {
+        JsonNode plane = screens.plane();
+        Predicate<Situation> isFed = then -> then.talk(self, Site.COORDINATOR);
+        judge.require(
+                plane.required("plane").asText().equals(truth.now().plane(self).word()),
+                "the chosen plane leads",
+                plane);
+        judge.require(
+                screens.isStale() == (screens.metric("weft_plane_stale", "") == 1)
+                        && screens.isStale()
+                                == screens.status().findValuesAsText("code").contains("plane-stale"),
+                "status and metrics show a stale plane",
+                plane);
+        if (screens.isStale()) {
+            judge.require(
+                    truth.ever(
+                            NOTICE_MILLIS,
+                            now,
+                            then -> !then.acts(self)
+                                    || (truth.now().reports(self) && !(then.reports(self) && isFed.test(then)))),
+                    "nothing fresh is shown as stale",
+                    plane);
+        } else if (truth.now().reports(self)) {
+            judge.require(truth.ever(STALE_MILLIS, now, isFed), "nothing stale is shown as fresh", plane);
+        }
+        if (truth.now().reports(self) && plane.hasNonNull("asOf")) {
+            // It is given in whole seconds.
+            judge.require(
+                    truth.ever(STALE_MILLIS, Screens.millis(plane.get("asOf")) + 1_000, isFed),
+                    "a view is as of a time with news",
+                    plane);
+        }
+    }
+
+    private void finding(JsonNode finding) {
+        if (!Set.of("warning", "error").contains(finding.required("severity").asText())) {
+            return;
+        }
+        String code = finding.required("code").asText();
+        Set<Integer> named = finding.hasNonNull("name") && finding.hasNonNull("id")
+                ? Set.of(Screens.number(finding.get("name").asText()))
+                : screens.members().keySet();
+        boolean hasCause = switch (code) {
+            case "plane-stale" -> screens.isStale();
+            case "fork" -> truth.hasRestored();
+            case "member-restarting" ->
+                truth.ever(
+                        3 * GRACE_MILLIS + NOTICE_MILLIS,
+                        now,
+                        then -> !named.stream().allMatch(then::runs));
+            default ->
+                truth.ever(TUNNEL_MILLIS, now, then -> named.stream().anyMatch(other -> !then.sees(self, other)));
+        };
+        judge.require(hasCause, "the finding " + code + " has a cause", finding.path("evidence"));
+        if (finding.path("commands").toString().contains("weft up")) {
+            // The advice rests on the last answer through the tunnel.
+            judge.require(
+                    truth.ever(TUNNEL_MILLIS, now, then -> named.stream().anyMatch(other -> !then.acts(other))),
+                    "only an absent agent is to be started",
+                    finding.path("evidence"));
+        }
+    }
+}

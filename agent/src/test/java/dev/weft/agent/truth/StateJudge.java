@@ -1,0 +1,84 @@
+package dev.weft.agent.truth;
+
+import static dev.weft.agent.truth.Chronicle.NOTICE_MILLIS;
+import static dev.weft.agent.truth.Chronicle.VERDICT_MILLIS;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.weft.agent.truth.Site.Fault;
+import dev.weft.controlplane.planes.PlaneKind;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Holds the state that one member gives for another, with its time and its reason, against the chronicle. */
+record StateJudge(Chronicle truth, Falsehoods judge, int self, int other) {
+    private static final Pattern WITNESS = Pattern.compile("node\\d");
+
+    void judge(JsonNode member, long now) {
+        long since = Screens.millis(member.required("since"));
+        judge.require(since <= now, "no state begins in the future", member);
+        beginning(member, since);
+        if (truth.mayBeLate() && member.required("status").asText().equals("suspect")) {
+            return;
+        }
+        Matcher named = WITNESS.matcher(member.path("detail").asText());
+        int witness = named.find() ? Screens.number(named.group()) : self;
+        String reason = member.path("reason").asText();
+        Predicate<Situation> cause = then -> switch (reason) {
+            case "" -> true;
+            case "refused" -> !then.runs(other) && then.connects(witness, other);
+            case "silent", "outage", "reported" -> !then.talk(witness, other);
+            case "coordinator" -> !then.reports(other) || !then.talk(other, Site.COORDINATOR);
+            case "unchecked" -> then.reports(self);
+            case "stopped" -> then.has(other, Fault.STOPPED);
+            case "restarting", "overdue" -> then.has(other, Fault.RESTARTING);
+            default -> false;
+        };
+        // The evidence may be older than this machine's knowledge of it.
+        long from = Math.min(
+                since,
+                member.has("entryTime") && !reason.equals("coordinator")
+                        ? Screens.millis(member.get("entryTime"))
+                        : since);
+        judge.require(
+                truth.ever(now - from + NOTICE_MILLIS, now, cause), "the reason '" + reason + "' was caused", member);
+    }
+
+    /** The chronicle has nothing of the time in which the site was set up. */
+    void past(JsonNode state) {
+        long since = Screens.millis(state.required("time"));
+        if (since >= truth.startMillis()) {
+            beginning(state, since);
+        }
+    }
+
+    private void beginning(JsonNode state, long since) {
+        String status = state.required("status").asText();
+        if (since < truth.startMillis() && status.equals("alive")) {
+            return;
+        }
+        if (status.equals("dead")) {
+            judge.require(
+                    truth.hasForgotten(self, since)
+                            || truth.ever(NOTICE_MILLIS, since, then -> !then.sees(self, other)),
+                    "a death follows its cause",
+                    other,
+                    state);
+        } else if (status.equals("alive")) {
+            judge.require(
+                    truth.hasForgotten(self, since)
+                            || truth.ever(
+                                    NOTICE_MILLIS,
+                                    since,
+                                    then -> !then.sees(self, other) || then.plane(self) == PlaneKind.STATIC),
+                    "alive since moves only after an absence",
+                    other,
+                    state);
+            judge.require(
+                    truth.ever(VERDICT_MILLIS, since, then -> then.acts(other) || then.plane(self) == PlaneKind.STATIC),
+                    "no return lies within the absence",
+                    other,
+                    state);
+        }
+    }
+}

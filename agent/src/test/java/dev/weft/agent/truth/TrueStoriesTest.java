@@ -1,0 +1,137 @@
+package dev.weft.agent.truth;
+
+import static dev.weft.agent.truth.Chronicle.GRACE_MILLIS;
+import static dev.weft.agent.truth.Chronicle.HOOK_MILLIS;
+import static dev.weft.agent.truth.Chronicle.NOTICE_MILLIS;
+import static dev.weft.agent.truth.Chronicle.VERDICT_MILLIS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.weft.agent.truth.Site.Fault;
+import dev.weft.controlplane.planes.PlaneKind;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Everyday faults among five members, with the very words that people get. */
+@Tag("slow")
+@Timeout(120)
+class TrueStoriesTest {
+    private final Site site;
+    private final Story story;
+
+    TrueStoriesTest(@TempDir Path folder) {
+        site = VirtualSites.of(folder, 5, 1);
+        story = new Story(site);
+    }
+
+    @AfterEach
+    void close() {
+        try (site;
+                story) {
+            story.look(1);
+        }
+    }
+
+    @Test
+    void theCoordinatorsVerdictIsDatedWhenItFell() {
+        story.use(PlaneKind.COORDINATOR);
+        story.pass(10_000);
+        long killed = site.millis();
+        story.begin(3, Fault.KILLED);
+        story.pass(10_000);
+
+        JsonNode explanation = story.get(1, "/v1/members/node3/explain");
+        assertThat(Screens.millis(explanation.required("since"))).isBetween(killed, killed + 4_000);
+        assertThat(explanation.required("conclusion").toString())
+                .contains("node3 is dead", "coordinator")
+                .doesNotContain("about to show");
+    }
+
+    @Test
+    void oneMachineThatIsCutOffRewritesNobodysHistory() {
+        JsonNode since = story.get(1, "/v1/members/node2").required("since");
+        cutOff(Set.of(5));
+
+        assertThat(story.pages(1)).containsExactly("node5 is dead", "node5 is alive again");
+        assertThat(story.get(1, "/v1/members/node2").required("since")).isEqualTo(since);
+        assertThat(activity()).noneMatch(text -> text.matches(".*(came back|marked node[1-4] as offline).*"));
+    }
+
+    @Test
+    void theReturnsAfterAnOutageAreDatedAtItsEnd() {
+        cutOff(Set.of(1, 2));
+        long healed = cutOff(Set.of(1, 2));
+
+        assertThat(activity()).anyMatch(text -> text.contains("3 members at once"));
+        for (int node = 3; node <= 5; node++) {
+            assertThat(Screens.millis(story.get(1, "/v1/members/node" + node).required("since")))
+                    .isBetween(healed, healed + VERDICT_MILLIS);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"GOSSIP", "COORDINATOR"})
+    void onlyAStopThatLastsPagesAnybody(PlaneKind plane) {
+        story.use(plane);
+        story.changeSetting(2);
+        story.begin(3, Fault.STOPPED);
+        story.pass(20_000);
+        story.end(3, Fault.STOPPED);
+        story.pass(HOOK_MILLIS);
+        assertThat(story.pages(1)).isEmpty();
+        assertThat(activity()).isEmpty();
+
+        story.begin(4, Fault.STOPPED);
+        story.pass(GRACE_MILLIS + HOOK_MILLIS);
+        assertThat(story.pages(1)).containsExactly("node4 was shut down");
+    }
+
+    @Test
+    void aMemberThatLeftTheCoordinatorWithoutAGoodbyeReturnsWithoutADeath() {
+        story.use(PlaneKind.COORDINATOR);
+        story.split(Set.of(Site.COORDINATOR, 1));
+        story.use(PlaneKind.GOSSIP, List.of(2));
+        story.split(Set.of());
+        story.pass(NOTICE_MILLIS);
+        story.pages(1).clear();
+        story.use(PlaneKind.COORDINATOR);
+        story.pass(HOOK_MILLIS);
+
+        assertThat(story.pages(1)).isEmpty();
+    }
+
+    @Test
+    void aDeadMemberStaysMissedThroughAllPlanes() {
+        story.use(PlaneKind.COORDINATOR);
+        story.begin(5, Fault.POWERLESS);
+        for (PlaneKind plane : List.of(PlaneKind.STATIC, PlaneKind.GOSSIP)) {
+            story.pass(HOOK_MILLIS);
+            story.use(plane);
+        }
+        story.pass(HOOK_MILLIS);
+
+        assertThat(story.pages(1)).containsExactly("node5 is dead");
+    }
+
+    /** Returns when the split healed. */
+    private long cutOff(Set<Integer> side) {
+        story.split(side);
+        story.pass(30_000);
+        story.split(Set.of());
+        long healed = site.millis();
+        story.pass(20_000);
+        return healed;
+    }
+
+    private List<String> activity() {
+        return story.get(1, "/v1/ledger?topic=availability&routine=false").findValuesAsText("text");
+    }
+}
