@@ -48,12 +48,12 @@ public final class LabCoordinator {
         progress.accept("the coordinator leads all nodes");
     }
 
-    private String place() {
+    String place() {
         return lab.node(LabState.COORDINATOR).address() + ":" + CoordinatorAddress.DEFAULT_PORT;
     }
 
     /** The coordinator logs its key on every start. */
-    private String key() {
+    String key() {
         Matcher matcher = KEY.matcher(log());
         if (!matcher.find()) {
             throw new LabException("the coordinator's log does not contain its key");

@@ -1,0 +1,85 @@
+package dev.weft.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.agent.truth.FaultWalk;
+import dev.weft.agent.truth.Site.Fault;
+import dev.weft.agent.truth.Story;
+import dev.weft.controlplane.LongForm;
+import dev.weft.controlplane.planes.PlaneKind;
+import java.nio.file.Path;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The judge of {@code TruthWalkTest} on real agents, whose sockets, signals and hooks no simulator runs. */
+@Tag("lab")
+class TruthLabTest {
+    private static final String DEAD = "node5 is dead";
+    private static final String BACK = "node5 is alive again";
+
+    @Test
+    @Timeout(480)
+    void oneEpisodeUnderEachPlane(@TempDir Path scratch) {
+        try (LabSite site = new LabSite("truth", 5, scratch);
+                Story story = site.begin()) {
+            underGossip(story);
+            underTheCoordinator(story);
+            withAMembersFile(story);
+        }
+    }
+
+    private static void underGossip(Story story) {
+        story.split(Set.of(5));
+        story.awaitNotice();
+        story.look(1);
+        story.split(Set.of());
+        story.awaitNotice();
+        story.await(
+                "the hook tells of the return", () -> story.pages(1).toString().contains(BACK));
+        story.look(1);
+        story.look(5);
+        assertThat(String.join(", ", story.pages(1))).isEqualTo(DEAD + ", " + BACK);
+    }
+
+    private static void underTheCoordinator(Story story) {
+        story.use(PlaneKind.COORDINATOR);
+        story.begin(3, Fault.ROUTELESS);
+        story.pass(3_000);
+        story.awaitNotice();
+        story.look(3);
+        story.end(3, Fault.ROUTELESS);
+        story.awaitNotice();
+        story.begin(4, Fault.STOPPED);
+        story.awaitNotice();
+        story.look(1);
+        assertThat(story.get(3, "/v1/members/node4").path("reason").asText()).isEqualTo("stopped");
+    }
+
+    private static void withAMembersFile(Story story) {
+        story.use(PlaneKind.STATIC);
+        story.begin(5, Fault.KILLED);
+        story.look(1);
+        story.use(PlaneKind.GOSSIP);
+        story.awaitNotice();
+        story.look(1);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"GOSSIP", "COORDINATOR"})
+    @LongForm
+    @Tag("timing")
+    @Timeout(1_800)
+    void walk(PlaneKind first, @TempDir Path scratch) {
+        long seed = Long.getLong("lab.walkSeed", 1);
+        Figures.report("seed " + seed);
+        try (LabSite site = new LabSite("truthwalk", 5, scratch);
+                Story story = site.begin()) {
+            new FaultWalk(story, first, seed).run(Integer.getInteger("lab.truthSteps", 6));
+        }
+    }
+}
