@@ -149,6 +149,18 @@ class NatLab extends TestLab {
                 .isTrue();
     }
 
+    /** Starts all three, and waits until the two homes reach each other. */
+    void connectHomes(String settingsOfOpen) {
+        found(settingsOfOpen);
+        join(BEHIND_A, "");
+        joinAndPing(BEHIND_B, BEHIND_A, "the two homes");
+    }
+
+    /** Where the node's WireGuard sends, whatever its agent says. */
+    String endpoints(int node) {
+        return run(node, "wg", "show", "wg0", "endpoints");
+    }
+
     /** Lets a node join, and pings from it until the other one answers. */
     void joinAndPing(int node, int other, String what) {
         Deadline clock = Deadline.of(FIRST_PING_LIMIT);

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weft.agent.path.TunnelState.Status;
 import dev.weft.agent.path.simulated.Kind;
 import dev.weft.agent.path.simulated.Node;
-import dev.weft.agent.path.simulated.World;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.MemberStatus;
 import java.nio.file.Path;
@@ -15,8 +14,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,25 +21,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the manual promises about paths, case by case, in the simulated network. */
-@Tag("slow")
-class PathScenariosTest {
-    private static final String RELAY = "relay = true\n";
-
-    @AutoClose
-    private final World world;
-
+class PathScenariosTest extends PathScenario {
     PathScenariosTest(@TempDir Path folder) {
-        world = new World(folder, Long.getLong("paths.seed", 1));
-    }
-
-    private Node add(String name, Kind kind, String settings) {
-        Node node = world.add(name, world.place(kind), settings);
-        world.run(ofSeconds(15));
-        return node;
-    }
-
-    private Node add(String name, Kind kind) {
-        return add(name, kind, "");
+        super(folder);
     }
 
     private void blockWireGuard(Node one, Node other) {

@@ -99,7 +99,7 @@ final class Agent {
             reconciler.addressChanged();
             soon(reconcilerThread);
         });
-        tcp = new SteppedFallback(member -> new TcpModel(node, world.node(member)), world.time.millis);
+        tcp = new SteppedFallback(member -> new TcpModel(node, world.node(member)), host.monotonicMillis());
         snapshot = read(0);
     }
 
@@ -111,7 +111,13 @@ final class Agent {
             addresses.mayHaveChanged();
             announcer.within(300);
         });
-        reconciler.onPaths(report -> world.time.after(0, () -> onCore(plane -> plane.see(report.path(), now()))));
+        reconciler.onPaths(report -> {
+            world.time.after(0, () -> onCore(plane -> plane.see(report.path(), now())));
+            if (addresses.mayChangeWith(report.path())) {
+                addresses.mayHaveChanged();
+                announcer.within(300);
+            }
+        });
         reconciler.onPass(millis -> node.passes++);
         host.agent = datagram -> onCore(plane ->
                 plane.receive((byte[]) datagram.payload(), datagram.from().toSocketAddress(), now()));
@@ -138,7 +144,7 @@ final class Agent {
     }
 
     Moment now() {
-        return new Moment(world.time.millis, host.wallMillis());
+        return new Moment(host.monotonicMillis(), host.wallMillis());
     }
 
     Snapshot snapshot() {
@@ -177,11 +183,15 @@ final class Agent {
                 soon(announcer);
             }
         }
-        planeThread.setTo(Math.max(world.time.millis + 1, core.nextWakeMillis()));
+        planeThread.setTo(Math.max(world.time.millis + 1, onTimeline(core.nextWakeMillis())));
+    }
+
+    private long onTimeline(long monotonicMillis) {
+        return monotonicMillis == Long.MAX_VALUE ? monotonicMillis : monotonicMillis + host.sleptMillis;
     }
 
     private void turn() {
-        reconcilerThread.setTo(world.time.millis < busyUntilMillis ? busyUntilMillis : reconciler.turn());
+        reconcilerThread.setTo(world.time.millis < busyUntilMillis ? busyUntilMillis : onTimeline(reconciler.turn()));
     }
 
     private void announce() {
@@ -203,7 +213,7 @@ final class Agent {
     private void askSources() {
         Hints next = Hints.of(node.contacts)
                 .with(located, snapshot.view())
-                .withTcp(tcp.poll(snapshot, node.contacts, reconciler.paths(), world.time.millis));
+                .withTcp(tcp.poll(snapshot, node.contacts, reconciler.paths(), host.monotonicMillis()));
         if (!next.equals(hints)) {
             hints = next;
             reconciler.hints(next);

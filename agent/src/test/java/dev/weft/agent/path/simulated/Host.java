@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -45,6 +46,7 @@ final class Host extends FakeKernel implements Nudger, Clock {
 
     WireGuardModel wireguard;
     long clockAheadMillis;
+    long sleptMillis;
     boolean sendsIcmp = true;
     boolean forwards = true;
 
@@ -54,6 +56,12 @@ final class Host extends FakeKernel implements Nudger, Clock {
     private final Tables tables = new Tables(this);
     private List<IpPrefix> meshAddresses = List.of();
     private boolean isOn = true;
+    private @Nullable Long asleepSinceMillis;
+    private @Nullable InetAddress vpnAddress;
+
+    /** The hosts to which another VPN leads, by their addresses in it and in their LANs. */
+    private final Map<InetAddress, Host> vpnRoutes = new HashMap<>();
+
     private int lastNumber;
 
     Host(World world) {
@@ -80,6 +88,49 @@ final class Host extends FakeKernel implements Nudger, Clock {
         cables.removeAll(gone);
         gone.forEach(cable -> cable.place.segment.attached.remove(cable.address.address()));
         gone.stream().map(Cable::name).distinct().forEach(name -> type("ip link delete dev " + name));
+    }
+
+    void suspend() {
+        unplug(any -> true);
+        wireguard.suspend();
+        asleepSinceMillis = world.time.millis;
+    }
+
+    void resume() {
+        long millis = world.time.millis - Objects.requireNonNull(asleepSinceMillis);
+        asleepSinceMillis = null;
+        sleptMillis += millis;
+        wireguard.resume(millis);
+    }
+
+    boolean isAsleep() {
+        return asleepSinceMillis != null;
+    }
+
+    /** Starts another VPN, which passes every NAT and has its routes in a table of its own. */
+    InetAddress startVpn() {
+        if (vpnAddress == null) {
+            vpnAddress = Endpoint.parseAddress(world.nextIpv4().replace("198.18.", "100.100."));
+            plugIn("tailscale0", vpnAddress.getHostAddress() + "/32");
+        }
+        return vpnAddress;
+    }
+
+    void routeByVpn(InetAddress address, Host owner) {
+        startVpn();
+        vpnRoutes.put(address, owner);
+        type("ip route replace " + IpPrefix.host(address) + " dev tailscale0 table 52");
+    }
+
+    /** The machine's own LAN is exempt. */
+    Optional<Host> byVpn(InetAddress to) {
+        return Optional.ofNullable(vpnRoutes.get(to))
+                .filter(any -> cables.stream()
+                        .noneMatch(cable -> cable.address.network().contains(to)));
+    }
+
+    private boolean has(InetAddress address) {
+        return cables.stream().anyMatch(cable -> address.equals(vpnAddress) || address.equals(cable.address.address()));
     }
 
     void cutPower() {
@@ -128,7 +179,9 @@ final class Host extends FakeKernel implements Nudger, Clock {
     public Optional<InetAddress> sourceTo(InetAddress to) {
         return to.isLoopbackAddress()
                 ? Optional.of(to)
-                : meshSource(to).or(() -> cableTo(to, null).map(cable -> cable.address.address()));
+                : meshSource(to)
+                        .or(() -> byVpn(to).map(any -> vpnAddress))
+                        .or(() -> cableTo(to, null).map(cable -> cable.address.address()));
     }
 
     /** Returns false where the sender would get an error. */
@@ -141,6 +194,15 @@ final class Host extends FakeKernel implements Nudger, Clock {
         Optional<InetAddress> inMesh = meshSource(to.address());
         if (inMesh.isPresent()) {
             return wireguard.send(new Datagram(new Endpoint(inMesh.get(), port), to, bytes, payload));
+        }
+        Host inVpn = byVpn(to.address()).orElse(null);
+        if (inVpn != null) {
+            world.time.after(world.internet.delayMillis, () -> {
+                if (!cables.isEmpty() && inVpn.has(to.address())) {
+                    inVpn.receive(new Datagram(new Endpoint(startVpn(), port), to, bytes, payload));
+                }
+            });
+            return true;
         }
         return cableTo(to.address(), source)
                 .flatMap(cable -> tables.leaving(
@@ -175,6 +237,13 @@ final class Host extends FakeKernel implements Nudger, Clock {
             receive(datagram);
         } else if (sendsIcmp) {
             send(null, port, datagram.from(), datagram.bytes() + 28, new Icmp(() -> {}));
+        }
+    }
+
+    /** Sends a packet of a stream, to which nothing answers. */
+    void stream(InetAddress address, Runnable arrived) {
+        if (isOn && !isAsleep() && meshSource(address).isPresent()) {
+            send(null, ECHO_PORT, new Endpoint(address, ECHO_PORT), 1_000, new Icmp(arrived));
         }
     }
 
@@ -216,7 +285,7 @@ final class Host extends FakeKernel implements Nudger, Clock {
 
     @Override
     public long monotonicMillis() {
-        return world.time.millis;
+        return world.time.millis - sleptMillis;
     }
 
     @Override

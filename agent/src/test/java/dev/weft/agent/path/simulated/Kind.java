@@ -8,6 +8,8 @@ public enum Kind {
     ONE_TO_ONE,
     PORT_FORWARD,
     EASY,
+    /** Like EASY, but the one outer port for all peers is not the inner one. The lab has no word for it. */
+    TRANSLATING,
     ACCEPTING,
     SYMMETRIC,
     DOUBLE,

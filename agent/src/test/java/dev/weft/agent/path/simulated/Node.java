@@ -29,6 +29,7 @@ import dev.weft.controlplane.nodeplane.core.NodeCore;
 import dev.weft.controlplane.rules.MemberNames;
 import java.io.IOException;
 import java.net.Inet4Address;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -36,6 +37,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A member's machine, and what its user can do to it. */
@@ -157,13 +161,36 @@ public final class Node {
         host.unplug(second::equals);
     }
 
+    /** Another VPN joins the two until either reboots, and leads from here to the other's address in its LAN. */
+    public void shareVpnWith(Node other) {
+        host.routeByVpn(other.host.startVpn(), other.host);
+        other.host.routeByVpn(host.startVpn(), host);
+        other.addresses.stream()
+                .map(IpPrefix::address)
+                .filter(InetAddress::isSiteLocalAddress)
+                .forEach(lan -> host.routeByVpn(lan, other.host));
+    }
+
+    public boolean isInVpnTo(Node other) {
+        return endpointOf(other).flatMap(at -> host.byVpn(at.address())).isPresent();
+    }
+
+    /** The addresses that it announces for its two ports. */
+    public Set<String> announced() {
+        return agent.snapshot().view().member(id()).stream()
+                .flatMap(self -> Stream.concat(self.endpoints().stream(), self.controlEndpoints().stream()))
+                .map(at -> at.address().getHostAddress())
+                .collect(Collectors.toSet());
+    }
+
     public void sleep() {
         epoch++;
         agent.isFrozen = true;
-        host.unplug(any -> true);
+        host.suspend();
     }
 
     public void wake() {
+        host.resume();
         host.plug(place, addresses);
         agent.thaw();
     }

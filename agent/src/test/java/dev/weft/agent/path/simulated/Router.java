@@ -106,13 +106,14 @@ final class Router {
 
     /** The outer port of the sender's latest flow, or its own, if that is free towards the destination; or else any. */
     private int freePort(Datagram datagram) {
+        int usual = datagram.from().port() - (kind == Kind.TRANSLATING ? 10_000 : 0);
         IntStream kept = kind == Kind.SYMMETRIC
                 ? IntStream.empty()
                 : IntStream.of(
                         find(mapping -> mapping.inner.equals(datagram.from()))
                                 .map(latest -> latest.port)
-                                .orElse(datagram.from().port()),
-                        datagram.from().port());
+                                .orElse(usual),
+                        usual);
         return IntStream.concat(kept, IntStream.generate(() -> random.nextInt(1_024, 51_000)))
                 .filter(port -> at(port, datagram.to()).isEmpty())
                 .findFirst()

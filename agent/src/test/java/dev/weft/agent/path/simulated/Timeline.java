@@ -2,6 +2,7 @@ package dev.weft.agent.path.simulated;
 
 import java.util.Comparator;
 import java.util.PriorityQueue;
+import java.util.function.BooleanSupplier;
 
 /** Virtual time, and what is to happen in it. */
 final class Timeline {
@@ -29,16 +30,23 @@ final class Timeline {
     /** An action that is pending at most once. */
     final class Alarm {
         private final Runnable action;
+        private final BooleanSupplier isHeld;
         private long dueMillis = Long.MAX_VALUE;
 
         Alarm(Runnable action) {
+            this(action, () -> false);
+        }
+
+        /** @param isHeld whether it has to wait until it is postponed */
+        Alarm(Runnable action, BooleanSupplier isHeld) {
+            this.isHeld = isHeld;
             this.action = action;
         }
 
         void setTo(long atMillis) {
             if (atMillis != dueMillis && atMillis != Long.MAX_VALUE) {
                 after(atMillis - millis, () -> {
-                    if (dueMillis == atMillis) {
+                    if (dueMillis == atMillis && !isHeld.getAsBoolean()) {
                         cancel();
                         action.run();
                     }
@@ -50,6 +58,12 @@ final class Timeline {
         /** Keeps an earlier time. */
         void within(long delayMillis) {
             setTo(Math.min(dueMillis, millis + delayMillis));
+        }
+
+        void postpone(long byMillis) {
+            if (dueMillis != Long.MAX_VALUE) {
+                setTo(dueMillis + byMillis);
+            }
         }
 
         void cancel() {

@@ -20,6 +20,7 @@ final class WireGuardModel extends FakeWireGuard {
     private static final long KEEPALIVE_TIMEOUT_MILLIS = 10_000;
     private static final long REKEY_AFTER_MILLIS = 120_000;
     private static final long REJECT_AFTER_MILLIS = 180_000;
+    private static final long INITIATION_GAP_MILLIS = 20;
     private static final int MAX_ATTEMPTS = 18;
     private static final int MAX_STAGED = 128;
 
@@ -63,10 +64,27 @@ final class WireGuardModel extends FakeWireGuard {
         remote.keepsAlive = settings.keepaliveSeconds > 0;
     }
 
-    /** Returns false if no peer has the address, so that the sender gets an error. */
+    /** The kernel wipes all keys before the machine sleeps. What it reports of the last handshake stays. */
+    void suspend() {
+        for (Remote remote : remotes.values()) {
+            remote.previous = null;
+            remote.current = null;
+            remote.unconfirmed = null;
+            remote.initiated = 0;
+        }
+    }
+
+    /** Its timers have stood still, unlike the clock by which it spaces its handshakes. */
+    void resume(long sleptMillis) {
+        remotes.values().stream()
+                .flatMap(remote -> Stream.of(remote.retransmit, remote.unanswered, remote.passive, remote.persistent))
+                .forEach(timer -> timer.postpone(sleptMillis));
+    }
+
+    /** Returns false if no peer with an endpoint has the address, so that the sender gets an error. */
     boolean send(Datagram datagram) {
         Optional<Remote> owner = remotes.values().stream()
-                .filter(remote -> remote.allows(datagram.to()))
+                .filter(remote -> remote.allows(datagram.to()) && remote.peer.endpoint != null)
                 .findFirst();
         owner.ifPresent(remote -> remote.send(Optional.of(datagram)));
         return owner.isPresent();
@@ -112,6 +130,7 @@ final class WireGuardModel extends FakeWireGuard {
         long initiated;
         long handshakeMillis = Long.MIN_VALUE / 2;
         long latestTimestamp;
+        long consumedMillis = Long.MIN_VALUE / 2;
         int attempts;
 
         Remote(PublicKey32 remoteKey, Peer peer) {
@@ -120,11 +139,14 @@ final class WireGuardModel extends FakeWireGuard {
         }
 
         Timeline.Alarm alarm(Runnable action) {
-            return time.new Alarm(() -> {
-                if (equals(remotes.get(remoteKey)) && host.runs(WireGuardModel.this)) {
-                    action.run();
-                }
-            });
+            return time
+            .new Alarm(
+                    () -> {
+                        if (equals(remotes.get(remoteKey)) && host.runs(WireGuardModel.this)) {
+                            action.run();
+                        }
+                    },
+                    host::isAsleep);
         }
 
         boolean allows(Endpoint inner) {
@@ -194,7 +216,8 @@ final class WireGuardModel extends FakeWireGuard {
 
         /** The other end's initiation replaces this end's own. */
         void respond(Initiation message, Datagram outer) {
-            if (message.timestamp > latestTimestamp) {
+            if (message.timestamp > latestTimestamp && time.millis - consumedMillis >= INITIATION_GAP_MILLIS) {
+                consumedMillis = time.millis;
                 latestTimestamp = message.timestamp;
                 heard(outer);
                 initiated = 0;
