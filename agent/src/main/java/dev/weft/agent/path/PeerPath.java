@@ -350,6 +350,7 @@ final class PeerPath {
                 tried.clear();
             }
             probeIfDead();
+            knockAtSuccessor();
             if (!followsDetour() && !(mayMove && moves())) {
                 knock();
             }
@@ -424,6 +425,17 @@ final class PeerPath {
                     .toList();
             tried.addAll(routed);
             orders.knocks().put(peer.key(), routed);
+        }
+    }
+
+    /** A member that has replaced the tunnel's endpoint sends from the new one, which a NAT here would keep out. */
+    private void knockAtSuccessor() {
+        List<Endpoint> announced = peer.directEndpoints();
+        if (peer.isAt(at -> !peer.now().isDetour(at) && known.contains(at) && !announced.contains(at))) {
+            announced.stream()
+                    .filter(at -> !known.contains(at) && Flow.isOuter(at) && peer.hasRouteTo(at))
+                    .findFirst()
+                    .ifPresent(at -> orders.knocks().put(peer.key(), List.of(at)));
         }
     }
 

@@ -10,8 +10,10 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * This node's addresses as observed and reported by its peers. They change rarely: the majority wins, and each change
@@ -39,6 +41,7 @@ public final class ObservedEndpoints {
     private long silentAt = Long.MAX_VALUE;
     private Set<Endpoint> former = Set.of();
     private long formerUntil = Long.MIN_VALUE;
+    private @Nullable RollCall rollCall;
 
     public ObservedEndpoints(CoreClock clock, TunnelPaths tunnels, Predicate<NodeId> isPresent) {
         this.clock = clock;
@@ -65,18 +68,47 @@ public final class ObservedEndpoints {
                 .toList();
     }
 
-    /** A member says where it sees this node. */
-    void reported(NodeId reporter, Sighted sighted) {
-        sighted.wireguard().forEach(endpoint -> vote(reporter, endpoint, wireguard4, wireguard6));
-        sighted.control().forEach(endpoint -> vote(reporter, endpoint, control4, control6));
+    /** A member says where it sees this node. Returns the members whose tunnels must be probed for a roll call. */
+    Set<NodeId> reported(NodeId reporter, Sighted sighted) {
+        boolean castsDoubt = false;
+        for (Endpoint endpoint : sighted.wireguard()) {
+            castsDoubt |= vote(reporter, endpoint, wireguard4, wireguard6);
+        }
+        for (Endpoint endpoint : sighted.control()) {
+            castsDoubt |= vote(reporter, endpoint, control4, control6);
+        }
+        Set<NodeId> asked = new TreeSet<>();
+        if (castsDoubt && rollCall == null) {
+            all.forEach(port -> asked.addAll(port.voters()));
+            rollCall = new RollCall(asked, clock.millis());
+        }
+        plan();
+        return asked;
     }
 
-    private void vote(NodeId reporter, Endpoint endpoint, PortSightings ipv4, PortSightings ipv6) {
+    /** Returns whether the vote suggests that the NAT has changed. */
+    private boolean vote(NodeId reporter, Endpoint endpoint, PortSightings ipv4, PortSightings ipv6) {
         boolean isFormer = clock.millis() < formerUntil && former.contains(endpoint);
-        if (!isFormer && isPlausible(endpoint.address())) {
-            (endpoint.address() instanceof Inet4Address ? ipv4 : ipv6).vote(reporter, endpoint);
-            plan();
+        if (isFormer || !isPlausible(endpoint.address())) {
+            return false;
         }
+        PortSightings port = endpoint.address() instanceof Inet4Address ? ipv4 : ipv6;
+        return !port.vote(reporter, endpoint).orElse(endpoint).equals(endpoint)
+                || !port.elected().orElse(endpoint).address().equals(endpoint.address());
+    }
+
+    /** Records the source of a member's datagram. */
+    void heardFrom(NodeId sender, InetAddress from) {
+        RollCall running = rollCall;
+        if (running != null && tunnels.isInside(from)) {
+            Optional.ofNullable(tunnels.path().sessions().get(sender)).ifPresent(at -> running.heard(sender, at));
+        }
+    }
+
+    private long changeableAt(PortSightings port) {
+        return rollCall != null && port.isDisputed()
+                ? Math.max(rollCall.endMillis, port.changeableAt())
+                : port.changeableAt();
     }
 
     private boolean isPlausible(InetAddress address) {
@@ -91,7 +123,7 @@ public final class ObservedEndpoints {
         long settled = Math.min(electAt, clock.millis() + SETTLE_MILLIS);
         electAt = all.stream()
                 .filter(portSightings -> !portSightings.leading(isPresent).equals(portSightings.elected()))
-                .mapToLong(portSightings -> Math.max(settled, portSightings.changeableAt()))
+                .mapToLong(portSightings -> Math.max(settled, changeableAt(portSightings)))
                 .min()
                 .orElse(Long.MAX_VALUE);
     }
@@ -105,15 +137,17 @@ public final class ObservedEndpoints {
         former = Set.copyOf(previous);
         formerUntil = clock.millis() + FORMER_MILLIS;
         all.forEach(PortSightings::forgetVotes);
+        rollCall = null;
         electAt = Long.MAX_VALUE;
         silentAt = clock.millis() + SILENCE_MILLIS;
     }
 
     long nextWakeMillis() {
-        return Math.min(electAt, silentAt);
+        return Math.min(Math.min(electAt, silentAt), rollCall == null ? Long.MAX_VALUE : rollCall.endMillis);
     }
 
     void stop() {
+        rollCall = null;
         electAt = Long.MAX_VALUE;
         silentAt = Long.MAX_VALUE;
     }
@@ -121,6 +155,12 @@ public final class ObservedEndpoints {
     /** Returns whether the observed addresses have changed. */
     boolean wake(long now) {
         boolean changed = false;
+        RollCall running = rollCall;
+        if (running != null && now >= running.endMillis) {
+            all.stream().filter(PortSightings::isDisputed).forEach(port -> port.discard(running::disproves));
+            rollCall = null;
+            electAt = now;
+        }
         if (now >= silentAt) {
             silentAt = Long.MAX_VALUE;
             for (PortSightings portSightings : all) {
@@ -130,7 +170,7 @@ public final class ObservedEndpoints {
         if (now >= electAt) {
             electAt = Long.MAX_VALUE;
             for (PortSightings portSightings : all) {
-                changed |= now >= portSightings.changeableAt()
+                changed |= now >= changeableAt(portSightings)
                         && portSightings.elect(portSightings.leading(isPresent), now);
             }
             plan();

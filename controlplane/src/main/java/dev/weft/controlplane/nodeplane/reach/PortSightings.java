@@ -8,14 +8,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Elects the endpoint that most peers report for one port of this node. A peer that sees the announced endpoint stops
- * reporting, so its last report counts until it sends another. Behind a NAT with a separate mapping per peer all
- * reports differ, and the first one stays.
+ * reporting, so its last report counts until it sends another, or misses a {@link RollCall}. Behind a NAT with a
+ * separate mapping per peer all reports differ, and the first one stays.
  */
 final class PortSightings {
     /** How many of the most recent reporters are kept. */
@@ -32,8 +34,21 @@ final class PortSightings {
     private long changedAt = Long.MIN_VALUE / 2;
     private long holdMillis = FIRST_HOLD_MILLIS;
 
-    void vote(NodeId reporter, Endpoint endpoint) {
-        votes.put(reporter, endpoint);
+    /** Returns the reporter's vote before this one. */
+    Optional<Endpoint> vote(NodeId reporter, Endpoint endpoint) {
+        return Optional.ofNullable(votes.put(reporter, endpoint));
+    }
+
+    Set<NodeId> voters() {
+        return votes.keySet();
+    }
+
+    void discard(BiPredicate<NodeId, Endpoint> isStale) {
+        votes.entrySet().removeIf(vote -> isStale.test(vote.getKey(), vote.getValue()));
+    }
+
+    boolean isDisputed() {
+        return votes.values().stream().distinct().count() > 1;
     }
 
     /** Discards all votes; the elected endpoint stays until a peer reports another. */
@@ -78,6 +93,11 @@ final class PortSightings {
         if (endpoint.equals(elected())) {
             return false;
         }
+        // A peer that has followed to the new address says nothing. One that still sees the old one will say so.
+        elected()
+                .map(Endpoint::address)
+                .filter(old -> !endpoint.map(Endpoint::address).equals(Optional.of(old)))
+                .ifPresent(old -> discard((reporter, seen) -> seen.address().equals(old)));
         elected = endpoint.orElse(null);
         if (now - changedAt > 2 * MAX_HOLD_MILLIS) {
             holds.reset();

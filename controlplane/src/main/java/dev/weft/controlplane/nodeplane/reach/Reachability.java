@@ -215,6 +215,7 @@ public final class Reachability {
             sightings.changed();
         }
         firewalls.heardFrom(sender, from, clock.millis());
+        observed.heardFrom(sender, from.getAddress());
     }
 
     /** Records the source of a member's introduction. */
@@ -224,7 +225,7 @@ public final class Reachability {
 
     public void sighted(NodeId sender, Sighted sighted) {
         List<Endpoint> before = observed.sightings();
-        observed.reported(sender, sighted);
+        observed.reported(sender, sighted).forEach(peer -> probes.atOnce(peer, clock.millis()));
         if (!before.equals(observed.sightings())) {
             outbox.viewChanged();
         }
@@ -263,8 +264,11 @@ public final class Reachability {
             return;
         }
         sightings.wake(now);
+        List<Endpoint> seen = observed.sightings();
         if (observed.wake(now)) {
             outbox.log("observed.changed", "wireguard", observed.wireguard(), "control", observed.control());
+            outbox.viewChanged();
+        } else if (!seen.equals(observed.sightings())) {
             outbox.viewChanged();
         }
         relayed(relays.wake(probes, now));
