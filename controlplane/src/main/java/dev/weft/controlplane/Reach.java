@@ -3,6 +3,7 @@ package dev.weft.controlplane;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -19,6 +20,7 @@ import java.util.TreeSet;
  * @param ipv4Only members that respond inside their tunnel, but not over IPv6 because a firewall drops it
  * @param packetLimits members to which packets of full size do not get through, and the size in bytes that does
  * @param sightings where each of the most recent reporters sees this node's WireGuard over IPv4, sorted
+ * @param directSigns the relayed members whose agents are heard directly
  */
 public record Reach(
         List<Endpoint> observed,
@@ -27,7 +29,8 @@ public record Reach(
         SortedSet<NodeId> silent,
         SortedSet<NodeId> ipv4Only,
         SortedMap<NodeId, Integer> packetLimits,
-        List<Endpoint> sightings) {
+        List<Endpoint> sightings,
+        Map<NodeId, DirectSign> directSigns) {
     /** No member has reported anything. */
     public static final Reach NONE = new Reach(List.of(), List.of(), new TreeMap<>(), new TreeSet<>());
 
@@ -39,6 +42,19 @@ public record Reach(
         ipv4Only = Collections.unmodifiableSortedSet(new TreeSet<>(ipv4Only));
         packetLimits = Collections.unmodifiableSortedMap(new TreeMap<>(packetLimits));
         sightings = List.copyOf(sightings);
+        directSigns = Map.copyOf(directSigns);
+    }
+
+    /** Creates an instance with no signs of direct paths. */
+    public Reach(
+            List<Endpoint> observed,
+            List<Endpoint> observedControl,
+            SortedMap<NodeId, NodeId> relays,
+            SortedSet<NodeId> silent,
+            SortedSet<NodeId> ipv4Only,
+            SortedMap<NodeId, Integer> packetLimits,
+            List<Endpoint> sightings) {
+        this(observed, observedControl, relays, silent, ipv4Only, packetLimits, sightings, Map.of());
     }
 
     /** Creates an instance with no sightings. */

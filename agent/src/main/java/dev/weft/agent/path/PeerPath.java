@@ -1,6 +1,7 @@
 package dev.weft.agent.path;
 
 import dev.weft.agent.wireguard.PeerState;
+import dev.weft.controlplane.DirectSign;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Metered;
 import java.util.HashSet;
@@ -26,6 +27,7 @@ import org.slf4j.event.Level;
  * UP        | the session has ended, or has proved dead               | SEARCHING
  *           | it takes a detour, and a knock is due                   | UP, directly if the knock arrives
  *           | there may be a better path                              | MOVING
+ *           | it is relayed and busy, and the agents meet directly    | MOVING
  *           | the member is dead, and a probe has no answer for 3 s   | DORMANT
  * MOVING    | the trial is over                                       | UP, on the new path or the old
  * DORMANT   | anything arrives                                        | UP
@@ -95,6 +97,11 @@ final class PeerPath {
     /** Shorter than the 30 s for which NATs keep an unanswered mapping, so the two ends need not knock together. */
     static final long KNOCK_MILLIS = 20_000;
 
+    /** With less traffic, there are pauses in which a knock succeeds, unless the round trip is long. */
+    private static final long BUSY_BYTES_PER_SECOND = 2_000;
+
+    private static final long LONG_ROUND_TRIP_MILLIS = 300;
+
     private static final long LONG_AGO = Long.MIN_VALUE / 2;
 
     private State state = State.IDLE;
@@ -104,6 +111,7 @@ final class PeerPath {
     private Traffic traffic;
     private Tries tries;
     private BetterPath better = new BetterPath();
+    private WayOut wayOut = new WayOut();
     private @Nullable Trial trial;
 
     /** The endpoints of the last step, and those of them that were tried since the last direct session. */
@@ -351,7 +359,7 @@ final class PeerPath {
             }
             probeIfDead();
             knockAtSuccessor();
-            if (!followsDetour() && !(mayMove && moves())) {
+            if (!followsDetour() && !(mayMove && (moves() || leavesRelay()))) {
                 knock();
             }
         }
@@ -453,7 +461,7 @@ final class PeerPath {
         Optional<BetterPath.Move> due = better.take(millis());
         due.ifPresent(move -> {
             if (move.isTrial()) {
-                trial = new Trial(move);
+                trial = new Trial(move, 0);
                 enter(State.MOVING);
             } else {
                 ask(move.to());
@@ -461,6 +469,38 @@ final class PeerPath {
             }
         });
         return due.isPresent();
+    }
+
+    /**
+     * Every relayed packet undoes a knock, so a busy tunnel needs a trial. Most relayed pairs have no direct path, and
+     * must not be stalled, so that takes a sign of one.
+     */
+    private boolean leavesRelay() {
+        DirectSign sign =
+                peer.now().snapshot().reach().directSigns().get(peer.member().id());
+        if (sign == null) {
+            wayOut = new WayOut();
+            return false;
+        }
+        List<Endpoint> targets = peer.directEndpoints().stream()
+                .filter(at -> sign.addresses().contains(at.address()))
+                .toList();
+        return peer.isAt(peer.now()::isNested)
+                && (traffic.bytesPerSecond() >= BUSY_BYTES_PER_SECOND || sign.relayedMillis() >= LONG_ROUND_TRIP_MILLIS)
+                && beginsTrial(wayOut.take(targets, millis()), sign.relayedMillis());
+    }
+
+    private boolean beginsTrial(Optional<Endpoint> target, long roundTripMillis) {
+        Endpoint from = peer.present().endpoint().orElseThrow();
+        target.flatMap(to -> peer.now()
+                        .uplinks()
+                        .anySourceTo(to.address())
+                        .map(own -> new BetterPath.Move(from, to, own, true)))
+                .ifPresent(move -> {
+                    trial = new Trial(move, roundTripMillis);
+                    enter(State.MOVING);
+                });
+        return state == State.MOVING;
     }
 
     private void note(String event, BetterPath.Move move, Object... more) {
@@ -543,6 +583,7 @@ final class PeerPath {
     /** Packets to this endpoint were held back until now, so the tries that were made there say nothing. */
     void released(Endpoint endpoint) {
         if (known.contains(endpoint)) {
+            wayOut = new WayOut();
             knockMillis = millis();
             if (state == State.SEARCHING && peer.present().receivedBytes() == 0) {
                 renew(Optional.of(endpoint));

@@ -10,6 +10,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.invite.Contact;
 import java.net.Inet4Address;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,6 +48,7 @@ public final class Punching {
     private Meeting meeting = Meeting.NONE;
     private @Nullable OuterSurvey survey;
     private Optional<Endpoint> learned = Optional.empty();
+    private Set<NodeId> heardDirectly = Set.of();
     private boolean hasArrived;
     private long introducedMillis = Long.MIN_VALUE;
     private long publishedMillis = Long.MIN_VALUE;
@@ -145,11 +147,15 @@ public final class Punching {
         boolean isUnpublished =
                 (outer().equals(OuterEndpoints.UNKNOWN) && learned.isEmpty()) || now.millis() < publishedMillis;
         Set<Flow> expected = meeting.flows();
+        // A way that has just opened for the agents ends a pause, and gets the patience of a new one.
+        Set<NodeId> opened = new HashSet<>(snapshot.reach().directSigns().keySet());
+        opened.removeAll(heardDirectly);
+        heardDirectly = snapshot.reach().directSigns().keySet();
         Stream<Flow> ofMembers = flows(
                 snapshot,
                 member -> isArriving
                         ? !path.sessions().containsKey(member)
-                        : path.unreached().contains(member));
+                        : (path.unreached().contains(member) && !opened.contains(member)));
         List<Flow> unanswered = Stream.concat(expected.stream(), ofMembers)
                 .distinct()
                 .filter(flow ->

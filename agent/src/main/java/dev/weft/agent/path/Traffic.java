@@ -15,6 +15,9 @@ final class Traffic {
     /** WireGuard repeats an initiation after this time. */
     private static final long REKEY_TIMEOUT_MILLIS = 5_000;
 
+    /** Long enough to tell a stream from a probe of full size. */
+    private static final long RATE_MILLIS = 5_000;
+
     private static final long NEVER = Long.MAX_VALUE;
 
     private long receivedBytes;
@@ -23,6 +26,9 @@ final class Traffic {
     private long heardMillis;
     private boolean hadSentData;
     private boolean isInUse;
+    private long recentBytes;
+    private long recentMillis;
+    private long bytesPerSecond;
 
     /** When unanswered traffic may have begun. */
     private long askedMillis = NEVER;
@@ -68,7 +74,19 @@ final class Traffic {
         boolean hasSentData = !isOwn(sent, keepalives, 1 + millis / REKEY_TIMEOUT_MILLIS);
         isInUse = hasSentData && hadSentData;
         hadSentData = hasSentData;
+        recentBytes += received + sent;
+        recentMillis += millis;
+        if (recentMillis >= RATE_MILLIS) {
+            bytesPerSecond = 1_000 * recentBytes / recentMillis;
+            recentBytes = 0;
+            recentMillis = 0;
+        }
         return new Change(received > 0, isHeard, sent > 0, hasSentData);
+    }
+
+    /** In both directions together, during the last seconds. */
+    long bytesPerSecond() {
+        return bytesPerSecond;
     }
 
     /** Whether all is answered, and no more was sent than a probe now and then. */

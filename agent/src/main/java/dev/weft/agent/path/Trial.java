@@ -25,12 +25,18 @@ final class Trial {
         }
     }
 
+    /** With more, the answer would come after the rules of the {@link MoveTable} have expired. */
+    private static final long MAX_ROUND_TRIP_MILLIS = 4_000;
+
     final BetterPath.Move move;
+    private final long roundTripMillis;
     private Phase phase = Phase.CLOSING;
     private long endMillis = Long.MAX_VALUE;
     private long receivedBytes;
 
-    Trial(BetterPath.Move move) {
+    /** @param roundTripMillis of the old path, if the new one may be nearly as long; 0 for a LAN */
+    Trial(BetterPath.Move move, long roundTripMillis) {
+        this.roundTripMillis = Math.min(roundTripMillis, MAX_ROUND_TRIP_MILLIS);
         this.move = move;
     }
 
@@ -50,7 +56,7 @@ final class Trial {
     /** A phase begins when its orders are carried out, which takes longer than the phase on a slow machine. */
     void carriedOut(PeerState peer, long nowMillis) {
         if (endMillis == Long.MAX_VALUE) {
-            endMillis = nowMillis + phase.millis;
+            endMillis = nowMillis + phase.millis + (phase == Phase.ASKING ? roundTripMillis : 0);
             receivedBytes = peer.receivedBytes();
         }
     }

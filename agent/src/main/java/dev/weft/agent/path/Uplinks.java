@@ -68,6 +68,11 @@ public final class Uplinks {
         return sources.apply(address).filter(source -> ownerOf(source).isPresent());
     }
 
+    /** Also if the route leads into a tunnel. */
+    Optional<InetAddress> anySourceTo(InetAddress address) {
+        return sources.apply(address);
+    }
+
     /** Whether any route leads there, also one into a tunnel. */
     boolean isRouted(InetAddress address) {
         return sources.apply(address).isPresent();

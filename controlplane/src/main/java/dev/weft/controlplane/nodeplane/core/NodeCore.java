@@ -43,6 +43,7 @@ import dev.weft.controlplane.nodeplane.delivery.PeerDirectory;
 import dev.weft.controlplane.nodeplane.delivery.SourceWatch;
 import dev.weft.controlplane.nodeplane.delivery.Transmitter;
 import dev.weft.controlplane.nodeplane.delivery.TunnelPaths;
+import dev.weft.controlplane.nodeplane.reach.DirectCalls;
 import dev.weft.controlplane.nodeplane.reach.Firewalls;
 import dev.weft.controlplane.nodeplane.reach.GuestSurvey;
 import dev.weft.controlplane.nodeplane.reach.ObservedEndpoints;
@@ -220,6 +221,7 @@ public final class NodeCore {
                 relays,
                 probes,
                 new Firewalls(self, activeRole, ledger, tunnels, probes, transmitter),
+                new DirectCalls(ledger, tunnels, probes, transmitter, random),
                 new TunnelSurvey(members, tunnels, relays, probes, transmitter),
                 new GuestSurvey(self, ledger, transmitter),
                 outbox);

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -170,11 +171,20 @@ public final class Transmitter {
 
     /** Sends a ping in a datagram of the given length, which may exceed that of all others. */
     public void pingPadded(NodeId peer, InetSocketAddress to, Ping ping, int bytes) {
+        pingAside(peer, to, ping, datagram -> PaddedDatagrams.pad(datagram, bytes));
+    }
+
+    /** Sends a ping that will probably be lost, and so must not take the place of one whose answer is awaited. */
+    public void pingAside(NodeId peer, InetSocketAddress to, Ping ping) {
+        pingAside(peer, to, ping, UnaryOperator.identity());
+    }
+
+    private void pingAside(NodeId peer, InetSocketAddress to, Ping ping, UnaryOperator<byte[]> padding) {
         directory
                 .controlKeyOf(peer)
                 .filter(key -> sealed.hasSession())
                 .flatMap(key -> sealed.seal(peer, key, PacketCodec.encode(Packet.of(ping, List.of()))))
-                .ifPresent(datagram -> outbox.send(ping.kind().word(), to, PaddedDatagrams.pad(datagram, bytes), null));
+                .ifPresent(datagram -> outbox.send(ping.kind().word(), to, padding.apply(datagram), null));
     }
 
     private static Optional<byte[]> noShortForm(PublicKey32 key) {

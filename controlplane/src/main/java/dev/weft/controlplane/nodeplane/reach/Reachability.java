@@ -40,6 +40,7 @@ public final class Reachability {
     private final RelayChoice relays;
     private final TunnelProbes probes;
     private final Firewalls firewalls;
+    private final DirectCalls calls;
     private final TunnelSurvey survey;
     private final GuestSurvey guests;
     private final Outbox outbox;
@@ -72,6 +73,7 @@ public final class Reachability {
             RelayChoice relays,
             TunnelProbes probes,
             Firewalls firewalls,
+            DirectCalls calls,
             TunnelSurvey survey,
             GuestSurvey guests,
             Outbox outbox) {
@@ -83,6 +85,7 @@ public final class Reachability {
         this.relays = relays;
         this.probes = probes;
         this.firewalls = firewalls;
+        this.calls = calls;
         this.survey = survey;
         this.guests = guests;
         this.outbox = outbox;
@@ -96,7 +99,8 @@ public final class Reachability {
                 reportedSilent,
                 reportedIpv4Only,
                 reportedLimits,
-                observed.sightings());
+                observed.sightings(),
+                calls.signs());
     }
 
     public Map<NodeId, TunnelProbe> tunnelProbes() {
@@ -211,6 +215,7 @@ public final class Reachability {
 
     /** Records the source of a member's datagram. */
     public void heardFrom(NodeId sender, InetSocketAddress from) {
+        calls.heardFrom(sender, from);
         if (addresses.heardFrom(sender, from, clock.millis())) {
             sightings.changed();
         }
@@ -245,6 +250,9 @@ public final class Reachability {
 
     /** Handles an ack, which may belong to a tunnel probe. */
     public void acknowledged(NodeId sender, long probeId) {
+        if (calls.acknowledged(sender, probeId, clock.millis())) {
+            outbox.viewChanged();
+        }
         probes.answered(sender, probeId, clock.millis());
         reportProbeResults();
     }
@@ -253,7 +261,7 @@ public final class Reachability {
         return running
                 ? Math.min(
                         Math.min(
-                                firewalls.nextWakeMillis(),
+                                Math.min(firewalls.nextWakeMillis(), calls.nextWakeMillis()),
                                 Math.min(sightings.nextWakeMillis(), observed.nextWakeMillis())),
                         Math.min(relays.nextWakeMillis(), probes.nextWakeMillis()))
                 : Long.MAX_VALUE;
@@ -274,6 +282,9 @@ public final class Reachability {
         relayed(relays.wake(probes, now));
         probes.wake(now);
         firewalls.wake(now);
+        if (calls.wake(now)) {
+            outbox.viewChanged();
+        }
         if (tunnels.reliesOn(firewalls.closedPorts())) {
             probeTunnels();
         }
@@ -308,6 +319,7 @@ public final class Reachability {
             outbox.log("relays.changed", "relays", relays.chosen().toString());
             outbox.viewChanged();
             tunnels.relayed(relays.chosen().keySet());
+            calls.relayed(relays.chosen().keySet(), clock.millis());
             probedRelays.forEach((peer, before) -> {
                 if (!before.equals(relays.chosen().getOrDefault(peer, before))) {
                     probes.restart(peer, clock.millis());

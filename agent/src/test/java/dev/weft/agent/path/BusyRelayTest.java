@@ -1,0 +1,62 @@
+package dev.weft.agent.path;
+
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.agent.path.simulated.Kind;
+import dev.weft.agent.path.simulated.Node;
+import dev.weft.agent.path.simulated.SteadyTraffic;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A relayed pair that never pauses. */
+class BusyRelayTest extends PathScenario {
+    BusyRelayTest(@TempDir Path folder) {
+        super(folder);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EASY, EASY, 60, 25", "SYMMETRIC, PUBLIC, 60, 25", "TRANSLATING, EASY, 2000, 60"})
+    void leavesTheRelayWithinThirtySecondsOfADisturbance(Kind here, Kind there, int roundTripMillis, int seconds) {
+        add("hub", Kind.PUBLIC, RELAY);
+        Node one = add("one", here);
+        Node two = add("two", there);
+        world.setRoundTrip(Duration.ofMillis(roundTripMillis));
+        List<SteadyTraffic> traffic = List.of(new SteadyTraffic(one, two), new SteadyTraffic(two, one));
+        List<InetAddress> ends = List.of(
+                one.endpointOf(two).orElseThrow().address(),
+                two.endpointOf(one).orElseThrow().address());
+        world.drop((from, to) -> ends.contains(from.address()) && ends.contains(to.address()));
+        world.run(ofSeconds(seconds));
+        assertThat(one.isRelayedTo(two)).isTrue();
+        traffic.forEach(SteadyTraffic::takeLongestGapMillis);
+
+        world.lose(0);
+        long start = world.millis();
+        long relayedMillis = start;
+        while (world.millis() - start < 60_000) {
+            world.run(Duration.ofMillis(100));
+            relayedMillis = one.isRelayedTo(two) || two.isRelayedTo(one) ? world.millis() : relayedMillis;
+        }
+        System.out.println("measured: off the relay after " + (relayedMillis - start) + " ms");
+        assertThat(relayedMillis - start).isLessThan(30_000);
+        traffic.forEach(each -> assertThat(each.takeLongestGapMillis()).isLessThan(1_500 + 3L * roundTripMillis));
+    }
+
+    @Test
+    void isNeverStalledWhereThereIsNoDirectPath() {
+        add("hub", Kind.PUBLIC, RELAY);
+        Node one = add("one", Kind.SYMMETRIC);
+        Node two = add("two", Kind.EASY);
+        List<SteadyTraffic> traffic = List.of(new SteadyTraffic(one, two), new SteadyTraffic(two, one));
+        world.run(ofMinutes(1));
+        traffic.forEach(each -> assertThat(each.takeLongestGapMillis()).isLessThan(100));
+    }
+}
