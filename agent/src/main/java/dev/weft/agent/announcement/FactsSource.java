@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -50,6 +51,7 @@ public final class FactsSource {
     private volatile boolean relaysByDefault;
     private volatile PortMapping mapping;
     private volatile boolean carriesIpv6 = true;
+    private volatile Set<InetAddress> inVpns = Set.of();
 
     public FactsSource(AgentConfig config, PublicKey32 wireguardKey) {
         this(config, wireguardKey, SlowStart.NONE);
@@ -112,6 +114,11 @@ public final class FactsSource {
 
     public PortMapping mapping() {
         return mapping;
+    }
+
+    /** Records this machine's addresses in VPNs. A peer that sees it at one of them has not seen a NAT. */
+    void inVpns(Set<InetAddress> now) {
+        inVpns = now;
     }
 
     /** Records whether the kernel forwards IPv6; this is announced for the members that use this relay. */
@@ -269,9 +276,10 @@ public final class FactsSource {
                 .toList();
     }
 
-    private static List<Endpoint> outside(List<Endpoint> observed, List<InetAddress> localAddresses) {
+    private List<Endpoint> outside(List<Endpoint> observed, List<InetAddress> localAddresses) {
         return observed.stream()
-                .filter(endpoint -> !localAddresses.contains(endpoint.address()))
+                .filter(endpoint ->
+                        !localAddresses.contains(endpoint.address()) && !inVpns.contains(endpoint.address()))
                 .toList();
     }
 

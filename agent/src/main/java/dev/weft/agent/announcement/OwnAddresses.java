@@ -1,6 +1,7 @@
 package dev.weft.agent.announcement;
 
 import dev.weft.agent.os.machine.Machine;
+import dev.weft.agent.os.network.SideVpns;
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.NodeId;
@@ -47,6 +48,7 @@ public final class OwnAddresses {
         areStale = false;
         List<InetAddress> local;
         try {
+            facts.inVpns(SideVpns.addresses(machine.links(), List.of()));
             local = machine.localAddresses(
                     sessions.values().stream().map(Endpoint::address).distinct().toList(),
                     facts.config().interfaceName());

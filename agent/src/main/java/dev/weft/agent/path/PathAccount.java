@@ -53,6 +53,8 @@ final class PathAccount {
     private static String outcome(Endpoint endpoint, PeerPath path, Punching punching) {
         if (!path.peer().hasRouteTo(endpoint)) {
             return "cannot be tried, since this machine has no route there";
+        } else if (path.peer().shuns(endpoint)) {
+            return "lies in another VPN of this machine, and is only the last resort";
         } else if (punching.holdsBack(endpoint)) {
             return "is left alone for up to " + PunchSchedule.PAUSE_SECONDS + " s, so that both routers can open";
         } else if (!path.hasTried(endpoint)) {

@@ -72,6 +72,16 @@ record Peer(
                 .toList();
     }
 
+    /** Its endpoints to which a tunnel that works may move. */
+    List<Endpoint> outsideSideVpns() {
+        return wanted.endpoints().stream().filter(at -> !now.isInSideVpn(at)).toList();
+    }
+
+    /** Whether the endpoint lies in another VPN, although a relay could carry the tunnel. */
+    boolean shuns(Endpoint endpoint) {
+        return now.isInSideVpn(endpoint) && now.hasRelayFor(member.id());
+    }
+
     boolean hasRouteTo(Endpoint endpoint) {
         return now.isDetour(endpoint)
                 || now.uplinks().leadsTo(endpoint.address())

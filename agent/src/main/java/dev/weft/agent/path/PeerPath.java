@@ -4,6 +4,7 @@ import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.DirectSign;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Metered;
+import dev.weft.controlplane.invite.Contact;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -28,6 +29,7 @@ import org.slf4j.event.Level;
  *           | it takes a detour, and a knock is due                   | UP, directly if the knock arrives
  *           | there may be a better path                              | MOVING
  *           | it is relayed and busy, and the agents meet directly    | MOVING
+ *           | it runs inside another VPN, and there is another way    | MOVING
  *           | the member is dead, and a probe has no answer for 3 s   | DORMANT
  * MOVING    | the trial is over                                       | UP, on the new path or the old
  * DORMANT   | anything arrives                                        | UP
@@ -112,6 +114,7 @@ final class PeerPath {
     private Tries tries;
     private BetterPath better = new BetterPath();
     private WayOut wayOut = new WayOut();
+    private final WayOut outOfVpn = new WayOut();
     private @Nullable Trial trial;
 
     /** The endpoints of the last step, and those of them that were tried since the last direct session. */
@@ -268,12 +271,17 @@ final class PeerPath {
                                         .stream(),
                                 peer.wanted().endpoints().stream())
                         .flatMap(endpoints -> endpoints)
-                        .filter(peer::hasRouteTo)
+                        .filter(this::mayTry)
                         .findFirst())
                 .or(peer.wanted()::endpoint)
                 .or(peer.present()::endpoint);
         first.ifPresent(tried::add);
         return first;
+    }
+
+    /** Another VPN is the last resort. */
+    private boolean mayTry(Endpoint endpoint) {
+        return peer.hasRouteTo(endpoint) && !(tries.areQuick() && peer.shuns(endpoint));
     }
 
     private void tryNext() {
@@ -311,7 +319,7 @@ final class PeerPath {
                                 peer.wanted().endpoints().stream(),
                                 roamed.stream().filter(at -> !peer.now().isDetour(at)))
                         .distinct()
-                        .filter(peer::hasRouteTo)
+                        .filter(this::mayTry)
                         .toList());
     }
 
@@ -352,14 +360,14 @@ final class PeerPath {
             answersLate = true;
         } else {
             // A nested session also shows that the other end has found no direct path.
-            isUnreached = peer.isAt(peer.now()::isNested);
+            isUnreached = peer.isAt(peer.now()::isNested) || peer.isAt(peer::shuns);
             if (!peer.isAt(peer.now()::isDetour)) {
                 roamed = peer.present().endpoint();
                 tried.clear();
             }
             probeIfDead();
             knockAtSuccessor();
-            if (!followsDetour() && !(mayMove && (moves() || leavesRelay()))) {
+            if (!followsDetour() && !(mayMove && (moves() || leavesRelay() || leavesSideVpn()))) {
                 knock();
             }
         }
@@ -429,7 +437,8 @@ final class PeerPath {
             knocks = Math.min(FIRST_KNOCKS, knocks + 1);
             knockMillis = millis() + (knocks < FIRST_KNOCKS ? FIRST_KNOCKS_MILLIS : KNOCK_MILLIS);
             List<Endpoint> routed = peer.directEndpoints().stream()
-                    .filter(at -> peer.now().uplinks().isRouted(at.address()))
+                    .filter(at -> peer.now().uplinks().isRouted(at.address())
+                            && !peer.now().isInSideVpn(at))
                     .toList();
             tried.addAll(routed);
             orders.knocks().put(peer.key(), routed);
@@ -453,7 +462,7 @@ final class PeerPath {
         }
         better.observe(
                 peer.present(),
-                peer.wanted().endpoints(),
+                peer.outsideSideVpns(),
                 peer.own().endpoints(),
                 peer.now().uplinks(),
                 millis());
@@ -483,11 +492,26 @@ final class PeerPath {
             return false;
         }
         List<Endpoint> targets = peer.directEndpoints().stream()
-                .filter(at -> sign.addresses().contains(at.address()))
+                .filter(at ->
+                        sign.addresses().contains(at.address()) && !peer.now().isInSideVpn(at))
                 .toList();
         return peer.isAt(peer.now()::isNested)
                 && (traffic.bytesPerSecond() >= BUSY_BYTES_PER_SECOND || sign.relayedMillis() >= LONG_ROUND_TRIP_MILLIS)
                 && beginsTrial(wayOut.take(targets, millis()), sign.relayedMillis());
+    }
+
+    /** For the relay or, while there is none, for a public endpoint. */
+    private boolean leavesSideVpn() {
+        if (peer.isDead() || !peer.isAt(peer.now()::isInSideVpn)) {
+            return false;
+        }
+        List<Endpoint> targets = isUnreached
+                ? peer.detour().stream().toList()
+                : peer.outsideSideVpns().stream()
+                        .filter(at -> !Contact.isPrivate(at))
+                        .toList();
+        // A relay is known to lead there, so a long wait for its answer stalls nothing.
+        return beginsTrial(outOfVpn.take(targets, millis()), isUnreached ? Trial.MAX_ROUND_TRIP_MILLIS : 0);
     }
 
     private boolean beginsTrial(Optional<Endpoint> target, long roundTripMillis) {

@@ -6,11 +6,14 @@ import dev.weft.agent.wireguard.PeerState;
 import dev.weft.agent.wireguard.RelayPorts;
 import dev.weft.agent.wireguard.WireGuardState;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * All that the {@link PathCore} knows of the world at one moment.
@@ -44,6 +47,23 @@ public record Situation(
     /** Whether it is a relay's port, or this machine's connection over TCP. */
     boolean isDetour(Endpoint endpoint) {
         return isNested(endpoint) || TcpEndpoints.isOutgoing(endpoint);
+    }
+
+    boolean isInSideVpn(Endpoint endpoint) {
+        return !isDetour(endpoint) && uplinks.entersSideVpn(endpoint.address());
+    }
+
+    /** Whether a live relay that could not read the traffic with that member is reached outside of all tunnels. */
+    boolean hasRelayFor(NodeId member) {
+        return view().members().stream()
+                .filter(relay -> !relay.id().equals(member)
+                        && relay.status().isPresent()
+                        && StandingTunnels.offers(relay, Service.RELAY)
+                        && RelayPorts.canNest(view(), snapshot.self(), member, relay.id()))
+                .flatMap(relay -> Stream.ofNullable(wireguard.peers().get(relay.wireguardKey())))
+                .filter(relay -> relay.hasSession(seconds))
+                .flatMap(relay -> relay.endpoint().stream())
+                .anyMatch(at -> !isNested(at) && !isInSideVpn(at));
     }
 
     /** The peer inside whose tunnel a relay's port is. */

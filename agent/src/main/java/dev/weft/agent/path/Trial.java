@@ -26,7 +26,7 @@ final class Trial {
     }
 
     /** With more, the answer would come after the rules of the {@link MoveTable} have expired. */
-    private static final long MAX_ROUND_TRIP_MILLIS = 4_000;
+    static final long MAX_ROUND_TRIP_MILLIS = 4_000;
 
     final BetterPath.Move move;
     private final long roundTripMillis;

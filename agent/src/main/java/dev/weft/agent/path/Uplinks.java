@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -19,19 +20,23 @@ public final class Uplinks {
     private final List<Link> links;
     private final List<IpPrefix> widest;
     private final List<Route> routes;
+    private final Set<InetAddress> inSideVpns;
     private final Function<InetAddress, Optional<InetAddress>> sources;
 
     /**
      * @param links the interfaces that lead out of the machine; those without a carrier are ignored
      * @param all the routes of all tables, apart from those into the mesh
+     * @param inSideVpns this machine's addresses in other VPNs that are not its uplink
      * @param sources the source address that the routes choose for a destination
      */
     public Uplinks(
             List<Link> links,
             List<Route> routes,
             List<Route> all,
+            Set<InetAddress> inSideVpns,
             Function<InetAddress, Optional<InetAddress>> sources) {
         this.routes = routes;
+        this.inSideVpns = inSideVpns;
         this.widest = all.stream()
                 .map(Route::destination)
                 .sorted(Comparator.comparingInt(IpPrefix::prefixLength))
@@ -76,6 +81,12 @@ public final class Uplinks {
     /** Whether any route leads there, also one into a tunnel. */
     boolean isRouted(InetAddress address) {
         return sources.apply(address).isPresent();
+    }
+
+    /** Whether the route there leads into another VPN that is not the uplink. */
+    boolean entersSideVpn(InetAddress address) {
+        return !inSideVpns.isEmpty()
+                && sources.apply(address).filter(inSideVpns::contains).isPresent();
     }
 
     /** Whether a route outside of the mesh leads there. */

@@ -5,6 +5,7 @@ import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.network.Link;
 import dev.weft.agent.os.network.Route;
+import dev.weft.agent.os.network.SideVpns;
 import dev.weft.agent.os.network.UnderlayRoutes;
 import dev.weft.agent.path.Uplinks;
 import dev.weft.agent.wireguard.PeerState;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,13 +54,16 @@ final class HostNetwork {
      */
     private boolean isPathMtuStale;
 
+    /** Where that path leads. Its MTU is forgotten once no tunnel goes there. */
+    private @Nullable InetAddress narrowest;
+
     private long pathMtuPolledMillis = Long.MIN_VALUE / 2;
     private Set<String> ownInterfaces = Set.of();
     private Set<IpPrefix> addresses = Set.of();
     private Set<IpPrefix> gateways = Set.of();
     private List<IpPrefix> onLink = List.of();
     private List<Route> routes = List.of();
-    private Uplinks uplinks = new Uplinks(List.of(), List.of(), List.of(), address -> Optional.empty());
+    private Uplinks uplinks = new Uplinks(List.of(), List.of(), List.of(), Set.of(), address -> Optional.empty());
 
     HostNetwork(Machine machine, String interfaceName, Clock clock) {
         this.machine = machine;
@@ -91,18 +96,23 @@ final class HostNetwork {
         }
         pathMtuPolledMillis = now;
         try {
-            peers.filter(PeerState::hasHandshake)
+            List<InetAddress> reached = peers.filter(PeerState::hasHandshake)
                     .flatMap(peer -> peer.endpoint().stream())
                     .map(Endpoint::address)
                     .distinct()
                     .limit(MAX_PATHS)
-                    .flatMapToInt(address -> machine.mtuTo(address).stream())
-                    .map(UnderlayRoutes::inside)
-                    .min()
-                    .ifPresent(smallest -> {
-                        smallestPathMtu = isPathMtuStale ? smallest : Math.min(smallestPathMtu, smallest);
-                        isPathMtuStale = false;
-                    });
+                    .toList();
+            isPathMtuStale |= narrowest != null && !reached.contains(narrowest);
+            for (InetAddress address : reached) {
+                machine.mtuTo(address).stream()
+                        .map(UnderlayRoutes::inside)
+                        .filter(bytes -> isPathMtuStale || bytes < smallestPathMtu)
+                        .forEach(bytes -> {
+                            smallestPathMtu = bytes;
+                            narrowest = address;
+                            isPathMtuStale = false;
+                        });
+            }
         } catch (MachineException e) {
             LOG.atDebug().addKeyValue("error", e.getMessage()).log("underlay.unknown");
         }
@@ -176,6 +186,7 @@ final class HostNetwork {
                             .toList(),
                     routes,
                     all,
+                    SideVpns.addresses(links, all),
                     machine::sourceTo);
             mtu = UnderlayRoutes.mtu(links, all, interfaceName);
             List<IpPrefix> held = links.stream()

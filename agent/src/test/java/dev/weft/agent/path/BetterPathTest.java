@@ -145,6 +145,7 @@ class BetterPathTest {
                 List.of(CABLE),
                 List.of(dead),
                 List.of(),
+                Set.of(),
                 any -> Optional.of(CABLE.addresses().get(0).address()));
         assertThat(run(HOUR)).isEmpty();
     }
@@ -159,6 +160,7 @@ class BetterPathTest {
                 List.of(wifi),
                 List.of(new Route(IpPrefix.parse("::/0"), wifi.name())),
                 List.of(),
+                Set.of(),
                 to -> Optional.of(wifi.addresses().get(0).address()).filter(any -> to instanceof Inet6Address));
         assertThat(run(10)).isEmpty();
 
@@ -200,7 +202,7 @@ class BetterPathTest {
         List<Route> routes = Stream.of(links)
                 .map(link -> new Route(IpPrefix.parse("0.0.0.0/0"), link.name()))
                 .toList();
-        return new Uplinks(List.of(links), routes, routes, any -> {
+        return new Uplinks(List.of(links), routes, routes, Set.of(), any -> {
             lookups++;
             return Stream.of(links)
                     .findFirst()

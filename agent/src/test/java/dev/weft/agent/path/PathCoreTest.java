@@ -52,6 +52,7 @@ class PathCoreTest {
                 kernel.links(),
                 kernel.routes(),
                 kernel.routes(),
+                Set.of(),
                 any -> Optional.of(Endpoint.parseAddress("192.168.1.1")));
     }
 

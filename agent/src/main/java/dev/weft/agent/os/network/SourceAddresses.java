@@ -12,7 +12,8 @@ import java.util.TreeSet;
 
 /**
  * Finds the source addresses that the kernel's routes select for peers, without sending anything. An address that has
- * once reached a peer is remembered, because an idle session says nothing about the path.
+ * once reached a peer is remembered, because an idle session says nothing about the path. That of another VPN counts
+ * only while a session uses it, or there is none at all.
  */
 public final class SourceAddresses {
     /** The most peer addresses looked up per round. */
@@ -36,6 +37,12 @@ public final class SourceAddresses {
      * @param reached addresses of peers that respond
      */
     public synchronized List<InetAddress> find(List<Link> links, Collection<InetAddress> reached) {
+        if (!reached.isEmpty()) {
+            links.stream()
+                    .filter(SideVpns::isVpn)
+                    .flatMap(link -> link.addresses().stream())
+                    .forEach(own -> proven.remove(IpPrefix.host(own.address())));
+        }
         reached.stream()
                 .limit(MAX_REACHED)
                 .flatMap(address -> network.sourceTo(address).stream())

@@ -3,6 +3,7 @@ package dev.weft.controlplane.nodeplane.reach;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.collection.LruMap;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.time.Backoff;
 import java.util.Comparator;
 import java.util.List;
@@ -75,6 +76,10 @@ final class PortSightings {
         votes.keySet().removeIf(reporter -> !isPresent.test(reporter));
         Map<Endpoint, Integer> counts = new TreeMap<>();
         votes.values().forEach(endpoint -> counts.merge(endpoint, 1, Integer::sum));
+        // Those who see a private address share a LAN or another VPN with this node, and the others have no use for it.
+        if (!counts.keySet().stream().allMatch(Contact::isPrivate)) {
+            counts.keySet().removeIf(Contact::isPrivate);
+        }
         return counts.entrySet().stream()
                 .max(Comparator.<Map.Entry<Endpoint, Integer>>comparingInt(Map.Entry::getValue)
                         .thenComparing(entry -> entry.getKey().equals(elected))
