@@ -74,6 +74,7 @@ public final class PathCore {
     private @Nullable Snapshot standingOf;
     private long standingMillis;
     private boolean hasMoved;
+    private long clockAheadSeconds;
     private Decisions decisions = Decisions.NONE;
     private DataPath dataPath = DataPath.NONE;
 
@@ -102,6 +103,11 @@ public final class PathCore {
                                 peer.endpoint().filter(TcpEndpoints::isOutgoing).isPresent()));
         chooseStanding(now, own);
         stepPeers(now, own, unproven, orders);
+        // The steady clock stands still while the machine sleeps. One second may be rounding.
+        if (now.systemSeconds() - now.seconds() > clockAheadSeconds + 1) {
+            paths.values().forEach(PeerPath::mayHaveSlept);
+        }
+        clockAheadSeconds = now.systemSeconds() - now.seconds();
         if (hasMoved) {
             hasMoved = false;
             paths.values().forEach(PeerPath::moved);

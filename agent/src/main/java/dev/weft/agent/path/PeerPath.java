@@ -140,6 +140,8 @@ final class PeerPath {
 
     private long probedMillis = LONG_AGO;
     private boolean isHeardSinceVerdict;
+    private boolean mayLackKeys;
+    private long receivedMillis = LONG_AGO;
 
     /** Whether a firewall seems to drop the probes to a dead member, so that only WireGuard's keepalives answer. */
     private boolean answersLate;
@@ -173,6 +175,8 @@ final class PeerPath {
         wantsProbe = false;
         Traffic.Change change = traffic.count(peer.present(), millis());
         isHeardSinceVerdict = !hasVerdict && (isHeardSinceVerdict || change.isHeard());
+        mayLackKeys &= !change.isHeard();
+        receivedMillis = change.hasReceived() ? millis() : receivedMillis;
         if (hasVerdict) {
             verdictMillis = millis();
             probedMillis = LONG_AGO;
@@ -579,6 +583,9 @@ final class PeerPath {
     private void rest(Traffic.Change change, Optional<Endpoint> fresh, boolean hasVerdict) {
         if (!peer.hasSession()) {
             seek(fresh, !peer.isDead());
+        } else if (!change.isHeard() && !peer.isDead() && millis() - receivedMillis < ROUND_TRIP_MILLIS) {
+            // Recreating the peer amid its handshake would leave it with a session that only it has.
+            orders.nudges().add(peer.key());
         } else if (fresh.isPresent() && !change.isHeard()) {
             renew(fresh);
         } else if (change.isHeard()) {
@@ -592,9 +599,19 @@ final class PeerPath {
         }
     }
 
+    /** The kernel wipes WireGuard's keys before a sleep, and goes on reporting the session. */
+    void mayHaveSlept() {
+        mayLackKeys = true;
+    }
+
     /** This machine has other addresses now, which a peer that only listens would not notice. */
     void moved() {
         knockMillis = millis();
+        if (mayLackKeys && (state == State.UP || state == State.SEARCHING) && !peer.isDead()) {
+            // A handshake that was begun before the network was back would be repeated only after 5 s.
+            renew(Optional.empty());
+            return;
+        }
         if (state == State.SEARCHING) {
             search(peer.wanted().endpoint()).ifPresent(this::point);
         } else if (state != State.IDLE) {
