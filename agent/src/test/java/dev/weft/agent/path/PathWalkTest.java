@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weft.agent.path.simulated.Kind;
 import dev.weft.agent.path.simulated.Node;
 import dev.weft.agent.path.simulated.Place;
+import dev.weft.agent.path.simulated.SteadyTraffic;
 import dev.weft.agent.path.simulated.World;
 import dev.weft.controlplane.MemberStatus;
 import java.io.IOException;
@@ -13,9 +14,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -25,7 +29,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Seeded walks of a hub and five machines. After a few events the network rests, and must then keep the times that the
- * manual states. {@code -Dpaths.seed} is the first seed, and {@code -Dpaths.seeds} their number.
+ * manual states, and have paths as good as after a fresh start of all machines in the same places. {@code -Dpaths.seed}
+ * is the first seed, and {@code -Dpaths.seeds} their number.
  */
 @Tag("slow")
 class PathWalkTest {
@@ -39,9 +44,12 @@ class PathWalkTest {
 
     private static final Set<Kind> OPEN = Set.of(Kind.PUBLIC, Kind.DUAL_STACK, Kind.ONE_TO_ONE, Kind.PORT_FORWARD);
 
+    /** Every walk begins with a pair that has to punch, and with pairs that need the relay. */
+    private static final List<Kind> FIRST = List.of(Kind.TRANSLATING, Kind.EASY, Kind.SYMMETRIC);
+
     static LongStream seeds() {
         return LongStream.iterate(Long.getLong("paths.seed", 1), seed -> seed + 1)
-                .limit(Long.getLong("paths.seeds", 2));
+                .limit(Long.getLong("paths.seeds", 1));
     }
 
     @ParameterizedTest(name = "seed {0}")
@@ -50,8 +58,15 @@ class PathWalkTest {
         try (World world = new World(folder, seed)) {
             Walk walk = new Walk(world, seed);
             for (int episode = 0; episode < EPISODES; episode++) {
-                walk.stir();
+                if (episode > 0) {
+                    walk.stir();
+                }
+                walk.tempt(episode % 2 == 0);
                 walk.rest();
+                // A fresh start ends the history, which should have time to grow.
+                if (episode % 3 == 1) {
+                    walk.compareWithFreshStart();
+                }
             }
         }
     }
@@ -69,6 +84,8 @@ class PathWalkTest {
         private final World world;
         private final SplittableRandom random;
         private final Node hub;
+        private final Duration roundTrip;
+        private final List<SteadyTraffic> traffic = new ArrayList<>();
         private final List<Node> machines = new ArrayList<>();
         private final Set<Node> lostTheHub = new HashSet<>();
         private final Set<Place> shared = new HashSet<>();
@@ -78,17 +95,23 @@ class PathWalkTest {
             this.world = world;
             random = new SplittableRandom(seed);
             story.add("seed " + seed);
-            world.setRoundTrip(Duration.ofMillis(random.nextInt(2, 200)));
+            roundTrip = Duration.ofMillis(random.nextInt(4) == 0 ? random.nextInt(200, 2_001) : random.nextInt(2, 200));
+            tell("round trips take " + roundTrip.toMillis() + " ms");
+            world.setRoundTrip(roundTrip);
             hub = world.add("hub", world.place(Kind.DUAL_STACK), World.HUB);
             while (machines.size() < MACHINES) {
-                machines.add(world.add("m" + machines.size(), anyPlace(), ""));
+                Place place = machines.size() < FIRST.size() ? world.place(FIRST.get(machines.size())) : anyPlace();
+                machines.add(world.add("m" + machines.size(), place, ""));
                 world.run(Duration.ofSeconds(10));
             }
         }
 
         private Place anyPlace() {
             return world.place(
-                    measured.kinds().get(random.nextInt(measured.kinds().size())));
+                    random.nextInt(4) == 0
+                            ? Kind.TRANSLATING
+                            : measured.kinds()
+                                    .get(random.nextInt(measured.kinds().size())));
         }
 
         private void tell(String event) {
@@ -103,6 +126,44 @@ class PathWalkTest {
                 tell(node + (node.isAwake() ? change(node) : wake(node)));
                 world.run(Duration.ofMillis(random.nextInt(20_000)));
             }
+            world.lose(0);
+        }
+
+        /** Does the things after which a wrong state can keep itself alive. */
+        void tempt(boolean isBothWays) {
+            List<Pair> pairs = pairs().stream()
+                    .filter(pair -> !pair.from.equals(hub) && !pair.to.equals(hub))
+                    .toList();
+            if (pairs.isEmpty()) {
+                return;
+            }
+            disturbTraffic(choose(pairs, this::mustBeDirect), isBothWays);
+            Pair joined = choose(pairs, pair -> !mustBeDirect(pair));
+            joined.from.shareVpnWith(joined.to);
+            joined.to.shareVpnWith(joined.from);
+            tell("another VPN joins " + joined);
+            Node node = choose(pairs, pair -> pair.from.place().kind() == Kind.TRANSLATING).from;
+            node.place().rebootRouter(true);
+            tell(node + " gets a new outer address");
+        }
+
+        private Pair choose(List<Pair> pairs, Predicate<Pair> isPreferred) {
+            List<Pair> preferred = pairs.stream().filter(isPreferred).toList();
+            List<Pair> choice = preferred.isEmpty() ? pairs : preferred;
+            return choice.get(random.nextInt(choice.size()));
+        }
+
+        private void disturbTraffic(Pair pair, boolean isBothWays) {
+            traffic.add(new SteadyTraffic(pair.from, pair.to));
+            if (isBothWays) {
+                traffic.add(new SteadyTraffic(pair.to, pair.from));
+            }
+            tell("traffic in " + traffic.size() + " directions is disturbed, from " + pair);
+            Set<String> ends = new HashSet<>(pair.from.announced());
+            ends.addAll(pair.to.announced());
+            world.drop((from, to) -> ends.contains(from.address().getHostAddress())
+                    && ends.contains(to.address().getHostAddress()));
+            world.run(Duration.ofSeconds(random.nextInt(15, 90)));
             world.lose(0);
         }
 
@@ -191,21 +252,60 @@ class PathWalkTest {
             if (pair.from.equals(hub) || pair.to.equals(hub) || here.equals(there)) {
                 return true;
             }
-            return measured.isDirect(here.kind(), there.kind())
+            return measured.isDirect(measuredAs(here), measuredAs(there))
                     && (OPEN.contains(here.kind())
                             || OPEN.contains(there.kind())
                             || (keepsPorts(here) && keepsPorts(there)));
         }
 
-        void rest() {
-            List<Node> awake = Stream.concat(Stream.of(hub), machines.stream())
+        private static Kind measuredAs(Place place) {
+            return place.kind() == Kind.TRANSLATING ? Kind.EASY : place.kind();
+        }
+
+        private List<Node> awake() {
+            return Stream.concat(Stream.of(hub), machines.stream())
                     .filter(Node::isAwake)
                     .toList();
-            awake.stream().filter(lostTheHub::remove).forEach(node -> node.locate(hub));
-            List<Pair> pairs = awake.stream()
+        }
+
+        private List<Pair> pairs() {
+            return awake().stream()
                     .flatMap(from ->
-                            awake.stream().filter(to -> !to.equals(from)).map(to -> new Pair(from, to)))
+                            awake().stream().filter(to -> !to.equals(from)).map(to -> new Pair(from, to)))
                     .toList();
+        }
+
+        /** The routers forget too. Where ports can be displaced, the order of the first packets decides, also then. */
+        void compareWithFreshStart() {
+            List<Node> awake = awake();
+            List<Pair> relayed = pairs().stream()
+                    .filter(pair -> pair.from.isRelayedTo(pair.to)
+                            && keepsPorts(pair.from.place())
+                            && keepsPorts(pair.to.place()))
+                    .toList();
+            Map<Node, Set<String>> announced = awake.stream().collect(Collectors.toMap(node -> node, Node::announced));
+            tell("fresh start");
+            awake.forEach(Node::cutPower);
+            awake.forEach(node -> node.place().rebootRouter(false));
+            for (Node node : awake) {
+                world.run(Duration.ofSeconds(3));
+                node.powerOn();
+            }
+            world.run(ANY_PATH);
+            assertThat(unanswered(unanswered(pairs())))
+                    .as("unanswered after a fresh start: %s", story)
+                    .isEmpty();
+            assertThat(relayed.stream().filter(pair -> !pair.from.isRelayedTo(pair.to)))
+                    .as("direct only after a fresh start: %s", story)
+                    .isEmpty();
+            awake.forEach(node -> assertThat(announced.get(node))
+                    .as("what %s announced before a fresh start: %s", node, story)
+                    .isEqualTo(node.announced()));
+        }
+
+        void rest() {
+            awake().stream().filter(lostTheHub::remove).forEach(node -> node.locate(hub));
+            List<Pair> pairs = pairs();
             tell("rest");
             long start = world.millis();
             await("any path", start, ANY_PATH, () -> unanswered(pairs));
@@ -215,7 +315,9 @@ class PathWalkTest {
                     BEST_PATH,
                     () -> Stream.concat(
                                     unanswered(pairs).stream(),
-                                    pairs.stream().filter(pair -> mustBeDirect(pair) && pair.from.isRelayedTo(pair.to)))
+                                    pairs.stream()
+                                            .filter(pair -> pair.from.isInVpnTo(pair.to)
+                                                    || (mustBeDirect(pair) && pair.from.isRelayedTo(pair.to))))
                             .toList());
             List<Pair> direct = pairs.stream()
                     .filter(pair -> !pair.from.isRelayedTo(pair.to))
@@ -229,6 +331,8 @@ class PathWalkTest {
                 assertThat(direct.stream().filter(pair -> pair.from.isRelayedTo(pair.to)))
                         .as("relayed again at %d: %s", world.millis(), story)
                         .isEmpty();
+                traffic.forEach(SteadyTraffic::stop);
+                traffic.clear();
             }
         }
 
@@ -249,7 +353,7 @@ class PathWalkTest {
                 pair.from.ping(pair.to, () -> left.remove(pair));
                 world.run(Duration.ofMillis(random.nextInt(60)));
             }
-            world.run(Duration.ofSeconds(1));
+            world.run(roundTrip.multipliedBy(2).plusMillis(600));
             return List.copyOf(left);
         }
     }

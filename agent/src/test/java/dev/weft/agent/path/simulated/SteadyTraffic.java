@@ -16,7 +16,7 @@ public final class SteadyTraffic {
     private void send(Node from, Node to) {
         if (!isOver) {
             to.host.meshAddresses().stream().limit(1).forEach(own -> from.host.stream(own.address(), this::arrived));
-            long gapMillis = Math.max(10, Math.min(200, world.internet.delayMillis));
+            long gapMillis = Math.max(10, world.internet.delayMillis / 5);
             world.time.after(world.random.nextLong(gapMillis / 2, gapMillis), () -> send(from, to));
         }
     }

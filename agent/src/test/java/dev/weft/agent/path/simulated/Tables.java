@@ -2,13 +2,19 @@ package dev.weft.agent.path.simulated;
 
 import dev.weft.agent.testing.FakeKernel;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.collection.LruMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
 /** What the agent's tables for punching, moving and relaying do to a packet, read from their texts. */
 final class Tables {
+    /** Steady traffic asks the same of the same tables for every packet. */
+    private final Map<List<String>, Optional<String>> found = new LruMap<>(256);
+
     private final FakeKernel kernel;
     private final Set<String> heard = new HashSet<>();
     private String punch = "";
@@ -30,14 +36,16 @@ final class Tables {
         return port + " . " + remote.address().getHostAddress() + " . " + remote.port() + " ";
     }
 
-    private static Optional<String> find(String text, String pattern) {
+    private Optional<String> find(String text, String pattern) {
         return text.isEmpty()
                 ? Optional.empty()
-                : Pattern.compile(pattern)
-                        .matcher(text)
-                        .results()
-                        .map(match -> match.group(1))
-                        .findFirst();
+                : found.computeIfAbsent(
+                        List.of(text, pattern),
+                        same -> Pattern.compile(pattern)
+                                .matcher(text)
+                                .results()
+                                .map(match -> match.group(1))
+                                .findFirst());
     }
 
     Optional<Datagram> leaving(Datagram sent) {
