@@ -56,7 +56,7 @@ record ResolverFiles(Path root) {
                 .filter(isOutside)
                 .distinct()
                 .limit(MAX_SERVERS);
-        Optional<InetAddress> router = DefaultGateway.in(read(root.resolve("proc/net/route")));
+        Optional<InetAddress> router = DefaultGateway.in(DefaultGateway.read(root.resolve("proc/net/route")));
         return Stream.concat(listed, router.filter(isOutside).stream())
                 .distinct()
                 .toList();

@@ -91,7 +91,8 @@ public final class Uplinks {
 
     /** Whether a route outside of the mesh leads there. */
     boolean leadsTo(InetAddress address) {
-        return widest.stream().anyMatch(range -> range.contains(address));
+        return widest.stream().anyMatch(range -> range.contains(address))
+                || sourceTo(address).isPresent();
     }
 
     /** Whether packets to the endpoint leave from a private address, and so through a NAT. */

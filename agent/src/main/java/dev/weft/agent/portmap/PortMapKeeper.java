@@ -1,14 +1,12 @@
 package dev.weft.agent.portmap;
 
 import dev.weft.agent.os.Clock;
+import dev.weft.agent.os.DefaultGateway;
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.netlink.Netlink;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.time.Loops;
-import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.Executors;
@@ -79,8 +77,8 @@ public final class PortMapKeeper implements AutoCloseable {
             return;
         }
         try {
-            Gateway gateway = Gateway.in(Files.readString(ROUTES, StandardCharsets.ISO_8859_1), network::sourceTo)
-                    .orElse(null);
+            Gateway gateway =
+                    Gateway.in(DefaultGateway.read(ROUTES), network::sourceTo).orElse(null);
             if (!Objects.equals(gateway, sockets == null ? null : sockets.gateway())) {
                 switchGateway(gateway);
             }
@@ -103,7 +101,7 @@ public final class PortMapKeeper implements AutoCloseable {
                 }
                 listener.accept(now);
             }
-        } catch (IOException | UncheckedIOException | MachineException e) {
+        } catch (UncheckedIOException | MachineException e) {
             LOG.debug("cannot ask the router for a mapping", e);
         }
     }

@@ -95,7 +95,7 @@ public final class Machine {
         return network.links();
     }
 
-    /** All unicast routes of all tables, IPv4 and IPv6. */
+    /** The unicast routes of all tables, IPv4 and IPv6; of many thousands, only those that tell most. */
     public List<Route> routes() {
         return network.routes();
     }

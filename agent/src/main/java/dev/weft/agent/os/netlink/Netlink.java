@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -36,11 +37,15 @@ public final class Netlink implements NetworkState {
     /** A dump is retried if its content changes while it is being read. */
     private static final int MAX_TRIES = 5;
 
+    private static final int ANY_TYPE = 0;
     private static final int ANSWER_WITHIN_MILLIS = 5_000;
 
     private final FilterQueries filter = new FilterQueries();
     private @Nullable NetlinkSocket socket;
     private int sequence;
+
+    /** Null until the host turns out to have very many routes. */
+    private @Nullable RouteListings listings;
 
     @Override
     public synchronized List<Link> links() {
@@ -124,7 +129,7 @@ public final class Netlink implements NetworkState {
     }
 
     private int mtuOf(int index) {
-        return list(NetlinkRequest::allLinks).stream()
+        return list(() -> NetlinkRequest.link(index)).stream()
                 .filter(message -> message instanceof RouteMessage.OfLink && message.index() == index)
                 .mapToInt(message -> ((RouteMessage.OfLink) message).mtu())
                 .findFirst()
@@ -176,7 +181,7 @@ public final class Netlink implements NetworkState {
     @Override
     public synchronized List<Rule> rules() {
         return Stream.of(LibC.AF_INET, LibC.AF_INET6)
-                .flatMap(family -> listOfFamily(() -> NetlinkRequest.rules(family)).stream())
+                .flatMap(family -> ofFamily(() -> list(() -> NetlinkRequest.rules(family))).orElse(List.of()).stream())
                 .filter(RouteMessage.OfRule.class::isInstance)
                 .map(message -> ((RouteMessage.OfRule) message).rule())
                 .distinct()
@@ -276,19 +281,25 @@ public final class Netlink implements NetworkState {
     }
 
     private Stream<RouteMessage.OfRoute> routes(int type, int index) {
-        // Query each family separately: a kernel without IPv6 responds with the other family, which is filtered out.
-        return Stream.concat(
-                        listOfFamily(() -> NetlinkRequest.routes(LibC.AF_INET, type, index)).stream()
-                                .filter(message -> isOfFamily(message, true)),
-                        listOfFamily(() -> NetlinkRequest.routes(LibC.AF_INET6, type, index)).stream()
-                                .filter(message -> isOfFamily(message, false)))
-                .map(RouteMessage.OfRoute.class::cast)
-                .filter(route -> route.type() == type && (index == 0 || route.index() == index));
+        return Stream.of(LibC.AF_INET, LibC.AF_INET6)
+                .map(family -> new RouteListings.Question(family, type, index))
+                .map(question -> listings == null ? select(question) : listings.answer(question, this::select))
+                .flatMap(selection -> selection.routes().stream());
     }
 
-    private static boolean isOfFamily(RouteMessage message, boolean ipv4) {
-        return message instanceof RouteMessage.OfRoute route
-                && route.destination().isIpv4() == ipv4;
+    private RouteSelection select(RouteListings.Question question) {
+        Supplier<RouteSelection> empty = () -> new RouteSelection(question::asksFor);
+        // Routes of other types, such as a list of blocked ranges, make a table slow to walk too, so they are counted.
+        int type = question.type() == RouteMessage.UNICAST && question.index() == 0 ? ANY_TYPE : question.type();
+        RouteSelection selection = ofFamily(() -> collect(
+                        () -> NetlinkRequest.routes(question.family(), type, question.index()),
+                        empty,
+                        RouteSelection::take))
+                .orElseGet(empty);
+        if (listings == null && selection.isOfLargeTable()) {
+            listings = new RouteListings();
+        }
+        return selection;
     }
 
     private static List<Link> links(List<RouteMessage> links, List<RouteMessage> addresses) {
@@ -325,22 +336,29 @@ public final class Netlink implements NetworkState {
     }
 
     /** Lists one address family; empty if the kernel does not support it. */
-    private List<RouteMessage> listOfFamily(Supplier<NetlinkRequest> request) {
+    private static <T> Optional<T> ofFamily(Supplier<T> listing) {
         try {
-            return list(request);
+            return Optional.of(listing.get());
         } catch (NetlinkException e) {
             if (e.errorNumber() == LibC.EAFNOSUPPORT || e.errorNumber() == LibC.EOPNOTSUPP) {
-                return List.of();
+                return Optional.empty();
             }
             throw e;
         }
     }
 
-    /** Retries with a fresh request if the list changed while it was being read. */
     private <T> List<T> list(Supplier<NetlinkRequest> request, Function<NetlinkMessage, Optional<T>> reader) {
+        return this.<List<T>>collect(
+                request,
+                ArrayList::new,
+                (found, message) -> reader.apply(message).ifPresent(found::add));
+    }
+
+    /** Retries with a fresh request if the list changed while it was being read. */
+    private <T> T collect(Supplier<NetlinkRequest> request, Supplier<T> empty, BiConsumer<T, NetlinkMessage> taker) {
         for (int tries = 0; tries < MAX_TRIES; tries++) {
             try {
-                Optional<List<T>> answer = ask(request.get(), reader);
+                Optional<T> answer = ask(request.get(), empty.get(), taker);
                 if (answer.isPresent()) {
                     return answer.get();
                 }
@@ -356,12 +374,11 @@ public final class Netlink implements NetworkState {
         throw new MachineException("the interfaces and routes of this machine change faster than they can be listed");
     }
 
-    private <T> Optional<List<T>> ask(NetlinkRequest request, Function<NetlinkMessage, Optional<T>> reader)
+    private <T> Optional<T> ask(NetlinkRequest request, T found, BiConsumer<T, NetlinkMessage> taker)
             throws NetlinkSocket.OverrunException {
         NetlinkSocket open = openSocket();
         sequence++;
         open.send(request.bytes(sequence));
-        List<T> found = new ArrayList<>();
         boolean consistent = true;
         while (true) {
             List<NetlinkMessage> messages = open.receive(ANSWER_WITHIN_MILLIS);
@@ -377,7 +394,7 @@ public final class Netlink implements NetworkState {
                 if (message.endsAnswer()) {
                     return consistent ? Optional.of(found) : Optional.empty();
                 }
-                reader.apply(message).ifPresent(found::add);
+                taker.accept(found, message);
             }
         }
     }

@@ -63,6 +63,14 @@ final class NetlinkRequest {
         return request;
     }
 
+    static NetlinkRequest link(int index) {
+        NetlinkRequest request = new NetlinkRequest(GET_LINK, ACKNOWLEDGE);
+        request.skip(Integer.BYTES);
+        request.buffer.putInt(index);
+        request.skip(LINK_BYTES - 2 * Integer.BYTES);
+        return request;
+    }
+
     static NetlinkRequest link(String name) {
         NetlinkRequest request = new NetlinkRequest(GET_LINK, ACKNOWLEDGE);
         request.skip(LINK_BYTES);

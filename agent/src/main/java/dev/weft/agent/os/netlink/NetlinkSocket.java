@@ -15,6 +15,9 @@ final class NetlinkSocket implements AutoCloseable {
     /** Links, and IPv4 and IPv6 addresses and routes: the RTMGRP_* of rtnetlink.h. */
     static final int ALL_CHANGES = 0x1 | 0x10 | 0x40 | 0x100 | 0x400;
 
+    /** RTNLGRP_NEXTHOP. */
+    static final int NEXT_HOPS = 1 << 31;
+
     static final int NO_CHANGES = 0;
 
     private static final int NETLINK_ROUTE = 0;

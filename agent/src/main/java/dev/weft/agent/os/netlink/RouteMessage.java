@@ -92,6 +92,7 @@ sealed interface RouteMessage {
             int mtu,
             int metric,
             boolean hasCarrier,
+            boolean isOfKernel,
             Optional<InetAddress> gateway)
             implements RouteMessage {
         Route through(String device) {
@@ -347,6 +348,7 @@ sealed interface RouteMessage {
                         mtu(attributes),
                         !range.isIpv4() && metric == DEFAULT_IPV6_METRIC ? 0 : metric,
                         !isLinkDown,
+                        message.payload().get(5) == KERNEL_PROTOCOL,
                         prefix(message, attributes.get(ROUTE_GATEWAY), 0).map(IpPrefix::address)));
     }
 

@@ -15,7 +15,7 @@ public interface NetworkState {
     /** All interfaces. */
     List<Link> links();
 
-    /** All unicast routes of all tables, IPv4 and IPv6. */
+    /** The unicast routes of all tables, IPv4 and IPv6; of many thousands, only those that tell most. */
     List<Route> routes();
 
     /** The source address for packets to {@code address}; empty if there is no route. Nothing is sent. */
