@@ -43,10 +43,18 @@ final class NetworkWatch implements AutoCloseable {
     private void next() {
         try {
             for (NetlinkMessage message : socket.receive(POLL_MILLIS)) {
-                RouteMessage.read(message).map(NetworkWatch::change).ifPresent(listener);
+                RouteMessage.read(message).map(NetworkWatch::change).ifPresent(this::tell);
             }
         } catch (NetlinkSocket.OverrunException e) {
-            listener.accept(NetworkChange.LOST);
+            tell(NetworkChange.LOST);
+        }
+    }
+
+    private void tell(NetworkChange change) {
+        try {
+            listener.accept(change);
+        } catch (RuntimeException e) {
+            LOG.warn("cannot follow a change of the network", e);
         }
     }
 
