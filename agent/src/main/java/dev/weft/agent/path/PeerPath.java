@@ -75,6 +75,9 @@ final class PeerPath {
     /** Longer than any round trip. */
     private static final long ROUND_TRIP_MILLIS = 1_000;
 
+    /** Longer than a round trip through a relay whose legs take 2 s each. */
+    private static final long SLOW_RELAY_MILLIS = 4_500;
+
     /** For this long after a search begins, its handshake is expected at any moment. */
     private static final long EXPECTED_MILLIS = 5_000;
 
@@ -131,6 +134,11 @@ final class PeerPath {
 
     /** When WireGuard was last seen to begin a handshake, which it does when a packet waits. */
     private long wantedMillis = LONG_AGO;
+
+    /** How many of the peer's handshakes through a relay this end's quick tries have cut short. */
+    private int interrupted;
+
+    private long interruptedMillis = LONG_AGO;
 
     private int knocks;
     private long knockMillis;
@@ -298,10 +306,19 @@ final class PeerPath {
         if (peer.isOnDemand() && !peer.member().status().isUndoubted()) {
             tries.endQuick();
         }
+        // The relay leads there, but slowly. The first end's last try gets time, and the second end only answers.
+        long lastMillis = peer.now().goesBefore(peer.key()) ? interruptedMillis : receivedMillis;
+        if (interrupted > 1 && millis() - lastMillis < SLOW_RELAY_MILLIS) {
+            return;
+        }
         boolean isQuick = tries.areQuick();
         tries.take(() -> candidates(present), present, millis()).ifPresent(next -> {
             tried.add(next);
             if (isQuick) {
+                if (peer.isAt(peer.now()::isNested) && peer.present().receivedBytes() > 0) {
+                    interrupted++;
+                    interruptedMillis = millis();
+                }
                 restart(next);
                 orders.note(
                         Level.INFO, "handshake.again", "peers", peer.wanted().label(), "at", next, "cause", "local");
@@ -333,6 +350,7 @@ final class PeerPath {
             tries = new Tries(peer.now().goesBefore(peer.key()), millis());
         }
         enter(State.UP);
+        interrupted = 0;
         better = new BetterPath();
         wantedMillis = LONG_AGO;
         knocks = 0;
