@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.path.simulated.Kind;
 import dev.weft.agent.path.simulated.Node;
+import dev.weft.agent.path.simulated.World;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,6 +19,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 class NewOuterAddressTest extends PathScenario {
     NewOuterAddressTest(@TempDir Path folder) {
         super(folder);
+    }
+
+    @Test
+    void oldAddressIsWithdrawnInANetworkWithoutUdp() {
+        add("hub", Kind.PUBLIC, World.HUB);
+        Node laptop = add("laptop", Kind.EASY);
+        laptop.moveTo(world.place(Kind.NO_UDP));
+        world.run(ofSeconds(180));
+        assertThat(laptop.announced()).containsExactly("192.168.1.101");
     }
 
     @ParameterizedTest

@@ -2,11 +2,13 @@ package dev.weft.controlplane.nodeplane.reach;
 
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.nodeplane.delivery.TunnelPaths;
 import dev.weft.controlplane.nodeplane.step.CoreClock;
 import dev.weft.controlplane.nodeplane.wire.Message.Sighted;
 import java.net.Inet4Address;
 import java.net.InetAddress;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,6 +31,9 @@ public final class ObservedEndpoints {
     /** For this long after such a change, peers unaware of it may still report the old address. */
     static final long FORMER_MILLIS = 10_000;
 
+    /** After so long with tunnels only over TCP, nobody can confirm what was once seen of UDP. */
+    private static final long WITHOUT_UDP_MILLIS = 60_000;
+
     private final CoreClock clock;
     private final TunnelPaths tunnels;
     private final Predicate<NodeId> isPresent;
@@ -39,6 +44,7 @@ public final class ObservedEndpoints {
     private final List<PortSightings> all = List.of(wireguard4, wireguard6, control4, control6);
     private long electAt = Long.MAX_VALUE;
     private long silentAt = Long.MAX_VALUE;
+    private long withoutUdpSince = Long.MAX_VALUE;
     private Set<Endpoint> former = Set.of();
     private long formerUntil = Long.MIN_VALUE;
     private @Nullable RollCall rollCall;
@@ -140,6 +146,18 @@ public final class ObservedEndpoints {
         rollCall = null;
         electAt = Long.MAX_VALUE;
         silentAt = clock.millis() + SILENCE_MILLIS;
+    }
+
+    /** Takes the tunnels of a node that accepts no connections over TCP. It may have moved, and kept its address. */
+    void seeTunnels(Collection<Endpoint> sessions) {
+        boolean isWithoutUdp = sessions.stream().allMatch(Contact::isPrivate)
+                && sessions.stream().anyMatch(at -> at.address().isLoopbackAddress());
+        withoutUdpSince = isWithoutUdp ? Math.min(withoutUdpSince, clock.millis()) : Long.MAX_VALUE;
+        if (withoutUdpSince <= clock.millis() - WITHOUT_UDP_MILLIS
+                && silentAt == Long.MAX_VALUE
+                && wireguard().stream().anyMatch(at -> !Contact.isPrivate(at))) {
+            moved(Set.of());
+        }
     }
 
     long nextWakeMillis() {

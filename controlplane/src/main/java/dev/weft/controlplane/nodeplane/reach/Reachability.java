@@ -4,6 +4,7 @@ import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.Reach;
+import dev.weft.controlplane.Service;
 import dev.weft.controlplane.TunnelProbe;
 import dev.weft.controlplane.TunnelReport;
 import dev.weft.controlplane.identity.NodeId;
@@ -62,6 +63,7 @@ public final class Reachability {
     /** The packet limits that were last reported. */
     private SortedMap<NodeId, Integer> reportedLimits = new TreeMap<>();
 
+    private boolean isRelay;
     private boolean running;
 
     public Reachability(
@@ -172,6 +174,9 @@ public final class Reachability {
             DataPath before = tunnels.path();
             tunnels.see(path);
             sightings.sessionsChanged(before.sessions());
+            if (!isRelay) {
+                observed.seeTunnels(path.sessions().values());
+            }
             firewalls.tunnelsChanged(clock.millis());
             review();
             path.quiet().stream()
@@ -209,6 +214,7 @@ public final class Reachability {
             tunnels.path().sessions().keySet().forEach(peer -> probes.soon(peer, clock.millis()));
         }
         ownEndpoints = own;
+        isRelay = facts.services().stream().anyMatch(service -> service.name().equals(Service.RELAY));
         // A machine may briefly have no address at all; keep the previous ones.
         announced = all.isEmpty() ? announced : all;
     }
