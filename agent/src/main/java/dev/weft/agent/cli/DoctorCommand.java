@@ -12,6 +12,8 @@ import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.ConfigException;
 import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.daemon.Departure;
+import dev.weft.agent.diagnosis.BackupMark;
+import dev.weft.agent.diagnosis.Risks;
 import dev.weft.agent.doctor.Check;
 import dev.weft.agent.doctor.Doctor;
 import dev.weft.agent.doctor.KnownMember;
@@ -24,9 +26,11 @@ import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.client.AgentNotRunningException;
 import dev.weft.agent.http.client.RefusedException;
 import dev.weft.agent.http.connection.SocketException;
+import dev.weft.agent.http.json.FindingJson;
 import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.MembersJson;
 import dev.weft.agent.http.json.RendezvousJson;
+import dev.weft.agent.http.json.RisksJson;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.ProcessRunner;
@@ -66,6 +70,8 @@ final class DoctorCommand extends WeftCommand {
     /** Follows findings, each of which ends with its code. */
     static final String CODES_HELP =
             "'weft doctor CODE' explains a [code], and so does the manual's page Troubleshooting";
+
+    private static final String RISK = "risk";
 
     @Parameters(
             arity = "0..1",
@@ -212,6 +218,7 @@ final class DoctorCommand extends WeftCommand {
                     .toList();
             findings.addAll(doctor.ofRunning(status, others, duties, Version.text(), NextStep.upgrade(paths())));
             suggestRendezvous(agent).ifPresent(findings::add);
+            risks(agent).forEach(risk -> findings.add(Check.of(RISK, risk)));
         } catch (AgentNotRunningException e) {
             findings.addAll(ofStopped(doctor, config));
         } catch (SocketException e) {
@@ -219,6 +226,15 @@ final class DoctorCommand extends WeftCommand {
             findings.add(Check.found("agent", Code.NOT_PERMITTED, String.valueOf(e.getMessage())));
         }
         return findings;
+    }
+
+    private static List<FindingJson> risks(AgentClient agent) {
+        try {
+            return agent.get("/v1/risks", RisksJson.class).risks();
+        } catch (RefusedException e) {
+            // The running agent is of an earlier version.
+            return List.of();
+        }
     }
 
     private Optional<Check> suggestRendezvous(AgentClient agent) {
@@ -276,6 +292,11 @@ final class DoctorCommand extends WeftCommand {
                         .map(KnownMember::of)
                         .toList(),
                 OwnDuties.of(known)));
+        Risks.of(
+                        known,
+                        BackupMark.read(paths.stateFolder().resolve(BackupMark.FILE)),
+                        Clock.system().epochSeconds())
+                .forEach(risk -> findings.add(Check.of(RISK, FindingJson.of(risk))));
         return findings;
     }
 }

@@ -1,5 +1,6 @@
 package dev.weft.agent.cli;
 
+import dev.weft.agent.cli.machine.AcceptForkCommand;
 import dev.weft.agent.cli.machine.BackupCommand;
 import dev.weft.agent.cli.machine.ConfigCommand;
 import dev.weft.agent.cli.machine.DownCommand;
@@ -90,6 +91,7 @@ record Subcommands(List<Subcommand> list) {
                     new Subcommand(Task.MACHINE, "config", ConfigCommand.class),
                     new Subcommand(Task.MACHINE, "backup", BackupCommand.class),
                     new Subcommand(Task.MACHINE, "restore", RestoreCommand.class),
+                    new Subcommand(Task.MACHINE, "accept-fork", AcceptForkCommand.class),
                     new Subcommand(Task.MACHINE, "whoami", WhoamiCommand.class),
                     new Subcommand(Task.MACHINE, "locate", LocateCommand.class),
                     new Subcommand(Task.MACHINE, "rotate-key", RotateKeyCommand.class),

@@ -2,6 +2,7 @@ package dev.weft.agent.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weft.controlplane.rules.OwnRules;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -100,6 +101,26 @@ public final class SettingsFile {
         String whole = (saved.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK : "")
                 + (saved.contains("\r\n") ? edited.replace("\n", "\r\n") : edited);
         return new SettingsFile(path, whole.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** The version with these access rules, in a table at its end. Whether it is valid is for the caller to ask. */
+    public SettingsFile withRules(OwnRules rules) {
+        String key = ConfigKey.RULES.key();
+        StringBuilder edited = new StringBuilder();
+        boolean isInTable = false;
+        for (Statement statement : Statement.all(text.replaceAll("(?m)^[ \\t]*" + key + "\\.(allow|deny)", key))) {
+            isInTable |= statement.isHeading();
+            edited.append(
+                    isInTable || statement.says(key)
+                            ? statement.text().replaceAll("(?m)^(?![ \\t]*#).*\\n", "")
+                            : statement.text());
+        }
+        edited.append("[" + key + "]\n");
+        if (!rules.allow().isEmpty()) {
+            edited.append(SettingValues.line("allow", rules.allow())).append('\n');
+        }
+        edited.append(SettingValues.line("deny", rules.deny())).append('\n');
+        return new SettingsFile(path, edited.toString().getBytes(StandardCharsets.UTF_8));
     }
 
     private static JsonNode without(String key, TomlText toml) {

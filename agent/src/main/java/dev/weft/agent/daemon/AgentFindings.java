@@ -2,10 +2,12 @@ package dev.weft.agent.daemon;
 
 import dev.weft.agent.announcement.FactsSource;
 import dev.weft.agent.diagnosis.Diagnosis;
+import dev.weft.agent.diagnosis.GuestFindings;
 import dev.weft.agent.diagnosis.RoutingFindings;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.http.view.Views;
+import dev.weft.agent.os.Clock;
 import dev.weft.agent.portmap.NatKind;
 import dev.weft.agent.reconcile.InterfaceStatus;
 import dev.weft.agent.reconcile.Reconciler;
@@ -29,6 +31,7 @@ final class AgentFindings {
     static void ofRouting(
             Diagnosis diagnosis, Snapshot snapshot, Reconciler reconciler, Map<PublicKey32, TunnelJson> tunnels) {
         diagnosis.add(RoutingFindings.ofOffers(snapshot));
+        diagnosis.add(GuestFindings.of(snapshot, Clock.system().epochSeconds()));
         diagnosis.add(RoutingFindings.ofExit(
                 snapshot.view(),
                 reconciler.settings().exit().in(snapshot.view()),
@@ -38,6 +41,7 @@ final class AgentFindings {
 
     static void ofFiles(Diagnosis diagnosis, RunningSettings settings) {
         diagnosis.add(settings.findings());
+        diagnosis.restored(settings.paths().stateFolder(), Clock.system().epochSeconds());
         Path phrase = settings.paths().recoveryPhraseFile().toAbsolutePath();
         if (Files.exists(phrase)) {
             diagnosis.add(List.of(Code.PHRASE_ON_DISK

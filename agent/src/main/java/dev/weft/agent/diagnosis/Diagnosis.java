@@ -9,6 +9,7 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,17 +47,19 @@ public final class Diagnosis {
         status.forks()
                 .forEach(fork -> snapshot.view()
                         .member(fork.member())
-                        .ifPresent(member -> found.add(Code.FORK.found(
-                                member,
-                                ForkText.of(
-                                        member.name(),
-                                        member.id().equals(snapshot.self()),
-                                        member.status() == MemberStatus.REVOKED,
-                                        member.cause().equals(new EntryRef(member.id(), 1)),
-                                        fork.sequence(),
-                                        fork.times().stream()
-                                                .map(Instant::toString)
-                                                .toList())))));
+                        .ifPresent(member -> found.add(Code.FORK
+                                .found(
+                                        member,
+                                        ForkText.of(
+                                                member.name(),
+                                                member.id().equals(snapshot.self()),
+                                                member.status() == MemberStatus.REVOKED,
+                                                member.cause().equals(new EntryRef(member.id(), 1)),
+                                                fork.sequence(),
+                                                fork.times().stream()
+                                                        .map(Instant::toString)
+                                                        .toList()))
+                                .mendedBy(ForkText.remedy(member, snapshot)))));
         return add(ofMembership(status.note()))
                 .add(Code.DISK_FULL, status.storeTrouble())
                 .add(Code.DECISIONS_CONFLICT, status.conflicts())
@@ -113,6 +116,11 @@ public final class Diagnosis {
         return problem.isEmpty()
                 ? this
                 : add(Code.HOSTS_FILE_FAILED, "the members' names are not in the hosts file: " + problem);
+    }
+
+    /** Judges whether the members have found this machine after a restore. */
+    public Diagnosis restored(Path stateFolder, long epochSeconds) {
+        return add(RestoreMark.findings(stateFolder, snapshot, epochSeconds));
     }
 
     public List<Finding> findings() {

@@ -1,5 +1,12 @@
 package dev.weft.agent.diagnosis;
 
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.event.AcceptedForks;
+import dev.weft.controlplane.rules.MemberNames;
+import dev.weft.program.command.Remedy;
+import java.util.Comparator;
 import java.util.List;
 
 /** Explains a fork to the user, and what to do about it. */
@@ -33,6 +40,24 @@ public final class ForkText {
                 + advice
                 + "let an admin who invited it run 'weft revoke " + name
                 + "', and let the machine join again";
+    }
+
+    /** There is none while a copy is known to run. */
+    static Remedy remedy(Member member, Snapshot snapshot) {
+        if (!MemberNames.isCurrent(member) || CloneWatch.runsTwice(member)) {
+            return Remedy.PERSON;
+        }
+        List<NodeId> owners = snapshot.view().owners().bySeniority();
+        return owners.stream()
+                .filter(owner -> AcceptedForks.isIndependent(owner, member.id(), owners))
+                .flatMap(owner -> snapshot.view().member(owner).stream())
+                .max(Comparator.comparing((Member owner) -> owner.id().equals(snapshot.self()))
+                        .thenComparing(owner -> owner.status().isPresent()))
+                .map(owner -> Remedy.on(
+                        Names.where(owner, snapshot),
+                        "If you have restored it, to end this note",
+                        "weft accept-fork " + Names.argument(member, snapshot.view())))
+                .orElse(Remedy.PERSON);
     }
 
     private static String count(int entries) {

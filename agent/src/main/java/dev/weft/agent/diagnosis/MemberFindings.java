@@ -5,6 +5,7 @@ import dev.weft.agent.finding.Finding;
 import dev.weft.agent.finding.Remedies;
 import dev.weft.agent.hosts.HostNames;
 import dev.weft.controlplane.Member;
+import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
@@ -36,7 +37,7 @@ final class MemberFindings {
                         .found(instead.size() + " members are called '" + name + "', so they are reached as "
                                 + String.join(" and ", domains(instead))
                                 + ": rename all but one, or revoke the one that no longer exists")
-                        .mendedBy(renamingNamesakes(name, snapshot))));
+                        .mendedBy(revokingNamesake(name, snapshot).and(renamingNamesakes(name, snapshot)))));
         findings.addAll(ofReservedNames(snapshot));
         snapshot.view().members().stream()
                 .filter(member -> snapshot.account(member).keepsRestarting())
@@ -49,6 +50,18 @@ final class MemberFindings {
                 .forEach((member, relay) -> onlyIpv4(snapshot, member, relay).ifPresent(findings::add));
         withoutIpv6(snapshot).ifPresent(findings::add);
         return findings;
+    }
+
+    /** A machine that joins again with a plain invite leaves its former self behind. */
+    private static Remedy revokingNamesake(String name, Snapshot snapshot) {
+        return snapshot.view().members().stream()
+                .filter(member -> member.name().equals(name) && member.status() == MemberStatus.DEAD)
+                .min(Comparator.comparing(Member::since))
+                .map(member -> Remedy.on(
+                        snapshot.view().owners().contains(snapshot.self()) ? "" : "an owner",
+                        "If the one that is offline no longer exists",
+                        "weft revoke " + member.id().shortText()))
+                .orElse(Remedy.PERSON);
     }
 
     private static Remedy renamingNamesakes(String name, Snapshot snapshot) {

@@ -54,7 +54,8 @@ public record Check(
         return of(topic, FindingJson.of(code.found(text)));
     }
 
-    static Check of(String topic, FindingJson finding) {
+    /** A finding of the agent. */
+    public static Check of(String topic, FindingJson finding) {
         return new Check(
                 topic,
                 finding.needsAction() ? State.TROUBLE : State.NOTE,

@@ -139,12 +139,17 @@ public enum Code {
             "Two machines run with one member's keys, because its disk was copied or its keys were stolen.",
             "On the copy, run 'weft join --new-identity' with a new invite. If nobody made a copy, revoke the"
                     + " member."),
+    RESTORED_ELSEWHERE(
+            Symptom.MEMBERSHIP,
+            Severity.NOTE,
+            "This machine was restored at another address. A member behind a NAT cannot be called, and goes on calling the former address.",
+            "Run 'weft locate NODE ADDRESS' on that member, with this machine's name and new address."),
     FORK(
             Symptom.MEMBERSHIP,
             Severity.NOTE,
             "A member signed different entries with the same number, because its state was copied or restored"
                     + " from an old backup.",
-            "If only one machine runs with those keys, nothing needs doing. Give a copy its own identity with"
+            "If only one machine runs with those keys, it does no harm, and 'weft accept-fork NODE' on an owner ends this note. Give a copy its own identity with"
                     + " 'weft join --new-identity', and revoke a member whose keys were stolen."),
 
     OVER_TCP(
@@ -279,6 +284,11 @@ public enum Code {
             Severity.WARNING,
             "This machine routes a network that it was attached to, but its cable is out or its address there is gone. It refuses that network's packets rather than send them to its provider, and the members change to another router.",
             "Reconnect it. If that network is now reached through the default gateway, add a route for it with 'ip route add', or withdraw the offer and make it again."),
+    GUEST_CUT_OFF(
+            Symptom.ROUTES,
+            Severity.NOTE,
+            "A guest's configuration names one gateway, by its address and key. That gateway has moved, has lost the key, does not answer, or is no longer a member.",
+            "Bring the gateway back, or replace it. If it has another address or key, run 'weft guest renew NAME' on an owner, and give the device the new code; --via chooses another gateway."),
     ROUTE_UNAPPROVED(
             Symptom.ROUTES,
             Severity.NOTE,
@@ -485,6 +495,26 @@ public enum Code {
             "The recovery phrase is still in the state folder. Whoever steals this machine could take over the"
                     + " network with it.",
             "Write the phrase down, keep it elsewhere, and delete the file."),
+    ONLY_OWNER(
+            Symptom.OWNERS,
+            Severity.NOTE,
+            "The network has one owner. Without that machine, it takes its backup or the recovery phrase to change anything. Only 'weft doctor' reports this.",
+            "Make a second machine that you trust an owner, with 'weft role set NODE owner'."),
+    ONLY_REACHABLE(
+            Symptom.OWNERS,
+            Severity.NOTE,
+            "Only one member can be reached from outside, so members in different places meet through it. Only 'weft doctor' reports this.",
+            "Add a second member with a public address or forwarded ports, or run 'weft rendezvous on'. With a DNS name as its 'publicEndpoint', it can at least be found again at another address."),
+    GUESTS_BY_ADDRESS(
+            Symptom.OWNERS,
+            Severity.NOTE,
+            "Guests know their gateway by a bare address, so each needs a new code if that changes. Only 'weft doctor' reports this.",
+            "Give the gateway a DNS name with 'weft config set publicEndpoint HOST', and run 'weft guest renew NAME' once for each guest."),
+    BACKUP_OUTDATED(
+            Symptom.OWNERS,
+            Severity.NOTE,
+            "No other member holds a copy of the network's decisions, and no backup is known to have the latest. Only 'weft doctor' reports this.",
+            "Run 'weft backup FILE' after each change, and keep the file on another machine. A second member makes that unnecessary."),
     NO_RECOVERY_PHRASE(
             Symptom.OWNERS,
             Severity.ADVICE,

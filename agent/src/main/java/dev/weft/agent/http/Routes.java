@@ -81,6 +81,7 @@ final class Routes {
         new TagRoutes(agent).register(routes);
         new CallerRoutes(agent).register(routes);
         new RendezvousRoutes(agent).register(routes);
+        new LossRoutes(agent).register(routes);
         new PreviewRoutes(agent, Clock.system()).register(routes);
         routes.post("/v1/rotate-key", this::rotateKey);
         routes.post("/v1/leave", this::leave);

@@ -65,10 +65,24 @@ public final class SettingsRules {
         resolve(snapshot);
         if (file != null && hasChanged) {
             hasChanged = false;
-            List<String> lines = new ArrayList<>();
-            denied.forEach((name, members) -> members.forEach(member -> lines.add(name + " " + member)));
-            file.write(lines);
+            write(denied, file);
         }
+    }
+
+    /** Adds what one file remembers to another. */
+    public static void addDenied(Path from, Path to) {
+        LineFile target = new LineFile(to, HEADER);
+        Map<String, Set<NodeId>> denied = read(target);
+        read(new LineFile(from, HEADER))
+                .forEach((name, members) ->
+                        denied.computeIfAbsent(name, same -> new TreeSet<>()).addAll(members));
+        write(denied, target);
+    }
+
+    private static void write(Map<String, Set<NodeId>> denied, LineFile file) {
+        List<String> lines = new ArrayList<>();
+        denied.forEach((name, members) -> members.forEach(member -> lines.add(name + " " + member)));
+        file.write(lines);
     }
 
     private static Map<String, Set<NodeId>> read(LineFile file) {

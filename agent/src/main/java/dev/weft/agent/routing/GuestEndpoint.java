@@ -2,9 +2,11 @@ package dev.weft.agent.routing;
 
 import dev.weft.agent.config.PublicEndpoint;
 import dev.weft.controlplane.ControlPlaneException;
+import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.invite.NamedEndpoint;
+import dev.weft.controlplane.routing.DialledAddress;
 import dev.weft.controlplane.routing.Ranges;
 import java.net.Inet4Address;
 import java.util.Comparator;
@@ -51,6 +53,13 @@ public record GuestEndpoint(
                 .filter(outer -> outer.address() instanceof Inet4Address)
                 .map(outer -> new GuestEndpoint(outer.address().getHostAddress(), outer.port(), false, router))
                 .orElse(new GuestEndpoint(host, port, isPrivate, router));
+    }
+
+    /** What the ledger keeps of it; null for a DNS name. */
+    public @Nullable DialledAddress dialled(Member gateway) {
+        return NamedEndpoint.isName(host)
+                ? null
+                : DialledAddress.of(Endpoint.parseAddress(host.replace("[", "").replace("]", "")), gateway);
     }
 
     public String text(int gatewayPort) {

@@ -44,8 +44,18 @@ public record GuestSetup(
     /** What {@link #carryOut} signs. */
     public List<TrustChange> changes() {
         // A gateway that the guest could not find is refused before anything is signed.
-        GuestEndpoint unused = GuestEndpoint.of(givenEndpoint, gateway());
-        return plan.changes(Objects.requireNonNullElse(before, guest), guest, setsTags);
+        return plan.changes(Objects.requireNonNullElse(before, guest), signed(plan.view()), setsTags);
+    }
+
+    private Guest signed(View view) {
+        return guest.dialling(endpoint(view).dialled(gateway()));
+    }
+
+    private GuestEndpoint endpoint(View view) {
+        GuestEndpoint endpoint = GuestEndpoint.of(givenEndpoint, gateway());
+        return givenEndpoint == null
+                ? GuestMapping.of(guest.gateway(), view).map(endpoint::behind).orElse(endpoint)
+                : endpoint;
     }
 
     private Member gateway() {
@@ -55,7 +65,6 @@ public record GuestSetup(
     /** @param dns false if the device keeps its own DNS servers */
     public Result carryOut(ControlPlane controlPlane, boolean dns) {
         Member gateway = gateway();
-        GuestEndpoint endpoint = GuestEndpoint.of(givenEndpoint, gateway);
         Statements.sign(controlPlane, changes());
         Gateway receiving = awaitGateway(controlPlane).orElse(null);
         if (receiving == null) {
@@ -72,8 +81,10 @@ public record GuestSetup(
                     + "; 'weft status' there says why");
         }
         View view = controlPlane.snapshot().view();
-        if (givenEndpoint == null) {
-            endpoint = GuestMapping.of(gateway.id(), view).map(endpoint::behind).orElse(endpoint);
+        GuestEndpoint endpoint = endpoint(view);
+        if (isStated(view) && !signed(view).equals(signed(plan.view()))) {
+            // The gateway's router is asked only once there is a guest, and has answered with another address.
+            Statements.state(controlPlane, Guest.TOPIC, guest.name(), signed(view));
         }
         List<String> notes = new ArrayList<>();
         Member announced = view.member(gateway.id()).orElse(gateway);
@@ -117,7 +128,7 @@ public record GuestSetup(
 
     private boolean isStated(View view) {
         return view.facts().of(Guest.TOPIC).stream()
-                .anyMatch(fact -> fact.value().equals(guest));
+                .anyMatch(fact -> fact.value().dialling(null).equals(guest));
     }
 
     private boolean isUpToDate(View view) {

@@ -3,13 +3,19 @@ package dev.weft.agent.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.os.ProcessRunner;
+import dev.weft.agent.testing.Samples;
+import dev.weft.controlplane.identity.SecretFiles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code weft backup} and {@code weft restore}. */
 class BackupCommandsTest {
@@ -83,6 +89,75 @@ class BackupCommandsTest {
         Files.writeString(archive, "a letter");
         assertRefused("is not a backup");
         assertThat(identity(successor)).isEqualTo(own);
+    }
+
+    @Test
+    void anotherNetworkIsNamedWithWhatItsFolderHolds() throws IOException {
+        Files.writeString(original.resolve("weft.toml"), "mtu = 1300\n");
+        CommandRun.print(original, "backup", archive.toString());
+        CommandRun.print(successor, "init", "--network", "office", "--no-start");
+        Files.writeString(successor.resolve("weft.toml"), "[rules]\ndeny = [\"till\"]\n");
+        String own = identity(successor);
+
+        assertThat(CommandRun.print(successor, "restore", archive.toString(), "--dry-run"))
+                .containsSubsequence(
+                        "restores",
+                        "network home",
+                        "as of 2",
+                        "replaces",
+                        "network office",
+                        "only owner: keep the folder",
+                        "undoes    [rules] deny");
+        assertThat(identity(successor)).isEqualTo(own);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[rules]\ndeny = [\n  \"tv\",\n]", "rules = { deny = [\"tv\"] }", "rules.deny = [\"tv\"]"})
+    void rulesThatTheSettingsHaveGainedStay(String saved) throws IOException {
+        Path settings = Files.writeString(original.resolve("weft.toml"), "mtu = 1300\n" + saved + "\n# mine\n");
+        CommandRun.print(original, "backup", archive.toString());
+        Files.writeString(settings, "mtu = 1400\n[rules]\nallow = [\"all port 22\"]\ndeny = [\"till\"]\n");
+        String denied = "till " + Samples.node(2);
+        SecretFiles.write(
+                original.resolve("state/denied-names"),
+                ("weft denied names 1\n" + denied + "\nend\n").getBytes(StandardCharsets.UTF_8));
+        Files.writeString(original.resolve("state/ledger.db"), "x".repeat(8_192));
+
+        assertThat(CommandRun.in(original, "restore", archive.toString(), "--yes")
+                        .err())
+                .contains("cannot be read", "undoes    the setting mtu = 1400");
+        assertThat(settings)
+                .hasContent("mtu = 1300\n# mine\n[rules]\nallow = [\"all port 22\"]\ndeny = [\"tv\", \"till\"]\n");
+        assertThat(original.resolve("state/denied-names")).content().contains(denied);
+    }
+
+    @Test
+    void theChatIsNamedWithACommandThatSavesIt() throws IOException {
+        Path key = Files.createDirectories(original.resolve("ann's chat")).resolve("identity.key");
+        Files.writeString(key, "secret");
+        paste(
+                "To save it",
+                CommandRun.with(
+                                Map.of("WEFT_CHAT_STATE", key.resolveSibling("").toString()),
+                                "",
+                                original,
+                                "backup",
+                                archive.toString())
+                        .out());
+        assertThat(Files.getPosixFilePermissions(archive.resolveSibling("chat-" + archive.getFileName())))
+                .hasSize(2);
+        Files.delete(key);
+
+        paste("If the chat", CommandRun.print(successor, "restore", archive.toString()));
+        assertThat(key).hasContent("secret");
+    }
+
+    private static void paste(String purpose, String printed) {
+        String step = printed.lines()
+                .filter(line -> line.startsWith(purpose))
+                .findFirst()
+                .orElseThrow();
+        ProcessRunner.local().run(List.of("sh", "-c", step.replaceFirst(".*run here: (sudo )?", "")));
     }
 
     private void assertRefused(String reason) {

@@ -7,6 +7,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import picocli.CommandLine;
 
@@ -31,10 +32,15 @@ public record CommandRun(int exitCode, String out, String err) {
     }
 
     public static CommandRun withInput(String input, Path folder, String... arguments) {
-        Map<String, String> environment = Map.of(
+        return with(Map.of(), input, folder, arguments);
+    }
+
+    static CommandRun with(Map<String, String> variables, String input, Path folder, String... arguments) {
+        Map<String, String> environment = new HashMap<>(variables);
+        environment.putAll(Map.of(
                 "WEFT_STATE", folder.resolve("state").toString(),
                 "WEFT_SOCKET", folder.resolve("run/weft.sock").toString(),
-                "WEFT_CONFIG", folder.resolve("weft.toml").toString());
+                "WEFT_CONFIG", folder.resolve("weft.toml").toString()));
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         CommandLine commandLine = Weft.commandLine(

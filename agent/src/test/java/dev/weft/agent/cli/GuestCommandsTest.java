@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -137,6 +138,21 @@ class GuestCommandsTest {
         assertThat(run("guest add nas").err()).contains("an owner has given the name 'nas' to a host");
         assertThat(run("name add phone 192.168.1.21").err()).contains("keeps that name");
         assertThat(guests()).containsExactly(phone);
+    }
+
+    @Test
+    void theOnlyMemberThatCanBeReachedIsARisk() {
+        int cloud = mesh.join("cloud");
+        int laptop = mesh.join("laptop");
+        IntStream.rangeClosed(1, laptop)
+                .forEach(node -> announces(node, node == cloud ? Inbound.PUBLIC : Inbound.CLOSED));
+        agent.controlPlane.follow(mesh);
+        assertThat(CommandRun.in(folder, "doctor").out())
+                .contains("only node" + cloud + " can be reached", "[only-reachable]");
+
+        announces(laptop, Inbound.MAPPED);
+        agent.controlPlane.follow(mesh);
+        assertThat(CommandRun.in(folder, "doctor").out()).doesNotContain("[only-reachable]");
     }
 
     private void announces(int node, Inbound inbound) {

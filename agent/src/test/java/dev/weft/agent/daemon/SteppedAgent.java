@@ -39,6 +39,7 @@ import dev.weft.controlplane.nodeplane.SteppedPlane;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -105,6 +106,11 @@ public final class SteppedAgent implements AgentNode {
     @Override
     public RunningSettings settings() {
         return running;
+    }
+
+    @Override
+    public Optional<Path> stateFile(String name) {
+        return Optional.of(running.paths().stateFolder().resolve(name));
     }
 
     @Override

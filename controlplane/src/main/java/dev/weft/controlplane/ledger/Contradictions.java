@@ -3,6 +3,8 @@ package dev.weft.controlplane.ledger;
 import dev.weft.controlplane.Fork;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.event.AcceptedForks;
 import dev.weft.controlplane.ledger.event.EntryTimes;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +24,21 @@ public final class Contradictions {
                 .limit(MAX_FORKS)
                 .map(group -> fork(group, ledger.times()))
                 .toList();
+    }
+
+    /** Whether the member has a fork that no owner has accepted. */
+    static boolean isReported(NodeId member, Ledger ledger) {
+        List<Entry> proof = ledger.contradictions(member);
+        if (proof.isEmpty()) {
+            return false;
+        }
+        AcceptedForks all = AcceptedForks.of(
+                shown(proof).stream().map(group -> fork(group, ledger.times())).toList());
+        return ledger.facts().all().of(AcceptedForks.TOPIC).stream()
+                .noneMatch(fact -> fact.key().equals(member.toString())
+                        && fact.value().equals(all)
+                        && AcceptedForks.isIndependent(
+                                fact.author(), member, ledger.rights().owners()));
     }
 
     private static List<List<Entry>> shown(List<Entry> proof) {

@@ -48,7 +48,7 @@ final class Views {
                                 .map(record -> record.shown(
                                         addresses.get(record.id()),
                                         ipv6Range,
-                                        !ledger.contradictions(record.id()).isEmpty(),
+                                        Contradictions.isReported(record.id(), ledger),
                                         ledger.times()))
                                 .toList(),
                         ledger.self()),

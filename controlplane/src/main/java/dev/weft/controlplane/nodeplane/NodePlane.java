@@ -176,6 +176,14 @@ public final class NodePlane implements ControlPlane {
         }
     }
 
+    /** The ledger as it was loaded, for those who only look at a state folder. */
+    public synchronized LedgerCopy storedLedger() {
+        if (loop != null) {
+            throw new IllegalStateException("the ledger of a running node belongs to its loop");
+        }
+        return core.get().ledger().copy();
+    }
+
     /** The folder that this node has locked. */
     public Path stateFolder() {
         return folder.path();

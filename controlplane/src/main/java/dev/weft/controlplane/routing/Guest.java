@@ -1,5 +1,6 @@
 package dev.weft.controlplane.routing;
 
+import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
@@ -13,6 +14,7 @@ import dev.weft.controlplane.identity.NodeName;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.net.Inet4Address;
 import java.net.Inet6Address;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,6 +23,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -33,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param expires null if it never does
  * @param exit whether it sends all its traffic through the gateway
  * @param firstKey the key with which it was added; rules go on meaning the guest when it is renewed
+ * @param dialled null if its configuration has a DNS name, or was written before version 0.7
  */
 public record Guest(
         String name,
@@ -42,7 +46,8 @@ public record Guest(
         @Nullable Instant expires,
         List<String> tags,
         boolean exit,
-        PublicKey32 firstKey) {
+        PublicKey32 firstKey,
+        @Nullable DialledAddress dialled) {
     public static final int MAX_GUESTS = 254;
 
     /** Fits into any path, also through a relay. */
@@ -52,6 +57,8 @@ public record Guest(
     public static final Topic<Guest> TOPIC = new Topic<>("guest", true, Guest::fields, Guest::read);
 
     private static final String FIRST_KEY = "first-key";
+    private static final String DIALS = "dials";
+    private static final String ANNOUNCED = "announced";
     private static final byte[] ID_DOMAIN = "weft-guest".getBytes(StandardCharsets.US_ASCII);
 
     public Guest {
@@ -60,6 +67,19 @@ public record Guest(
         if (number < 1 || number > MAX_GUESTS) {
             throw new IllegalArgumentException("a network has at most " + MAX_GUESTS + " guests");
         }
+    }
+
+    /** A guest whose configuration is not known. */
+    public Guest(
+            String name,
+            PublicKey32 key,
+            int number,
+            NodeId gateway,
+            @Nullable Instant expires,
+            List<String> tags,
+            boolean exit,
+            PublicKey32 firstKey) {
+        this(name, key, number, gateway, expires, tags, exit, firstKey, null);
     }
 
     /** A new guest. */
@@ -72,6 +92,16 @@ public record Guest(
             List<String> tags,
             boolean exit) {
         this(name, key, number, gateway, expires, tags, exit, key);
+    }
+
+    /** The same guest, with a configuration that has this address. */
+    public Guest dialling(@Nullable DialledAddress address) {
+        return new Guest(name, key, number, gateway, expires, tags, exit, firstKey, address);
+    }
+
+    /** Where its gateway is now, if its configuration has an address that the gateway has left. */
+    public Optional<InetAddress> movedTo(View view) {
+        return dialled == null ? Optional.empty() : view.member(gateway).flatMap(dialled::replacementAt);
     }
 
     /**
@@ -162,7 +192,16 @@ public record Guest(
                 : Instant.EPOCH;
         List<String> common =
                 tags.stream().filter(other.tags::contains).sorted().toList();
-        return Optional.of(new Guest(name, key, number, gateway, earliest, common, exit && other.exit, firstKey));
+        return Optional.of(new Guest(
+                name,
+                key,
+                number,
+                gateway,
+                earliest,
+                common,
+                exit && other.exit,
+                firstKey,
+                Objects.equals(dialled, other.dialled) ? dialled : null));
     }
 
     private Map<String, String> fields() {
@@ -182,6 +221,10 @@ public record Guest(
         if (!firstKey.equals(key)) {
             fields.put(FIRST_KEY, firstKey.toString());
         }
+        if (dialled != null) {
+            fields.put(DIALS, dialled.address().getHostAddress());
+            fields.put(ANNOUNCED, Boolean.toString(dialled.wasAnnounced()));
+        }
         return fields;
     }
 
@@ -199,6 +242,19 @@ public record Guest(
                         .filter(tag -> !tag.isEmpty())
                         .toList(),
                 Topic.required(fields, "exit").equals("true"),
-                PublicKey32.parse(fields.getOrDefault(FIRST_KEY, Topic.required(fields, "key"))));
+                PublicKey32.parse(fields.getOrDefault(FIRST_KEY, Topic.required(fields, "key"))),
+                readDialled(fields));
+    }
+
+    /** Earlier versions ignore the field, so nonsense in it must not make the guest unreadable. */
+    private static @Nullable DialledAddress readDialled(Map<String, String> fields) {
+        String text = fields.get(DIALS);
+        try {
+            return text == null
+                    ? null
+                    : new DialledAddress(Endpoint.parseAddress(text), Boolean.parseBoolean(fields.get(ANNOUNCED)));
+        } catch (IllegalArgumentException e) {
+            return null;
+        }
     }
 }

@@ -6,9 +6,11 @@ import dev.weft.agent.hosts.WantedNames;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.connection.SocketException;
 import dev.weft.agent.http.json.StatusJson;
+import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.instance.Service;
 import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.identity.NetworkId;
+import dev.weft.controlplane.ledger.event.Phrases;
 import dev.weft.program.command.CliException;
 import dev.weft.program.command.Remedy;
 import java.nio.file.Path;
@@ -44,6 +46,7 @@ final class Startup {
     private final Consumer<String> progress;
     private final Consumer<String> waiting;
     private final Set<String> explained = new HashSet<>();
+    private boolean isReturning;
 
     /**
      * Does not start anything yet.
@@ -79,6 +82,12 @@ final class Startup {
         status = awaitMembers(clock.monotonicMillis(), ifUnanswered);
         progress.accept("members     " + members(status) + ", after " + seconds(start));
         awaitNames(status, clock.monotonicMillis());
+    }
+
+    /** For a member whose ledger may be old. It lists others as alive whom nobody has heard, so only tunnels count. */
+    void runAgain() {
+        isReturning = true;
+        run(Remedy.PERSON);
     }
 
     /** The first thing users try after joining is a ping by name. Missing names are not fatal, though. */
@@ -159,10 +168,22 @@ final class Startup {
 
     private boolean hasArrived(StatusJson status, long start) {
         boolean hasJoined = !status.node().standing().equals("joining");
-        return hasJoined && (alive(status) > 1 || all(status) <= 1 || isOver(start, MEMBERS_LIMIT));
+        return hasJoined
+                && ((isReturning ? connected(status) > 0 : alive(status) > 1)
+                        || all(status) <= 1
+                        || isOver(start, MEMBERS_LIMIT));
     }
 
-    private static String members(StatusJson status) {
+    private static long connected(StatusJson status) {
+        return status.tunnels().getOrDefault(TunnelJson.UP, 0L)
+                + status.tunnels().getOrDefault(TunnelJson.RELAYED, 0L);
+    }
+
+    private String members(StatusJson status) {
+        if (isReturning && all(status) > 1) {
+            return "connected to " + connected(status) + " of " + Phrases.count((int) all(status) - 1, "other")
+                    + " so far";
+        }
         return all(status) <= 1 ? "this machine alone" : alive(status) + " alive of " + all(status);
     }
 

@@ -209,11 +209,15 @@ public abstract class WeftCommand implements Callable<Integer> {
      * root, and exits when its socket changes owner, so the service has to recreate the interface.
      */
     public final void start(Service service, Consumer<String> progress) {
-        start(service, progress, Remedy.PERSON);
+        startup(service, progress).runAgain();
     }
 
     /** @param ifUnanswered what to do if this machine is joining, and no member answers */
     public final void start(Service service, Consumer<String> progress, Remedy ifUnanswered) {
+        startup(service, progress).run(ifUnanswered);
+    }
+
+    private Startup startup(Service service, Consumer<String> progress) {
         AgentPaths paths = paths();
         Path socket = UserSpaceWireGuard.socket(config().interfaceName());
         if (!service.state().isReady()
@@ -222,14 +226,13 @@ public abstract class WeftCommand implements Callable<Integer> {
                         .isPresent()) {
             AgentLauncher.takeDown(paths, config());
         }
-        new Startup(
-                        service,
-                        paths.socket(),
-                        config().hostsFile(),
-                        Clock.system(),
-                        progress,
-                        weft().isWatched() ? err()::println : line -> {})
-                .run(ifUnanswered);
+        return new Startup(
+                service,
+                paths.socket(),
+                config().hostsFile(),
+                Clock.system(),
+                progress,
+                weft().isWatched() ? err()::println : line -> {});
     }
 
     public final CommandLine commandLine() {

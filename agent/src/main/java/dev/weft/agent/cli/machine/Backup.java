@@ -2,11 +2,13 @@ package dev.weft.agent.cli.machine;
 
 import dev.weft.agent.cli.command.Setup;
 import dev.weft.agent.daemon.AgentPaths;
+import dev.weft.agent.diagnosis.RestoreMark;
 import dev.weft.agent.os.CommandException;
 import dev.weft.agent.os.ProcessRunner;
 import dev.weft.controlplane.account.AccountFile;
 import dev.weft.controlplane.feed.SqliteFeedStore;
 import dev.weft.controlplane.feed.SqliteLibrary;
+import dev.weft.controlplane.feed.StoreException;
 import dev.weft.controlplane.feed.StoreFile;
 import dev.weft.program.command.CliException;
 import java.io.IOException;
@@ -17,6 +19,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -28,22 +32,92 @@ import java.util.stream.Stream;
 final class Backup implements AutoCloseable {
     private static final String STATE = "weft";
     private static final String SETTINGS = "weft.toml";
-    private static final String LEDGER = "ledger.db";
+    static final String LEDGER = "ledger.db";
 
     /** What belongs to a running agent. A session of the console that was ended since must not come back. */
-    private static final List<String> LEFT_OUT = List.of("lock", "console-sessions", AccountFile.NAME);
+    private static final List<String> LEFT_OUT =
+            List.of("lock", "console-sessions", AccountFile.NAME, RestoreMark.FILE);
 
     private static final long TAR_WITHIN_MILLIS = 300_000;
+    private static final long FULL_BYTES = 1 << 20;
+
+    /** For the keys, the ledger's log and reserve, and SQLite's library. */
+    private static final long SPARE_BYTES = 16 << 20;
 
     private final Path folder;
     private Path state;
 
-    /** The folder lies beside the state folder, so that a restore is one rename. */
-    Backup(AgentPaths paths) throws IOException {
-        Path base = Files.createDirectories(
-                paths.stateFolder().toAbsolutePath().normalize().resolveSibling(""));
+    private Backup(Path base) throws IOException {
         folder = Files.createTempDirectory(base, ".backup");
         state = folder.resolve(STATE);
+    }
+
+    /** The folder lies beside the state folder, so that a restore is one rename. */
+    static Backup beside(AgentPaths paths) throws IOException {
+        return new Backup(Files.createDirectories(base(paths)));
+    }
+
+    /**
+     * A disk that is full or has turned read-only is the one that needs a backup most, so the archive's disk stands in.
+     */
+    static Backup toWrite(AgentPaths paths, Path archive) throws IOException {
+        long neededBytes = paths.stateFolder().resolve(LEDGER).toFile().length() + SPARE_BYTES;
+        return new Backup(
+                Files.isWritable(base(paths)) && base(paths).toFile().getUsableSpace() > neededBytes
+                        ? base(paths)
+                        : archive.resolveSibling(""));
+    }
+
+    private static Path base(AgentPaths paths) {
+        return paths.stateFolder().toAbsolutePath().normalize().resolveSibling("");
+    }
+
+    /** When it was made. Opening its ledger changes that. */
+    Instant time() throws IOException {
+        Path ledger = state.resolve(LEDGER);
+        return Files.getLastModifiedTime(Files.exists(ledger) ? ledger : state)
+                .toInstant()
+                .truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    /** Takes another folder's ledger in place of its own. */
+    void takeLedger(Path source) throws IOException {
+        for (String ending : List.of("", "-wal", "-shm")) {
+            Files.deleteIfExists(state.resolve(LEDGER + ending));
+        }
+        SqliteLibrary.unpackBelow(folder);
+        try {
+            StoreFile.copy(source.resolve(LEDGER), state.resolve(LEDGER), SqliteFeedStore.MEMBERS_REMEDY);
+        } catch (StoreException e) {
+            if (Files.isWritable(source) && source.toFile().getUsableSpace() > FULL_BYTES) {
+                throw e;
+            }
+            // SQLite has to write in order to read. Whoever opens the copy checks every entry.
+            for (String name : List.of(LEDGER, LEDGER + "-wal")) {
+                if (Files.exists(source.resolve(name))) {
+                    Files.copy(source.resolve(name), state.resolve(name), StandardCopyOption.REPLACE_EXISTING);
+                }
+            }
+        }
+    }
+
+    /** Writes its files through to the disk, so that a power cut after the rename leaves no empty keys. */
+    void sync() throws IOException {
+        makePrivate();
+        try (Stream<Path> files = Files.walk(state)) {
+            for (Path file : files.toList()) {
+                try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+                    channel.force(true);
+                }
+            }
+        }
+    }
+
+    /** Fails if the disk is so full that a failure to read or copy a state says nothing about that state. */
+    void requireRoom() throws IOException {
+        if (folder.toFile().getUsableSpace() < FULL_BYTES) {
+            throw new IOException("the disk of " + folder.resolveSibling("") + " is full");
+        }
     }
 
     /** Where its files are now. */
@@ -52,7 +126,7 @@ final class Backup implements AutoCloseable {
     }
 
     /** Copies a machine's files; its agent may run meanwhile. */
-    void take(AgentPaths from) throws IOException {
+    void take(AgentPaths from, Path ledgerFolder) throws IOException {
         Path source = from.stateFolder().toRealPath();
         try (Stream<Path> files = Files.walk(source)) {
             for (Path file :
@@ -65,8 +139,7 @@ final class Backup implements AutoCloseable {
                 }
             }
         }
-        SqliteLibrary.unpackBelow(folder);
-        StoreFile.copy(source.resolve(LEDGER), state.resolve(LEDGER), SqliteFeedStore.MEMBERS_REMEDY);
+        takeLedger(ledgerFolder);
         if (Files.exists(from.configFile())) {
             Files.copy(from.configFile(), paths().configFile());
         }
@@ -113,6 +186,7 @@ final class Backup implements AutoCloseable {
         try {
             tar(archive, Stream.of("--extract", "--no-same-owner"));
         } catch (CommandException e) {
+            requireRoom();
             throw new CliException(
                     archive + " is not a backup, or is damaged, so nothing was changed: " + e.getMessage());
         }

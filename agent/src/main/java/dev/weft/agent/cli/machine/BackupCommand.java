@@ -3,6 +3,8 @@ package dev.weft.agent.cli.machine;
 import dev.weft.agent.cli.command.Setup;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.config.AgentConfig;
+import dev.weft.agent.diagnosis.BackupMark;
+import dev.weft.agent.diagnosis.Risks;
 import dev.weft.agent.instance.FolderOwner;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
@@ -39,7 +41,7 @@ public final class BackupCommand extends WeftCommand {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    /** The output of {@code --json}, also of a restore. */
+    /** The output of {@code --json}. */
     record Page(String file, String network, String name, String id) {
         static Page of(Path file, Snapshot snapshot, AgentConfig config) {
             String name = snapshot.view()
@@ -70,18 +72,23 @@ public final class BackupCommand extends WeftCommand {
                     Remedy.here(
                             "To replace it", Remedy.quoted(List.of("weft", "backup", "--force", archive.toString()))));
         }
-        Page page;
-        try (Backup backup = new Backup(paths())) {
-            backup.take(paths());
+        Snapshot saved;
+        List<String> chat;
+        try (Backup backup = Backup.toWrite(paths(), archive)) {
+            backup.take(paths(), paths().stateFolder());
             // Opening the copy shows that it can be restored.
-            page = Page.of(archive, Setup.lastKnown(backup.paths(), config()), config());
+            saved = Setup.lastKnown(backup.paths(), config());
+            chat = ChatBackup.toSave(this, saved, archive);
             backup.write(archive);
+            BackupMark.of(saved.view()).write(paths().stateFolder());
         } catch (IOException e) {
             throw new CliException("cannot write the backup " + archive + ": " + e, e);
         } finally {
             paths().keepOwner(FolderOwner.find());
         }
+        Page page = Page.of(archive, saved, config());
         if (json) {
+            chat.forEach(err()::println);
             printJson(page);
             return;
         }
@@ -94,5 +101,10 @@ public final class BackupCommand extends WeftCommand {
                         "If this machine is lost",
                         Remedy.quoted(List.of("weft", "restore", archive.toString()))))
                 .forEach(out()::println);
+        if (Risks.lasting(saved.view()).size() <= 1) {
+            out().println(
+                            "No other member holds this network's guests and rules, so make a new backup after each change.");
+        }
+        chat.forEach(out()::println);
     }
 }

@@ -9,19 +9,32 @@ import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.ConfigException;
 import dev.weft.agent.config.ConfigKey;
 import dev.weft.agent.config.SettingsFile;
+import dev.weft.agent.diagnosis.BackupMark;
+import dev.weft.agent.diagnosis.RestoreMark;
+import dev.weft.agent.diagnosis.Risks;
+import dev.weft.agent.finding.Code;
 import dev.weft.agent.instance.FolderOwner;
 import dev.weft.agent.instance.PutAside;
 import dev.weft.agent.instance.Service;
+import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.HostName;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.ledger.event.Phrases;
+import dev.weft.controlplane.routing.Guest;
+import dev.weft.controlplane.routing.Ranges;
 import dev.weft.program.command.CliException;
 import dev.weft.program.command.Remedy;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -33,7 +46,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "The original must no longer run, or the two take packets away from each other. What this machine has is",
-            "put aside, and not deleted.",
+            "put aside, and not deleted. A newer ledger of the same member is kept, and so are the [rules] of the settings.",
             "",
             "Example:",
             "  weft restore home.tar.gz"
@@ -46,6 +59,12 @@ public final class RestoreCommand extends WeftCommand {
     @Option(names = "--yes", description = "Do not ask before a network of this machine is put aside.")
     private boolean yes;
 
+    @Option(names = "--dry-run", description = "Show what would be restored, kept and undone, and change nothing.")
+    private boolean dryRun;
+
+    @Option(names = "--exact", description = "Keep nothing newer, even if that lets removed guests in again.")
+    private boolean exact;
+
     @Option(names = "--no-start", description = "Do not start the service.")
     private boolean noStart;
 
@@ -53,6 +72,12 @@ public final class RestoreCommand extends WeftCommand {
     private boolean json;
 
     private final List<Path> aside = new ArrayList<>();
+    private final RestorePreview preview = new RestorePreview();
+
+    /** The output of {@code --json}. */
+    record Page(String file, String network, String name, String id, String made, List<RestorePreview.Line> preview) {}
+
+    private record Plan(Page page, Snapshot restored, SettingsFile settings) {}
 
     @Override
     protected void run() {
@@ -60,36 +85,65 @@ public final class RestoreCommand extends WeftCommand {
         Path archive = file.toAbsolutePath().normalize();
         if (!Files.isRegularFile(archive)) {
             throw new CliException("there is no file " + archive);
-        } else if (FormerMembership.ask(paths()).isPresent()) {
+        } else if (!dryRun && FormerMembership.ask(paths()).isPresent()) {
             throw new CliException(
                     "an agent runs here, so nothing was changed",
                     Remedy.here("To stop it", "weft down").and(again()));
         }
         Optional<Service> service = NextStep.ownService(paths());
-        BackupCommand.Page page;
-        try (Backup backup = new Backup(paths())) {
+        Plan plan;
+        try (Backup backup = Backup.beside(paths())) {
             backup.read(archive);
-            page = restore(backup, archive, service);
+            plan = plan(backup, archive);
+            if (!dryRun) {
+                preview.print(err());
+                carryOut(plan, backup, service);
+            }
         } catch (IOException e) {
             throw new CliException(
-                    "cannot restore " + archive + ": " + e + (aside.isEmpty() ? "" : ". What was here is in " + aside),
+                    "cannot restore " + archive + ": " + e.getMessage()
+                            + (aside.isEmpty() ? ". Nothing was changed" : ". What was here is in " + aside),
                     e);
+        } finally {
+            if (Files.exists(paths().stateFolder())) {
+                paths().keepOwner(FolderOwner.find());
+            }
         }
         if (json) {
-            printJson(page);
+            printJson(plan.page());
+        } else if (dryRun) {
+            preview.print(out());
+            out().println("Nothing was changed.");
         } else {
-            out().println("This machine is " + page.name() + " of the network " + page.network() + " again.");
+            out().println("This machine is " + plan.page().name() + " of the network "
+                    + plan.page().network() + " again.");
             aside.forEach(path -> out().println("  put aside   " + path));
         }
-        if (service.isPresent() && !noStart) {
-            start(service.get(), json ? line -> {} : line -> out().println("  " + line));
-        } else if (!json) {
-            lines(NextStep.start(paths())).forEach(out()::println);
+        if (!dryRun) {
+            Consumer<String> print = json ? line -> {} : out()::println;
+            startAgent(service, print);
+            ChatBackup.toRestore(this, plan.restored(), archive).forEach(print);
         }
     }
 
+    private void startAgent(Optional<Service> service, Consumer<String> print) {
+        if (service.isEmpty() || noStart) {
+            lines(NextStep.start(paths())).forEach(print);
+            return;
+        }
+        start(service.get(), line -> print.accept("  " + line));
+        FormerMembership.ask(paths()).stream()
+                .flatMap(status -> status.findings().stream())
+                .filter(finding -> finding.has(Code.RESTORED_ELSEWHERE) || finding.has(Code.GUEST_CUT_OFF))
+                .forEach(finding -> {
+                    print.accept("Note: " + finding.evidence() + ".");
+                    lines(new Remedy(finding.commands())).forEach(print);
+                });
+    }
+
     /** Everything is checked before anything is changed. */
-    private BackupCommand.Page restore(Backup backup, Path archive, Optional<Service> service) throws IOException {
+    private Plan plan(Backup backup, Path archive) throws IOException {
+        Instant made = backup.time();
         Path settingsFile = paths().configFile();
         boolean hasSettings = Files.exists(backup.paths().configFile());
         SettingsFile settings = SettingsFile.read(hasSettings ? backup.paths().configFile() : settingsFile)
@@ -102,26 +156,70 @@ public final class RestoreCommand extends WeftCommand {
                     ? new CliException("the backup's settings are invalid, so nothing was changed: " + e.getMessage())
                     : e;
         }
-        BackupCommand.Page page = BackupCommand.Page.of(archive, Setup.lastKnown(backup.paths(), config), config);
+        backup.requireRoom();
+        StoredState saved = StoredState.of(backup);
+        BackupCommand.Page page = BackupCommand.Page.of(archive, saved.snapshot(), config);
+        preview.add("restores", saved.title() + ", as of " + made);
+        RestoredState state = new RestoredState(backup, saved, paths(), preview);
+        Snapshot restored = state.prepare(!exact).snapshot();
         // Without that setting, a member is named after its host.
         if (!page.name().equals(config.name())) {
             settings = settings.with(ConfigKey.NAME.key(), page.name());
         }
+        settings = RestoredSettings.of(settings, settingsFile, !exact && !state.replacesAnotherNetwork(), preview);
+        RestoreMark.address(restored).ifPresent(address -> noteMove(address, restored, page.name(), config));
+        BackupMark.of(saved.view()).write(backup.paths().stateFolder());
+        RestoreMark.write(backup.paths().stateFolder(), restored, Clock.system().epochSeconds());
+        return new Plan(
+                new Page(page.file(), page.network(), page.name(), page.id(), made.toString(), preview.lines()),
+                restored,
+                settings);
+    }
+
+    /** An agent cannot see that it has moved if its settings have the address, or a provider translates it. */
+    private void noteMove(InetAddress former, Snapshot restored, String name, AgentConfig config) {
+        List<String> steps = new ArrayList<>();
+        if (config.publicEndpoint() != null) {
+            steps.add("'weft config set publicEndpoint ADDRESS' here");
+        }
+        if (Risks.lasting(restored.view()).size() > 1) {
+            steps.add("'weft locate " + name + " ADDRESS' on the members that stay away");
+        }
+        if (Guest.in(restored.view()).stream()
+                .anyMatch(guest -> guest.value().gateway().equals(restored.self()))) {
+            steps.add("'weft guest renew NAME' for its guests");
+        }
+        if (!steps.isEmpty()) {
+            preview.add(
+                    "note",
+                    "if this machine is no longer at " + Ranges.text(IpPrefix.host(former)) + ", run "
+                            + Phrases.list(steps));
+        }
+    }
+
+    /** Whatever needs room on a disk comes before the first rename. */
+    private void carryOut(Plan plan, Backup backup, Optional<Service> service) throws IOException {
         Path state = paths().stateFolder().toAbsolutePath().normalize();
         if (Setup.exists(state) && !yes) {
             confirm(state);
         }
         service.ifPresent(Service::stop);
-        if (Files.exists(state)) {
-            aside.add(PutAside.move(state));
+        backup.sync();
+        Path settings = paths().configFile().toAbsolutePath();
+        boolean hasSettings = Files.exists(backup.paths().configFile());
+        Path next = hasSettings ? settings.resolveSibling("." + settings.getFileName() + ".restored") : settings;
+        plan.settings().at(next).save();
+        replace(state, backup.paths().stateFolder());
+        if (hasSettings) {
+            replace(settings, next);
         }
-        if (hasSettings && Files.exists(settingsFile)) {
-            aside.add(PutAside.move(settingsFile.toAbsolutePath()));
+    }
+
+    private void replace(Path present, Path next) throws IOException {
+        if (Files.exists(present)) {
+            aside.add(PutAside.move(present));
         }
-        settings.save();
-        Files.move(backup.paths().stateFolder(), state, StandardCopyOption.ATOMIC_MOVE);
-        paths().keepOwner(FolderOwner.find());
-        return page;
+        Files.move(next, present, StandardCopyOption.ATOMIC_MOVE);
     }
 
     private void confirm(Path state) {

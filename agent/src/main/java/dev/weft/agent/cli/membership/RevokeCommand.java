@@ -14,6 +14,7 @@ import dev.weft.agent.rules.RulesJson;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.ledger.plan.RemovalPlan;
 import dev.weft.program.command.CliException;
+import dev.weft.program.command.Remedy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -172,6 +173,13 @@ public final class RevokeCommand extends WeftCommand {
         }
         if (!restored.members().isEmpty()) {
             out().println("A machine that has already learned of its revocation stays silent, and has to join again.");
+            restored.members()
+                    .forEach(member -> lines(Remedy.on(
+                                    "an owner",
+                                    "If " + member.name()
+                                            + " stays away, for a token that keeps its name and addresses",
+                                    "weft invite --replace " + member.id()))
+                            .forEach(out()::println));
         }
     }
 

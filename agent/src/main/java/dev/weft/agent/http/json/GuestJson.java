@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
  * One guest.
  *
  * @param expires RFC 3339; null if it never does
- * @param state "valid", "expired", "orphaned" if its gateway is no longer a member, or "stranded" if that has lost its
- *     key
+ * @param state "valid", "expired", "outdated" if its gateway has another address, "orphaned" if its gateway is no
+ *     longer a member, or "stranded" if that has lost its key
  * @param latestHandshake RFC 3339, or {@code never}; null if the gateway has not said, which it does only to owners
  * @param connected null in the same case
  */

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param services the services that it offers
  * @param admin whether it may invite
  * @param role {@code owner}, {@code admin} or {@code member}
- * @param forked whether it signed contradicting entries: its state was cloned or rolled back
+ * @param forked whether it signed contradicting entries that no owner has accepted: its state was cloned or rolled back
  * @param self whether this is the responding node
  * @param tunnel the state of the WireGuard link to it; null for the node itself
  * @param tags those that an owner has given it and those of the network's rules, sorted; left out if there are none

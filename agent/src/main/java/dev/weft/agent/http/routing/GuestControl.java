@@ -1,5 +1,6 @@
 package dev.weft.agent.http.routing;
 
+import dev.weft.agent.diagnosis.GuestFindings;
 import dev.weft.agent.http.json.GatewaysJson;
 import dev.weft.agent.http.json.GuestJson;
 import dev.weft.agent.http.json.GuestsJson;
@@ -55,7 +56,12 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine, Ru
                         .stream());
         Stream<String> remedies = Guest.in(view).stream().flatMap(fact -> {
             GuestState state = GuestState.of(fact, view, machine.epochSeconds());
-            return state == GuestState.VALID || state == GuestState.EXPIRED
+            if (state == GuestState.VALID) {
+                return GuestFindings.move(fact.value(), view)
+                        .map(cause -> cause + "; on an owner: weft guest renew " + fact.key())
+                        .stream();
+            }
+            return state == GuestState.EXPIRED
                     ? Stream.empty()
                     : Stream.of(state.cause(fact.value()) + "; on an owner: " + state.remedy(fact.value(), view));
         });
@@ -116,6 +122,7 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine, Ru
             Fact<Guest> fact, View view, Map<NodeId, List<String>> tags, @Nullable GuestContact contact) {
         Guest guest = fact.value();
         Instant expires = guest.expires();
+        GuestState state = GuestState.of(fact, view, machine.epochSeconds());
         return new GuestJson(
                 guest.name(),
                 guest.key().toString(),
@@ -124,7 +131,8 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine, Ru
                 tags.getOrDefault(guest.id(), List.of()),
                 guest.exit(),
                 expires == null ? null : expires.toString(),
-                GuestState.of(fact, view, machine.epochSeconds()).word(),
+                // It keeps its access, since its user may correct the address by hand.
+                state == GuestState.VALID && guest.movedTo(view).isPresent() ? "outdated" : state.word(),
                 contact == null
                         ? null
                         : contact.latestHandshakeSeconds() > 0

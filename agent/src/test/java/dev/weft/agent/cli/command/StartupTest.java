@@ -11,6 +11,7 @@ import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.FakeClock;
 import dev.weft.agent.testing.Samples;
+import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.program.command.CliException;
 import dev.weft.program.command.Remedy;
@@ -58,6 +59,21 @@ class StartupTest {
             }
         });
         return new Startup(service, socket, hosts, clock, this::onProgress, line -> {});
+    }
+
+    @Test
+    void aReturningMemberCountsNobodyWhomItHasNotHeard() {
+        FakeAgentNode agent = new FakeAgentNode();
+        agent.controlPlane.snapshot = Samples.snapshot(
+                Samples.member(1, "cloud", MemberStatus.ALIVE),
+                Samples.member(7, "home", MemberStatus.ALIVE),
+                Samples.member(8, "laptop", MemberStatus.ALIVE));
+        try (AgentServer server = AgentServer.start(agent, socket)) {
+            assertThat(server).isNotNull();
+            startup("ActiveState=active\nSubState=running\n", "").runAgain();
+        }
+
+        assertThat(progress.get(2)).startsWith("members     connected to 0 of 2 others");
     }
 
     @Test

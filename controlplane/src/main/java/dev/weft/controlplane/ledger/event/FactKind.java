@@ -57,6 +57,7 @@ public enum FactKind {
                     key -> "weft dns add " + key + " SERVER")),
     RENDEZVOUS(Rendezvous.TOPIC.name(), true, EntryTopic.MACHINES),
     BAN("ban", true, EntryTopic.BOOKKEEPING),
+    ACCEPTED_FORKS(AcceptedForks.TOPIC.name(), true, EntryTopic.MACHINES),
     HOST_KEY("ssh-host-key", false, EntryTopic.MACHINES),
     FORWARDING("forwarding", false, EntryTopic.ROUTES),
     STRANDED_GUESTS(StrandedGuests.TOPIC.name(), false, EntryTopic.PHONES),

@@ -64,6 +64,8 @@ public final class FactText {
             case RENDEZVOUS ->
                 "switched on the rendezvous " + read(Rendezvous.TOPIC, fact).text(names);
             case BAN -> "admitted newcomers " + banned(fact.key()) + " again";
+            case ACCEPTED_FORKS ->
+                "confirmed that " + names.apply(NodeId.parse(fact.key())) + " was restored from a backup";
             case HOST_KEY -> "published " + (fact.followsVersion(0) ? "its" : "a new") + " SSH host key";
             case FORWARDING ->
                 "reported that it cannot carry "
@@ -110,6 +112,8 @@ public final class FactText {
             case NAME -> "removed the name " + NodeName.check(fact.key());
             case RENDEZVOUS -> "switched off the rendezvous";
             case BAN -> "shut out newcomers " + banned(fact.key());
+            case ACCEPTED_FORKS ->
+                "no longer confirmed that " + names.apply(NodeId.parse(fact.key())) + " was restored from a backup";
             case HOST_KEY -> "withdrew its SSH host key";
             case FORWARDING -> "reported that its trouble with carrying traffic is over";
             case STRANDED_GUESTS -> "withdrew its report of a lost key for guests";

@@ -92,7 +92,8 @@ public record GuestPlan(View view, NodeId self, long epochSeconds) {
                 expiry(before, expiresSeconds),
                 tags(before, tags),
                 before.exit(),
-                before.firstKey());
+                before.firstKey(),
+                before.dialled());
         return changes(before, after, tags != null);
     }
 

@@ -143,7 +143,8 @@ public record TagPlan(View view, Rulebook rulebook) {
                         guest.expires(),
                         tags,
                         guest.exit(),
-                        guest.firstKey()),
+                        guest.firstKey(),
+                        guest.dialled()),
                 without(tags, Tags.inRules(view)));
     }
 

@@ -10,7 +10,7 @@ import { openSheet, paragraph } from './sheet.js';
 import { mirrored, review, reviewAtOnce } from './signing.js';
 import * as words from './words.js';
 
-const STATES = { valid: 'Valid', expired: 'Expired', orphaned: 'Gateway is gone', stranded: 'Gateway lost its key' };
+const STATES = { valid: 'Valid', expired: 'Expired', outdated: 'Gateway has moved', orphaned: 'Gateway is gone', stranded: 'Gateway lost its key' };
 const EXPIRIES = [['86400', 'After a day'], ['604800', 'After 7 days'], ['2592000', 'After 30 days'], ['31536000', 'After a year']];
 
 const complain = (title) => (error) => openSheet(title).complain(error);

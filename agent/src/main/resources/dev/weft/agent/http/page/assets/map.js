@@ -33,7 +33,7 @@ const ROUTES = {
   local: ['neutral', 'reached locally'],
   declined: ['neutral', 'declined here'],
 };
-const GUESTS = { expired: 'expired', stranded: 'gateway lost its key' };
+const GUESTS = { expired: 'expired', outdated: 'gateway has moved', stranded: 'gateway lost its key' };
 const LEVELS = ['doubt', 'bad', 'good', 'neutral'];
 const ICONS = {
   member: 'M5 5h14v10H5zM9 19h6M12 15v4',

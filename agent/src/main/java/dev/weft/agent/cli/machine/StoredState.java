@@ -1,0 +1,58 @@
+package dev.weft.agent.cli.machine;
+
+import dev.weft.controlplane.LedgerCopy;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.nodeplane.NodePlane;
+import dev.weft.controlplane.nodeplane.NodePlaneConfig;
+import dev.weft.controlplane.rules.MemberNames;
+import java.net.InetSocketAddress;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+
+/** What a state folder holds. */
+record StoredState(Snapshot snapshot, LedgerCopy ledger) {
+    /** Checks the keys and every entry. */
+    static StoredState of(Backup backup) {
+        try (NodePlane plane = NodePlane.open(
+                backup.paths().stateFolder(),
+                NodePlaneConfig.of(new InetSocketAddress(NodePlaneConfig.DEFAULT_PORT)))) {
+            return new StoredState(plane.snapshot(), plane.storedLedger());
+        }
+    }
+
+    View view() {
+        return snapshot.view();
+    }
+
+    /** Two networks may have the same name, and so may two machines. */
+    String title() {
+        return ledger.nameOf(snapshot.self()) + " (" + snapshot.self().shortText() + ") of the network "
+                + view().networkName() + " (" + view().network() + ")";
+    }
+
+    /** Whether it has all that the other has of the present members, or has pruned it since. */
+    boolean continues(StoredState older) {
+        Map<NodeId, List<Entry>> feeds = ledger.entries().stream().collect(Collectors.groupingBy(Entry::author));
+        return older.ledger.entries().stream()
+                .collect(Collectors.toMap(
+                        Entry::author, entry -> entry, BinaryOperator.maxBy(Comparator.comparingLong(Entry::sequence))))
+                .values()
+                .stream()
+                .filter(head -> view().member(head.author())
+                        .filter(MemberNames::isCurrent)
+                        .isPresent())
+                .allMatch(head -> continues(feeds.getOrDefault(head.author(), List.of()), head));
+    }
+
+    private static boolean continues(List<Entry> feed, Entry head) {
+        return feed.contains(head)
+                || (feed.stream().noneMatch(entry -> entry.sequence() == head.sequence())
+                        && feed.stream().anyMatch(entry -> entry.sequence() > head.sequence()));
+    }
+}

@@ -1,0 +1,209 @@
+package dev.weft.agent.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Machines are lost and restored with the real commands, and the user follows what these print. */
+@Tag("slow")
+class RestoresTest {
+    private static final String SERVER = Machines.SERVER;
+    private static final String ELSEWHERE = Machines.ROUTER;
+    private static final int SSH = 22;
+
+    private final Path folder;
+    private final Path archive;
+
+    @AutoClose
+    private final Network network;
+
+    RestoresTest(@TempDir Path folder) {
+        this.folder = folder;
+        archive = folder.resolve("server.tar.gz");
+        network = new Network(OneProcess.machines(folder, 1));
+        network.found(SERVER);
+    }
+
+    private String restore(String machine, String options) {
+        network.machines().stop(SERVER);
+        network.machines().stop(machine);
+        String printed = network.run(machine, "restore " + archive + options).all();
+        network.start(machine, SERVER);
+        return printed;
+    }
+
+    /** The first command that a finding prints, without the program's name. */
+    private String remedy(String machine, String code, String where) {
+        Matcher step = Pattern.compile("\\[" + code + "]\\n.*un " + where + ": (?:sudo )?weft (.*)")
+                .matcher(network.run(machine, "status").out());
+        assertThat(step.find()).as(network::transcript).isTrue();
+        return step.group(1);
+    }
+
+    private List<String> risks(String machine) {
+        return network.get(machine, "/v1/risks").findValuesAsText("code");
+    }
+
+    private void closeAfterABackup() {
+        network.connect("lost", SERVER, "guest add lost");
+        network.connect("phone", SERVER, "guest add phone");
+        network.run(SERVER, "backup " + archive);
+        network.run(SERVER, "guest remove lost");
+        network.run(SERVER, "rules apply " + network.file("allow all to server port 80") + " --yes");
+    }
+
+    @Test
+    void theOnlyMemberKeepsWhatItClosedEvenIfAKeyIsDamaged() throws IOException {
+        closeAfterABackup();
+        assertThat(network.run(SERVER, "restore " + archive + " --dry-run").out())
+                .contains("keeps     guest lost");
+        Files.writeString(folder.resolve("server/state/keys/identity.key"), "damaged");
+
+        restore(SERVER, " --yes");
+        assertThat(network.reaches("phone", SERVER, 80)).isTrue();
+        assertThat(network.reaches("lost", SERVER, 80)).isFalse();
+        assertThat(network.reaches("phone", SERVER, SSH)).isFalse();
+
+        assertThat(restore(SERVER, " --yes --exact"))
+                .contains("undoes    guest lost: none -> valid", "port 80 -> all ports");
+        assertThat(network.reaches("lost", SERVER, SSH)).isTrue();
+    }
+
+    @Test
+    void aLedgerThatWentAnotherWayIsNotTakenForNewer() {
+        closeAfterABackup();
+        Path later = folder.resolve("later.tar.gz");
+        network.run(SERVER, "backup " + later);
+        assertThat(restore(ELSEWHERE, "")).contains("even if you have removed them: lost, phone");
+        for (int start = 0; start < 8; start++) {
+            network.start(ELSEWHERE, SERVER);
+        }
+
+        network.machines().stop(ELSEWHERE);
+        network.run(ELSEWHERE, "restore " + later + " --yes");
+        network.start(ELSEWHERE, SERVER);
+        assertThat(network.isAdmitted("lost", ELSEWHERE)).isFalse();
+    }
+
+    @Test
+    void aServerAtANewAddressNamesWhoHasTheOldOne() {
+        network.add("home", SERVER, "");
+        network.connect("phone", SERVER, "guest add phone");
+        network.run(SERVER, "guest add named --endpoint vpn.example.org");
+        network.run(SERVER, "guest add forwarded --endpoint 203.0.113.9");
+        network.run(SERVER, "guest set phone --expires 30d");
+        network.run(SERVER, "backup " + archive);
+        network.cutOff("home");
+
+        restore(ELSEWHERE, "");
+        network.pass(Duration.ofSeconds(30));
+        assertThat(remedy(ELSEWHERE, "restored-elsewhere", "on home")).isEqualTo("locate server 198.18.0.3");
+        assertThat(network.get(ELSEWHERE, "/v1/guests").findValuesAsText("state"))
+                .containsExactly("valid", "valid", "outdated");
+        network.connect("renewed", ELSEWHERE, remedy(ELSEWHERE, "guest-cut-off", "here"));
+        network.heal();
+
+        assertThat(network.reaches("renewed", "home", SSH)).isTrue();
+        assertThat(network.findings(ELSEWHERE)).doesNotContain("restored-elsewhere", "guest-cut-off");
+    }
+
+    @Test
+    void aPhoneWhoseGatewayIsGoneIsInTheStatus() {
+        network.add(ELSEWHERE, SERVER, "");
+        network.connect("phone", SERVER, "guest add phone --via router");
+        network.machines().stop(ELSEWHERE);
+        network.pass(Duration.ofSeconds(90));
+        assertThat(network.findings(SERVER)).contains("guest-cut-off");
+        network.run(SERVER, "revoke router");
+
+        network.connect("renewed", SERVER, remedy(SERVER, "guest-cut-off", "here"));
+        assertThat(network.reaches("renewed", SERVER, SSH)).isTrue();
+        assertThat(network.findings(SERVER)).doesNotContain("guest-cut-off");
+    }
+
+    private void fork() {
+        network.start(SERVER, SERVER);
+        network.cutOff(SERVER);
+        restore(SERVER, " --yes --exact");
+        network.heal();
+    }
+
+    @Test
+    void anOwnerEndsTheNoteOfOneForkButNotOfTheNext() {
+        network.add("home", SERVER, "");
+        network.run(SERVER, "backup " + archive);
+        fork();
+        assertThat(network.attempt("home", "accept-fork server").succeeded()).isFalse();
+        network.run(SERVER, remedy("home", "fork", "on server"));
+        assertThat(network.findings("home")).doesNotContain("fork");
+        assertThat(network.run("home", "members").out()).doesNotContain("forked");
+
+        fork();
+        assertThat(network.findings("home")).contains("fork");
+        network.run(SERVER, "role set home owner");
+        assertThat(network.attempt(SERVER, "accept-fork server").err()).contains("cannot vouch for itself");
+        network.run("home", remedy(SERVER, "fork", "on home"));
+        assertThat(network.findings(SERVER)).doesNotContain("fork");
+    }
+
+    @Test
+    void risksAreToldBeforehandAndEndWithTheirCure() {
+        assertThat(risks(SERVER)).containsExactly("backup-outdated");
+        network.run(SERVER, "backup " + archive);
+        network.start(SERVER, SERVER);
+        assertThat(risks(SERVER)).isEmpty();
+        network.run(SERVER, "guest add phone");
+        assertThat(risks(SERVER)).containsExactly("guests-by-address", "backup-outdated");
+        assertThat(network.findings(SERVER)).doesNotContainAnyElementsOf(risks(SERVER));
+
+        network.run(SERVER, "guest renew phone --endpoint vpn.example.org");
+        network.add("home", SERVER, "");
+        assertThat(risks(SERVER)).containsExactly("only-owner");
+        assertThat(risks("home")).isEmpty();
+        assertThat(network.attempt(SERVER, "doctor").out()).contains("weft role set home owner");
+        network.run(SERVER, "role set home owner");
+        assertThat(risks(SERVER)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aMachineThatAThiefRevokedGetsItsNameBack(boolean followsAdvice) {
+        network.add("laptop", SERVER, "--admin");
+        network.add("nas", "laptop", "");
+        String address = network.address("nas");
+        String theft = network.moment();
+        network.run("laptop", "revoke nas");
+        String invite = "invite --replace " + network.id("nas");
+        assertThat(network.run(SERVER, "revoke laptop --since " + theft + " --restore nas")
+                        .out())
+                .contains(invite);
+        network.pass(Duration.ofSeconds(30));
+        network.machines().stop("nas");
+
+        network.join(
+                "nas",
+                "nas",
+                network.run(SERVER, followsAdvice ? invite : "invite").out());
+        if (followsAdvice) {
+            assertThat(network.run(SERVER, "ip nas").out()).contains(address);
+        } else {
+            network.run(SERVER, remedy(SERVER, "name-shared", "here"));
+        }
+        assertThat(network.findings(SERVER)).doesNotContain("name-shared");
+        assertThat(network.get(SERVER, "/v1/members/nas").path("status").asText())
+                .as(network::transcript)
+                .isEqualTo("alive");
+    }
+}
