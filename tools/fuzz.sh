@@ -2,7 +2,7 @@
 # ./run fuzz: Jazzer against the parsers of what other machines send.
 
 jazzer_version=0.30.0
-parsers=(datagrams entries tokens rules tcp dht routers)
+parsers=(datagrams calls entries tokens rules tcp dht routers)
 
 fuzz() {
     local seconds=120 wanted=() parser failed=() folder=$root/target/fuzz

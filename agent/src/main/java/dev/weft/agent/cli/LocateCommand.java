@@ -19,9 +19,10 @@ import picocli.CommandLine.Parameters;
         description = "Tell this machine where a member is now.",
         footer = {
             "",
-            "Use it when two members have both changed their addresses. The agent calls the member there for up to 10 s.",
-            "Only that member's key can answer, so this needs no invite and no owner. Once they have met, they tell each",
-            "other where the other members are. The exit code is 1 if the member did not answer there.",
+            "Run it on the machine that cannot be reached, and name the one that can. That may have moved, wait to join,",
+            "or have joined while this machine was away. The agent calls it for up to 10 s. This needs no owner, and lets",
+            "in nobody without an invite. Once they have met, they tell each other where the other members are.",
+            "The exit code is 1 if the member did not answer there.",
             "",
             "Examples:",
             "  weft locate nas 192.168.1.23",
@@ -73,6 +74,6 @@ final class LocateCommand extends WeftCommand {
         return ". Check the address, and that its agent runs."
                 + (where.port() == 0 ? "" : " PORT is WireGuard's, so the agent was called at the next one.")
                 + " If it is behind a firewall or a NAT, run 'weft locate' there with this machine's address."
-                + " If it was replaced or reinstalled since this machine last heard of it, only a token has its new key: give one from 'sudo weft invite' to 'sudo weft join' here.";
+                + " If it has joined since this machine was last connected, their clocks must agree within 10 min.";
     }
 }

@@ -336,7 +336,8 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     }
 
     @Override
-    public ManualSource.Outcome locate(Member member, PublicEndpoint where) throws InterruptedException {
+    public ManualSource.Outcome locate(Supplier<Optional<Member>> member, PublicEndpoint where)
+            throws InterruptedException {
         return parts.hints().manual().locate(member, where);
     }
 

@@ -12,6 +12,7 @@ import dev.weft.agent.endpoint.LanSource;
 import dev.weft.agent.endpoint.ManualSource;
 import dev.weft.agent.endpoint.NameSource;
 import dev.weft.agent.endpoint.Nat64Discovery;
+import dev.weft.agent.endpoint.SuccessorSource;
 import dev.weft.agent.finding.Health;
 import dev.weft.agent.finding.Remedies;
 import dev.weft.agent.hook.EventHook;
@@ -303,6 +304,7 @@ public final class AgentLauncher {
                                 new NameSource(uplink::resolve, health),
                                 rendezvous,
                                 new LanSource(plane, new Netlink()::links, config),
+                                new SuccessorSource(plane, uplink::resolve),
                                 new ManualSource(plane, uplink::resolve, clock),
                                 new Nat64Discovery(
                                         new Netlink(),

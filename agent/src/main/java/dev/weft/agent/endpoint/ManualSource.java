@@ -8,7 +8,7 @@ import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.nodeplane.NodePlane;
+import dev.weft.controlplane.nodeplane.MemberCaller;
 import dev.weft.controlplane.nodeplane.NodePlaneConfig;
 import dev.weft.controlplane.underlay.Underlay;
 import java.net.Inet6Address;
@@ -21,6 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The endpoints at which a user says that a member is. */
@@ -29,16 +31,17 @@ public final class ManualSource implements EndpointSource {
     public static final int CALL_SECONDS = 10;
 
     private static final int POLL_MILLIS = 200;
+    private static final long CALL_GAP_MILLIS = 1_000;
     /** By then the member has been told where it is seen, and has announced that. */
     private static final long CONFIRMED_MILLIS = 60_000;
 
     private static final int MAX_ADDRESSES = 4;
 
-    private final NodePlane plane;
+    private final MemberCaller plane;
     private final NameLookups.Resolver resolver;
     private final Clock clock;
     private final ExpiringCandidates hints = new ExpiringCandidates();
-    private final Set<NodeId> called = ConcurrentHashMap.newKeySet();
+    private final Set<String> called = ConcurrentHashMap.newKeySet();
 
     /**
      * What came of a hint.
@@ -53,7 +56,7 @@ public final class ManualSource implements EndpointSource {
         }
     }
 
-    public ManualSource(NodePlane plane, NameLookups.Resolver resolver, Clock clock) {
+    public ManualSource(MemberCaller plane, NameLookups.Resolver resolver, Clock clock) {
         this.plane = plane;
         this.resolver = resolver;
         this.clock = clock;
@@ -69,41 +72,63 @@ public final class ManualSource implements EndpointSource {
         return search.with(hints.all());
     }
 
-    /** Has the member called there, and blocks until it answers or the time is up. */
-    public Outcome locate(Member member, PublicEndpoint where) throws InterruptedException {
-        int controlPort = where.controlPort(ownPort(member.controlEndpoints(), NodePlaneConfig.DEFAULT_PORT));
-        int wireguardPort = where.wireguardPort(ownPort(member.endpoints(), controlPort - 1));
+    /**
+     * Calls there, and blocks until the member answers or the time is up.
+     *
+     * @param named finds the member. It may be unknown or revoked at first, and a successor in the end
+     */
+    public Outcome locate(Supplier<Optional<Member>> named, PublicEndpoint where) throws InterruptedException {
+        Optional<Member> known = named.get();
+        int controlPort = where.controlPort(
+                ownPort(known.map(Member::controlEndpoints).orElse(List.of()), NodePlaneConfig.DEFAULT_PORT));
         List<Endpoint> tried = addressesOf(where).stream()
                 .map(address -> new Endpoint(address, controlPort))
                 .toList();
-        if (!called.add(member.id())) {
+        String name = known.map(Member::name).orElse(where.host());
+        if (!called.add(name)) {
             throw new ControlPlaneException(
-                    "another command is calling " + member.name() + ": try again in " + CALL_SECONDS + " s");
+                    "another command is calling " + name + ": try again in " + CALL_SECONDS + " s");
         }
         try {
-            Outcome outcome = call(member.id(), tried);
-            outcome.confirmed()
-                    .ifPresent(control -> hints.put(
-                            member.id(),
-                            new Candidates(
-                                    List.of(control), List.of(new Endpoint(control.address(), wireguardPort)), false),
-                            CONFIRMED_MILLIS));
+            Outcome outcome = call(named, tried);
+            outcome.confirmed().ifPresent(control -> named.get().ifPresent(member -> keep(member, control, where)));
             return outcome;
         } finally {
-            called.remove(member.id());
+            called.remove(name);
         }
     }
 
-    private Outcome call(NodeId member, List<Endpoint> tried) throws InterruptedException {
-        // What was heard before proves nothing about the present.
-        plane.takeSources(member).join();
-        long millis = TimeUnit.SECONDS.toMillis(CALL_SECONDS);
-        long end = clock.monotonicMillis() + millis;
-        hints.put(member, new Candidates(tried, List.of(), true), millis);
+    private void keep(Member member, Endpoint control, PublicEndpoint where) {
+        int wireguardPort = where.wireguardPort(ownPort(member.endpoints(), control.port() - 1));
+        hints.put(
+                member.id(),
+                new Candidates(List.of(control), List.of(new Endpoint(control.address(), wireguardPort)), false),
+                CONFIRMED_MILLIS);
+    }
+
+    private Outcome call(Supplier<Optional<Member>> named, List<Endpoint> tried) throws InterruptedException {
+        long callAt = clock.monotonicMillis();
+        long end = callAt + TimeUnit.SECONDS.toMillis(CALL_SECONDS);
+        Optional<NodeId> watched = Optional.empty();
         Set<Endpoint> heard = new LinkedHashSet<>();
         while (Collections.disjoint(tried, heard) && clock.monotonicMillis() < end) {
-            Thread.sleep(POLL_MILLIS);
-            heard.addAll(plane.takeSources(member).join());
+            Optional<NodeId> member = named.get().filter(Member::hasAnnounced).map(Member::id);
+            if (!member.equals(watched)) {
+                // What was heard before proves nothing about the present.
+                member.ifPresent(id -> plane.takeSources(id).join());
+                heard.clear();
+                watched = member;
+            }
+            if (clock.monotonicMillis() >= callAt) {
+                callAt = clock.monotonicMillis() + CALL_GAP_MILLIS;
+                plane.callAt(tried);
+                member.ifPresent(id -> plane.call(id, tried));
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            member.ifPresent(id -> heard.addAll(plane.takeSources(id).join()));
         }
         return new Outcome(tried, List.copyOf(heard));
     }

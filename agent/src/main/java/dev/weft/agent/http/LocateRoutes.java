@@ -7,18 +7,20 @@ import dev.weft.agent.http.json.LocateRequestJson;
 import dev.weft.agent.http.json.LocationJson;
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.view.AgentNode;
-import dev.weft.agent.http.view.Views;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.ledger.plan.RequestException;
 import dev.weft.controlplane.rules.KnownNames;
+import dev.weft.controlplane.rules.NameException;
 import dev.weft.program.http.Problem;
 import dev.weft.program.http.RequestBody;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Takes a user's word on where a member is, and answers whether it was found there. */
 final class LocateRoutes {
@@ -43,8 +45,15 @@ final class LocateRoutes {
             throw Problem.ofField("endpoint", "say where the member is: HOST or HOST:PORT");
         }
         PublicEndpoint where = RequestException.checked("endpoint", () -> PublicEndpoint.parse(endpoint));
-        Member member = otherMember(node);
-        ManualSource.Outcome outcome = agent.locate(member, where);
+        ManualSource.Outcome outcome = agent.locate(() -> otherMember(node), where);
+        String nobody = " answered at UDP "
+                + outcome.tried().stream().map(Endpoint::toString).collect(Collectors.joining(", "))
+                + ". Check the address, and that machine's agent, firewall and clock. While it waits to join, run this on the machine that made its token";
+        Member member = otherMember(node)
+                .orElseThrow(() -> new Problem(404, "no member is called " + node + ", and no such machine" + nobody));
+        if (!member.status().isPresent() && member.status() != MemberStatus.DEAD) {
+            throw new Problem(409, member.name() + " is no longer a member, and no successor" + nobody);
+        }
         Answers.json(
                 context,
                 new LocationJson(
@@ -54,18 +63,25 @@ final class LocateRoutes {
                         outcome.heard().stream().map(Endpoint::toString).toList()));
     }
 
-    private Member otherMember(String node) {
+    private Optional<Member> otherMember(String node) {
         Snapshot snapshot = agent.controlPlane().snapshot();
         if (snapshot.standing() == Snapshot.Standing.REVOKED || snapshot.standing() == Snapshot.Standing.LEFT) {
             throw new Problem(409, "this machine is no longer a member: it needs a new invite");
         }
-        Member member = Views.find(snapshot, KnownNames.in(snapshot.view()).unaliased(node));
-        if (member.id().equals(snapshot.self())) {
-            throw new Problem(409, member.name() + " is this machine: name the member that it should look for");
+        KnownNames names = KnownNames.in(snapshot.view());
+        Member member;
+        try {
+            member = ((KnownNames.Node) names.find(names.unaliased(node), KnownNames.Node.class::isInstance)).member();
+        } catch (NameException e) {
+            if (e.isAmbiguous()) {
+                throw new Problem(409, String.valueOf(e.getMessage()));
+            }
+            return Optional.empty();
         }
-        if (!member.status().isPresent() && member.status() != MemberStatus.DEAD) {
-            throw new Problem(409, member.name() + " is no longer a member: it needs a new invite");
+        Member holder = snapshot.view().holderOf(member.id()).orElse(member);
+        if (holder.id().equals(snapshot.self())) {
+            throw new Problem(409, holder.name() + " is this machine: name the member that it should look for");
         }
-        return member;
+        return Optional.of(holder);
     }
 }

@@ -57,7 +57,9 @@ public final class OneProcess extends ClassLoader {
         return switch (name) {
             case "dev.weft.agent.os.Clock$1", "dev.weft.controlplane.time.SystemTime" ->
                 replace(name, bytes, "java/lang/System", "VirtualTime");
-            case "dev.weft.agent.cli.rules.EnforcementReport", "dev.weft.agent.cli.command.Restart" ->
+            case "dev.weft.agent.cli.rules.EnforcementReport",
+                    "dev.weft.agent.cli.command.Restart",
+                    "dev.weft.agent.endpoint.ManualSource" ->
                 replace(name, bytes, "java/util/concurrent/locks/LockSupport", "VirtualTime");
             case "dev.weft.controlplane.identity.Entropy" ->
                 replace(name, bytes, "java/security/SecureRandom", "SeededEntropy");

@@ -36,6 +36,7 @@ import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.nodeplane.SteppedPlane;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The parts of {@link AgentDaemon} that decide about access, wired the same way, but driven by a test. */
@@ -207,8 +209,9 @@ public final class SteppedAgent implements AgentNode {
     }
 
     @Override
-    public ManualSource.Outcome locate(Member member, PublicEndpoint where) {
-        throw new UnsupportedOperationException();
+    public ManualSource.Outcome locate(Supplier<Optional<Member>> member, PublicEndpoint where)
+            throws InterruptedException {
+        return new ManualSource(plane, host -> new InetAddress[0], Clock.system()).locate(member, where);
     }
 
     @Override

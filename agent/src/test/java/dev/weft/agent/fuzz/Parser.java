@@ -9,6 +9,7 @@ import java.util.Locale;
 /** Everything that reads the bytes of another machine, with valid input to start from. */
 enum Parser {
     DATAGRAMS,
+    CALLS,
     ENTRIES,
     TOKENS,
     RULES,
@@ -28,6 +29,7 @@ enum Parser {
     boolean read(byte[] input) {
         return switch (this) {
             case DATAGRAMS -> LedgerInput.datagram(input);
+            case CALLS -> CallInput.read(input);
             case ENTRIES -> LedgerInput.entry(input);
             case TOKENS -> LedgerInput.token(input);
             case RULES -> RulesInput.read(input);
@@ -40,6 +42,7 @@ enum Parser {
     List<byte[]> seeds() {
         return switch (this) {
             case DATAGRAMS -> LedgerInput.datagramSeeds();
+            case CALLS -> CallInput.seeds();
             case ENTRIES -> LedgerInput.entrySeeds();
             case TOKENS -> LedgerInput.tokenSeeds();
             case RULES -> RulesInput.seeds();

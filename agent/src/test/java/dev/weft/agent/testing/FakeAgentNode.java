@@ -23,6 +23,7 @@ import dev.weft.agent.metrics.DiskMetrics;
 import dev.weft.agent.plane.PlaneControl;
 import dev.weft.agent.rendezvous.RendezvousControl;
 import dev.weft.agent.rules.RulesControl;
+import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
@@ -41,6 +42,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** An agent without a WireGuard interface that records the commands it receives. */
@@ -161,8 +163,9 @@ public final class FakeAgentNode implements AgentNode {
     }
 
     @Override
-    public ManualSource.Outcome locate(Member member, PublicEndpoint where) {
-        return new ManualSource.Outcome(member.controlEndpoints(), member.controlEndpoints());
+    public ManualSource.Outcome locate(Supplier<Optional<Member>> member, PublicEndpoint where) {
+        List<Endpoint> announced = member.get().map(Member::controlEndpoints).orElse(List.of());
+        return new ManualSource.Outcome(announced, announced);
     }
 
     @Override

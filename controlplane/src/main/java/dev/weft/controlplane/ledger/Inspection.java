@@ -180,7 +180,7 @@ final class Inspection {
     }
 
     /** The checks that need only the entry itself. */
-    private Verdict inspectProof(Entry entry, Admission admission) {
+    Verdict inspectProof(Entry entry, Admission admission) {
         Invite invite = admission.invite();
         if (!invite.network().equals(network)) {
             return Verdict.FOREIGN_NETWORK;

@@ -326,6 +326,11 @@ public final class Ledger {
         return records.reads();
     }
 
+    /** Whether the admission, its proof and its invite are well signed, whoever the inviter is. */
+    public boolean isProven(Entry entry, Event.Admission admission) {
+        return entry.hasValidSignature(crypto) && inspection.inspectProof(entry, admission) == Verdict.ACCEPTED;
+    }
+
     /** A counter that advances whenever an entry may have changed what is in force. */
     public long decisions() {
         return decisions;

@@ -28,6 +28,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.invite.Contact;
+import dev.weft.controlplane.invite.NamedEndpoint;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.Verdict;
 import dev.weft.controlplane.ledger.event.Event.Announced;
@@ -54,7 +55,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The decentralized control plane: the protocol core, driven by one thread over UDP, with its ledger on disk. */
-public final class NodePlane implements ControlPlane {
+public final class NodePlane implements ControlPlane, MemberCaller {
     /** Maximum number of external entries checked in one batch. */
     private static final int MAX_TAKEN_AT_ONCE = 64;
 
@@ -378,12 +379,25 @@ public final class NodePlane implements ControlPlane {
         });
     }
 
-    /** See {@code SourceWatch#take}. */
+    @Override
+    public void callAt(List<Endpoint> endpoints) {
+        submit(now -> {
+            core.get().callAt(endpoints, now);
+            return endpoints;
+        });
+    }
+
+    @Override
+    public CompletableFuture<List<NamedEndpoint>> takeDueNames() {
+        return submit(now -> core.get().successors().takeDueNames());
+    }
+
+    @Override
     public CompletableFuture<List<Endpoint>> takeSources(NodeId member) {
         return submit(now -> core.get().sources().take(member));
     }
 
-    /** See {@link NodeCore#call}. Returns immediately. */
+    @Override
     public void call(NodeId member, List<Endpoint> candidates) {
         submit(now -> {
             core.get().call(member, candidates, now);

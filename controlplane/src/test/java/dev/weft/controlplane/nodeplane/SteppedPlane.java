@@ -2,6 +2,7 @@ package dev.weft.controlplane.nodeplane;
 
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneStatus;
+import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.LedgerCopy;
@@ -16,6 +17,7 @@ import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.Entropy;
 import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.invite.NamedEndpoint;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
 import dev.weft.controlplane.ledger.plan.Plan;
@@ -27,6 +29,7 @@ import dev.weft.controlplane.time.Moment;
 import dev.weft.controlplane.time.SystemTime;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -35,7 +38,7 @@ import java.util.function.BooleanSupplier;
  * {@link NodePlane} without its thread and sockets: the same core, governance and state folder, driven by a test. Only
  * one thread may use it at a time.
  */
-public final class SteppedPlane implements ControlPlane {
+public final class SteppedPlane implements ControlPlane, MemberCaller {
     /** What lies between the planes. */
     public interface Wires {
         void send(InetSocketAddress to, byte[] datagram);
@@ -184,6 +187,31 @@ public final class SteppedPlane implements ControlPlane {
         return governance
                 .sign(new TrustChange.SignRules(text, trialMillis, false))
                 .thenApply(view -> snapshot());
+    }
+
+    @Override
+    public void callAt(List<Endpoint> endpoints) {
+        submit(now -> {
+                    core.callAt(endpoints, now);
+                    return endpoints;
+                })
+                .join();
+    }
+
+    @Override
+    public CompletableFuture<List<NamedEndpoint>> takeDueNames() {
+        return submit(now -> core.successors().takeDueNames());
+    }
+
+    @Override
+    public void call(NodeId member, List<Endpoint> candidates) {
+        core.call(member, candidates, SystemTime.now());
+        carryOut();
+    }
+
+    @Override
+    public CompletableFuture<List<Endpoint>> takeSources(NodeId member) {
+        return submit(now -> core.sources().take(member));
     }
 
     @Override

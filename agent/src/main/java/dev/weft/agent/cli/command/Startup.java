@@ -155,10 +155,14 @@ final class Startup {
             if (service.state().hasEnded()) {
                 throw failed();
             }
+            String note = status.map(known -> known.controlPlane().note()).orElse("");
+            if (!note.isEmpty() && isOver(start, MEMBERS_LIMIT) && explained.add(note)) {
+                // It may ask for a command on another machine, which lets this one go on.
+                waiting.accept("Still " + note);
+            }
             if (isOver(start, JOIN_LIMIT)) {
-                String note = status.map(known -> known.controlPlane().note()).orElse("");
                 throw new CliException(
-                        (note.isEmpty() ? "no member answers" : note) + ". " + service.unit()
+                        (note.isEmpty() ? "no member answers" : note) + "\n" + service.unit()
                                 + " keeps trying; check with weft status",
                         ifUnanswered);
             }

@@ -140,7 +140,8 @@ public final class InviteCommand extends WeftCommand {
                         this,
                         PreviewRequestJson.of(request),
                         "Revoke " + replaced + " for good, and invite another machine into its place, as "
-                                + (owner ? "an owner." : admin ? "an admin." : "a plain member.") + cut.text(),
+                                + (owner ? "an owner." : admin ? "an admin." : "a plain member.") + cut.text()
+                                + calling(replaced),
                         json ? preview -> preview : null)) {
             return;
         }
@@ -170,5 +171,12 @@ public final class InviteCommand extends WeftCommand {
                             "Keep this machine's agent running: it makes the other machine an owner once that has joined.");
         }
         TokenReach.warning(invite.token(), command()).ifPresent(err()::println);
+    }
+
+    /** No machine knows for sure whether a stranger's packets reach it, so this is said for every replacement. */
+    private static String calling(String replaced) {
+        return "\nIf no other member can be reached from outside, keep this machine running: it calls the successor at "
+                + replaced
+                + "'s address or DNS name. At another address, 'weft join' there prints a command to run here.";
     }
 }

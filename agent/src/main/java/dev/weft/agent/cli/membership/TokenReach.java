@@ -46,7 +46,8 @@ final class TokenReach {
         return Optional.of("This token works only inside the local network: it holds only private addresses, such as "
                 + endpoints.get(0).address().getHostAddress() + ".\nIf a NAT or a port forward leads here, name its"
                 + " public address: " + command + " invite --endpoint HOST[:PORT], or publicEndpoint in the settings."
-                + "\nIf none does, an owner can let machines find each other: " + command + " rendezvous on");
+                + "\nIf the other machine can be reached, join all the same: it prints a command to run here."
+                + "\nIf neither can, an owner can let machines find each other: " + command + " rendezvous on");
     }
 
     private static InviteToken parse(String text) {

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** The running agent, as the HTTP interface queries and controls it. All methods may be called from any thread. */
 public interface AgentNode {
@@ -101,7 +102,7 @@ public interface AgentNode {
     CompletableFuture<RotationJson> rotateKey();
 
     /** See {@link ManualSource#locate}. */
-    ManualSource.Outcome locate(Member member, PublicEndpoint where) throws InterruptedException;
+    ManualSource.Outcome locate(Supplier<Optional<Member>> member, PublicEndpoint where) throws InterruptedException;
 
     /** The services this machine offers, excluding those derived from its settings. */
     List<Service> services();

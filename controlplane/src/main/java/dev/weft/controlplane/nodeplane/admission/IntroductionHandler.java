@@ -61,6 +61,7 @@ public final class IntroductionHandler {
     private final SyncEngine sync;
     private final Transmitter transmitter;
     private final Reachability reachability;
+    private final MissedMembers missed;
     private final Outbox outbox;
     private final LruMap<NodeId, Long> answeredAt = new LruMap<>(MAX_ANSWERED);
     private final LruMap<NodeId, Long> packetsAt = new LruMap<>(MAX_ANSWERED);
@@ -79,6 +80,7 @@ public final class IntroductionHandler {
             SyncEngine sync,
             Transmitter transmitter,
             Reachability reachability,
+            MissedMembers missed,
             Outbox outbox) {
         this.self = self;
         this.clock = clock;
@@ -88,6 +90,7 @@ public final class IntroductionHandler {
         this.sync = sync;
         this.transmitter = transmitter;
         this.reachability = reachability;
+        this.missed = missed;
         this.outbox = outbox;
         this.refusals = new ThrottledLog(clock);
     }
@@ -139,9 +142,12 @@ public final class IntroductionHandler {
             outbox.count("introductions.vouched");
             intake.take(voucher, node, from);
         }
+        if (isNews && ledger.record(node).isEmpty()) {
+            missed.vouched(voucher);
+        }
     }
 
-    private void welcome(Entry admission, Introduction introduction, InetSocketAddress from) {
+    private void welcome(Entry admission, Introduction introduction, InetSocketAddress from) throws MalformedException {
         NodeId node = admission.author();
         Optional<Entry> overruling = ledger.overruledBy(node);
         if (overruling.isPresent()) {
@@ -149,6 +155,13 @@ public final class IntroductionHandler {
             return;
         }
         if (ledger.record(node).isEmpty()) {
+            if (introduction.hasNews()
+                    && missed.accepts(admission, Entry.decode(introduction.news(), LedgerLimits.MAX_ENTRY_BYTES))) {
+                outbox.count("introductions.missed");
+                // Its answer starts a sync, which brings its admission with all that it builds on.
+                transmitter.introduceAt(node, List.of(from));
+                return;
+            }
             String refusal = AdmissionCheck.refusal(ledger, admission, clock.wallMillis());
             if (!refusal.isEmpty()) {
                 refuse(admission, from, refusal, ledger.usedUpBefore(admission));

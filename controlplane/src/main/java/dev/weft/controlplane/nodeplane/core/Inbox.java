@@ -6,6 +6,7 @@ import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.Verdict;
+import dev.weft.controlplane.nodeplane.admission.Calling;
 import dev.weft.controlplane.nodeplane.admission.IntroductionHandler;
 import dev.weft.controlplane.nodeplane.delivery.PeerDirectory;
 import dev.weft.controlplane.nodeplane.delivery.Transmitter;
@@ -15,6 +16,7 @@ import dev.weft.controlplane.nodeplane.replication.SyncDialogue;
 import dev.weft.controlplane.nodeplane.step.CoreClock;
 import dev.weft.controlplane.nodeplane.step.DropReason;
 import dev.weft.controlplane.nodeplane.step.Outbox;
+import dev.weft.controlplane.nodeplane.wire.Calls;
 import dev.weft.controlplane.nodeplane.wire.Message;
 import dev.weft.controlplane.nodeplane.wire.Message.Ack;
 import dev.weft.controlplane.nodeplane.wire.Message.Buckets;
@@ -83,6 +85,7 @@ final class Inbox {
     private final Reachability reachability;
     private final EntryIntake intake;
     private final IntroductionHandler introductionHandler;
+    private final Calling calling;
     private final SyncDialogue dialogue;
     private final FailureDetector detector;
     private final Answers answers;
@@ -117,6 +120,9 @@ final class Inbox {
         void introduced(NodeId sender, InetSocketAddress from, Introduced introduced);
 
         void refused(NodeId sender, Refused refused);
+
+        /** A member has refused this node, in any of its sessions. */
+        void doubted(NodeId sender, InetSocketAddress from, Refused refused);
     }
 
     Inbox(
@@ -129,6 +135,7 @@ final class Inbox {
             Reachability reachability,
             EntryIntake intake,
             IntroductionHandler introductionHandler,
+            Calling calling,
             SyncDialogue dialogue,
             FailureDetector detector,
             Answers answers,
@@ -143,6 +150,7 @@ final class Inbox {
         this.reachability = reachability;
         this.intake = intake;
         this.introductionHandler = introductionHandler;
+        this.calling = calling;
         this.dialogue = dialogue;
         this.detector = detector;
         this.answers = answers;
@@ -166,6 +174,8 @@ final class Inbox {
             receiveSealed(datagram, from);
         } else if (datagram[1] == SealedDatagrams.INTRODUCTION) {
             introductionHandler.receive(datagram, from);
+        } else if (Calls.isCall(datagram)) {
+            calling.receive(datagram, from);
         } else {
             drop(DropReason.UNKNOWN_TYPE);
         }
@@ -222,7 +232,7 @@ final class Inbox {
         if (opened.dropReason() != null) {
             drop(opened.dropReason());
             if (opened.dropReason() == DropReason.STALE_SESSION) {
-                hearStale(opened.plaintext(), true, opened.sender());
+                hearStale(opened.plaintext(), true, opened.sender(), from);
                 introductionHandler.remind(opened.sender(), from);
             }
             return;
@@ -234,7 +244,7 @@ final class Inbox {
                 hearReversal(opened.plaintext());
             }
         }
-        if (isOverruled(opened, from, () -> hearStale(opened.plaintext(), false, opened.sender()))) {
+        if (isOverruled(opened, from, () -> hearStale(opened.plaintext(), false, opened.sender(), from))) {
             return;
         }
         Packet packet;
@@ -348,15 +358,16 @@ final class Inbox {
      * member that lost its disk may also need to learn who this node is first, since it ignores session notices from
      * strangers.
      */
-    private void hearStale(byte[] plaintext, boolean isMember, NodeId sender) {
+    private void hearStale(byte[] plaintext, boolean isMember, NodeId sender, InetSocketAddress from) {
         try {
             Message message = PacketCodec.decode(plaintext).message();
             if (message instanceof Stale stale) {
                 supersedeSession(stale);
-            } else if (isMember
-                    && message instanceof Refused refused
-                    && refused.reason().equals(Verdict.UNKNOWN_INVITER.word())) {
-                answers.refused(sender, refused);
+            } else if (isMember && message instanceof Refused refused) {
+                answers.doubted(sender, from, refused);
+                if (refused.reason().equals(Verdict.UNKNOWN_INVITER.word())) {
+                    answers.refused(sender, refused);
+                }
             }
         } catch (MalformedException | IllegalArgumentException e) {
             drop(DropReason.MALFORMED);
@@ -405,7 +416,10 @@ final class Inbox {
             case WANT -> dialogue.answer(sender, from, (Want) message);
             case SYNC_ENTRIES -> dialogue.received(sender, from, (SyncEntries) message);
             case INTRODUCED -> answers.introduced(sender, from, (Introduced) message);
-            case REFUSED -> answers.refused(sender, (Refused) message);
+            case REFUSED -> {
+                answers.doubted(sender, from, (Refused) message);
+                answers.refused(sender, (Refused) message);
+            }
             case SIGHTED -> reachability.sighted(sender, (Sighted) message);
             case RELAY_REQUEST -> reachability.requested(sender, (RelayRequest) message);
             case RELAY_ANSWER -> reachability.answered(sender, (RelayAnswer) message);

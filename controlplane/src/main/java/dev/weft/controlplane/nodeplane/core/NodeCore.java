@@ -25,14 +25,18 @@ import dev.weft.controlplane.ledger.plan.Plan;
 import dev.weft.controlplane.ledger.plan.Planner;
 import dev.weft.controlplane.ledger.plan.Rehearsal;
 import dev.weft.controlplane.nodeplane.admission.Announcer;
+import dev.weft.controlplane.nodeplane.admission.Calling;
 import dev.weft.controlplane.nodeplane.admission.Caretaker;
+import dev.weft.controlplane.nodeplane.admission.Credentials;
 import dev.weft.controlplane.nodeplane.admission.Expulsion;
 import dev.weft.controlplane.nodeplane.admission.IntroductionHandler;
 import dev.weft.controlplane.nodeplane.admission.Inviter;
 import dev.weft.controlplane.nodeplane.admission.Joining;
 import dev.weft.controlplane.nodeplane.admission.LeaveAnnouncement;
+import dev.weft.controlplane.nodeplane.admission.MissedMembers;
 import dev.weft.controlplane.nodeplane.admission.OwnStanding;
 import dev.weft.controlplane.nodeplane.admission.RecoverySpread;
+import dev.weft.controlplane.nodeplane.admission.SuccessorSearch;
 import dev.weft.controlplane.nodeplane.admission.Sweeper;
 import dev.weft.controlplane.nodeplane.delivery.ActiveRole;
 import dev.weft.controlplane.nodeplane.delivery.AddressBook;
@@ -136,6 +140,10 @@ public final class NodeCore {
     private final CloneWarning cloneWarning;
     private final CloneEcho cloneEcho;
     private final LanSearch lan;
+    private final Calling calling;
+    private final Credentials credentials;
+    private final MissedMembers missed;
+    private final SuccessorSearch successors;
     private final SourceWatch sources = new SourceWatch();
     private Phase phase = Phase.IDLE;
     private @Nullable Startup startup;
@@ -164,7 +172,8 @@ public final class NodeCore {
         this.contacts = contacts.stream()
                 .filter(contact -> !contact.node().equals(self))
                 .collect(Collectors.toMap(Contact::node, contact -> contact, (a, b) -> a, TreeMap::new));
-        PeerDirectory directory = new PeerDirectory(ledger, this.contacts);
+        this.missed = new MissedMembers(clock, crypto, ledger);
+        PeerDirectory directory = new PeerDirectory(ledger, this.contacts, missed::controlKeyOf);
         this.members = new LedgerMembership(ledger, self);
         this.activeRole = new ActiveRole(clock, members);
         // A snapshot restores the random source too, unless the kernel reseeds it. The time then still differs.
@@ -223,6 +232,9 @@ public final class NodeCore {
                 new TunnelSurvey(members, tunnels, relays, probes, transmitter),
                 new GuestSurvey(self, ledger, transmitter),
                 outbox);
+        this.calling = new Calling(clock, crypto, keys.signing(), directory, transmitter, outbox);
+        this.credentials = new Credentials(clock, ledger, members, transmitter, calling);
+        this.successors = new SuccessorSearch(clock, directory, members, activeRole, calling);
         this.inbox = new Inbox(
                 clock,
                 ledger,
@@ -232,7 +244,9 @@ public final class NodeCore {
                 transmitter,
                 reachability,
                 intake,
-                new IntroductionHandler(self, clock, ledger, sealed, intake, sync, transmitter, reachability, outbox),
+                new IntroductionHandler(
+                        self, clock, ledger, sealed, intake, sync, transmitter, reachability, missed, outbox),
+                calling,
                 dialogue,
                 detector,
                 new IntroductionAnswers(),
@@ -277,7 +291,7 @@ public final class NodeCore {
 
     /** A status note for the user; empty when all is well. */
     public String note() {
-        return expulsion.isExpelled() ? expulsion.text() : joining.note();
+        return expulsion.isExpelled() ? expulsion.text() : joining.note(ownEndpoints);
     }
 
     public SortedMap<String, Long> counters() {
@@ -482,6 +496,18 @@ public final class NodeCore {
         }
     }
 
+    /** Asks whoever of this network is at these endpoints to introduce itself. */
+    public void callAt(List<Endpoint> endpoints, Moment at) {
+        setTime(at);
+        if (phase == Phase.RUNNING) {
+            endpoints.forEach(calling::call);
+        }
+    }
+
+    public SuccessorSearch successors() {
+        return successors;
+    }
+
     /** See {@link Reachability#see}. */
     public void see(DataPath path, Moment at) {
         setTime(at);
@@ -615,6 +641,7 @@ public final class NodeCore {
                 announcer.nextWakeMillis(),
                 cloneEcho.nextWakeMillis(),
                 lan.nextWakeMillis(),
+                successors.nextWakeMillis(),
                 intake.canStore()
                         ? earliest(sweeper.nextWakeMillis(), retention.nextWakeMillis(), ownTimes.nextWakeMillis())
                         : Long.MAX_VALUE);
@@ -658,6 +685,7 @@ public final class NodeCore {
                     () -> announcer.wake(now),
                     () -> cloneEcho.wake(now),
                     () -> lan.wake(now),
+                    () -> successors.wake(now),
                     () -> keepLedger(now));
         }
     }
@@ -730,6 +758,7 @@ public final class NodeCore {
     private void govern() {
         recoverySpread.running(clock.millis());
         sweeper.ledgerChanged();
+        successors.ledgerChanged();
         if (members.isSynced()) {
             caretaker.ledgerChanged();
         }
@@ -837,6 +866,7 @@ public final class NodeCore {
         @Override
         public void heardFrom(NodeId sender, InetSocketAddress from) {
             lan.heardFrom(sender);
+            missed.heard();
             sources.heardFrom(sender, from);
         }
 
@@ -867,6 +897,11 @@ public final class NodeCore {
             } else {
                 dialogue.compare(sender, from, introduced.digest());
             }
+        }
+
+        @Override
+        public void doubted(NodeId sender, InetSocketAddress from, Refused refused) {
+            credentials.refused(sender, from, refused.reason());
         }
 
         @Override

@@ -12,18 +12,30 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
-/** A peer's key and endpoints from the ledger or the token, available before any contact with it. */
-public record PeerDirectory(Ledger ledger, Map<NodeId, Contact> contacts) {
+/**
+ * A peer's key and endpoints from the ledger or the token, available before any contact with it.
+ *
+ * @param missed the keys of nodes that have shown that they joined while this one was away
+ */
+public record PeerDirectory(
+        Ledger ledger, Map<NodeId, Contact> contacts, Function<NodeId, Optional<PublicKey32>> missed) {
     /** A name may have an IPv4 and an IPv6 address. */
     private static final int MAX_EARLY = 2;
+
+    public PeerDirectory(Ledger ledger, Map<NodeId, Contact> contacts) {
+        this(ledger, contacts, node -> Optional.empty());
+    }
 
     /** The key that datagrams to and from the node are sealed with; empty for a stranger. */
     public Optional<PublicKey32> controlKeyOf(NodeId node) {
         Optional<PublicKey32> known = ledger.record(node).map(NodeRecord::controlKey);
         return known.isPresent()
                 ? known
-                : Optional.ofNullable(contacts.get(node)).map(Contact::controlKey);
+                : Optional.ofNullable(contacts.get(node))
+                        .map(Contact::controlKey)
+                        .or(() -> missed.apply(node));
     }
 
     /** Includes void nodes where there is a recovery key, since one of them may bring a recovery. */

@@ -283,7 +283,8 @@ public final class Transmitter {
         introduce(peer, addresses.addressesOf(peer, now), introduction);
     }
 
-    private void introduce(NodeId peer, List<InetSocketAddress> to, Introduction introduction) {
+    /** Sends exactly this introduction. */
+    public void introduce(NodeId peer, List<InetSocketAddress> to, Introduction introduction) {
         Optional<PublicKey32> key = directory.controlKeyOf(peer);
         if (key.isEmpty()) {
             return;

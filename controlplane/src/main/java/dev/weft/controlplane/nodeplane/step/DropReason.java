@@ -26,6 +26,8 @@ public enum DropReason {
     INTRODUCTION_REFUSED("introduction-refused"),
     /** Exceeds the rate limit for introductions. */
     INTRODUCTION_RATE("introduction-rate"),
+    /** A call that is not a known member's, not of this time, repeated, or beyond the rate limit. */
+    CALL_IGNORED("call-ignored"),
     /** Exceeds the limit on concurrent indirect pings. */
     RELAY_LIMIT("relay-limit"),
     /** Exceeds the peer's rate limit for sync. */

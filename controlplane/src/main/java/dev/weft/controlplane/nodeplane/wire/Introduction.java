@@ -3,6 +3,7 @@ package dev.weft.controlplane.nodeplane.wire;
 import dev.weft.controlplane.encoding.CborReader;
 import dev.weft.controlplane.encoding.CborWriter;
 import dev.weft.controlplane.encoding.MalformedException;
+import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
 
 /**
@@ -12,12 +13,31 @@ import dev.weft.controlplane.ledger.event.LedgerLimits;
  * @param headSequence the last entry of its own feed that the sender holds
  * @param voucher the first entry of a direct or indirect inviter of the sender, for a receiver that does not know that
  *     node; otherwise empty
+ * @param news an entry that the receiver may have missed, to show that the sender holds the ledger; otherwise empty
  */
-public record Introduction(byte[] admission, long headSequence, byte[] voucher) {
+public record Introduction(byte[] admission, long headSequence, byte[] voucher, byte[] news) {
     private static final byte[] NONE = {};
 
     public Introduction(byte[] admission, long headSequence) {
         this(admission, headSequence, NONE);
+    }
+
+    public Introduction(byte[] admission, long headSequence, byte[] voucher) {
+        this(admission, headSequence, voucher, NONE);
+    }
+
+    public Introduction withNews(byte[] entry) {
+        return new Introduction(admission, headSequence, voucher, entry);
+    }
+
+    /** Whether a datagram has room for it. */
+    public boolean fits() {
+        return SealedDatagrams.INTRODUCTION_HEADER_BYTES + encode().length + Crypto.TAG_BYTES
+                <= SealedDatagrams.MAX_DATAGRAM_BYTES;
+    }
+
+    public boolean hasNews() {
+        return news.length > 0;
     }
 
     public boolean hasVoucher() {
@@ -26,9 +46,12 @@ public record Introduction(byte[] admission, long headSequence, byte[] voucher) 
 
     public byte[] encode() {
         return CborWriter.write(writer -> {
-            writer.array(hasVoucher() ? 3 : 2).bytes(admission).number(headSequence);
-            if (hasVoucher()) {
+            writer.array(hasNews() ? 4 : hasVoucher() ? 3 : 2).bytes(admission).number(headSequence);
+            if (hasVoucher() || hasNews()) {
                 writer.bytes(voucher);
+            }
+            if (hasNews()) {
+                writer.bytes(news);
             }
             writer.end();
         });
@@ -39,11 +62,12 @@ public record Introduction(byte[] admission, long headSequence, byte[] voucher) 
     }
 
     private static Introduction decode(CborReader reader) throws MalformedException {
-        boolean hasVoucher = reader.array(2, 3) == 3;
+        int fields = reader.array(2, 4);
         Introduction introduction = new Introduction(
                 reader.bytes(1, LedgerLimits.MAX_ENTRY_BYTES),
                 reader.number(1, Long.MAX_VALUE),
-                hasVoucher ? reader.bytes(1, LedgerLimits.MAX_ENTRY_BYTES) : NONE);
+                fields > 2 ? reader.bytes(0, LedgerLimits.MAX_ENTRY_BYTES) : NONE,
+                fields > 3 ? reader.bytes(1, LedgerLimits.MAX_ENTRY_BYTES) : NONE);
         reader.end();
         return introduction;
     }

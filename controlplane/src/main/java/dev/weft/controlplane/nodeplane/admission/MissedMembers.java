@@ -1,0 +1,124 @@
+package dev.weft.controlplane.nodeplane.admission;
+
+import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.collection.LruMap;
+import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.feed.EntryFit;
+import dev.weft.controlplane.feed.HybridTime;
+import dev.weft.controlplane.identity.Crypto;
+import dev.weft.controlplane.identity.Invite;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.ledger.Ledger;
+import dev.weft.controlplane.ledger.event.Event;
+import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.nodeplane.step.CoreClock;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Recognizes a member that joined while this node was away. Its invite has usually expired, and whoever finds an
+ * expired token can sign an admission that looks the same. But only a member can also show an entry that this node has
+ * missed. Such a node becomes a contact for a while, as if a token had named it, and the entries that it then supplies
+ * decide whether it is a member.
+ */
+public final class MissedMembers {
+    public static final long CONTACT_MILLIS = 60_000;
+    public static final int MAX_CONTACTS = 16;
+
+    /** A node that hears nobody takes much longer than this to accuse anybody. */
+    private static final long SILENCE_MILLIS = 5_000;
+
+    private static final int MAX_INVITERS = 64;
+
+    /** No refusal carries these: see {@link ExpulsionProof}. */
+    private static final Set<Integer> MEMBERS_ONLY = Set.of(
+            EventCodec.ANNOUNCED,
+            EventCodec.INVITE_ISSUED,
+            EventCodec.TERMS_MET,
+            EventCodec.SUSPECTED,
+            EventCodec.DEAD);
+
+    private static final Set<EntryFit> MISSED =
+            EnumSet.of(EntryFit.NEXT, EntryFit.GAP, EntryFit.FORK, EntryFit.DETACHED, EntryFit.TOO_FAR);
+
+    private final CoreClock clock;
+    private final Crypto crypto;
+    private final Ledger ledger;
+    private final LruMap<NodeId, Held> contacts = new LruMap<>(MAX_CONTACTS);
+
+    /** Unknown nodes whose admissions lead to a member, each with that member. */
+    private final LruMap<NodeId, NodeId> inviters = new LruMap<>(MAX_INVITERS);
+
+    private long silentAt = Long.MIN_VALUE;
+
+    private record Held(PublicKey32 controlKey, long untilMillis) {}
+
+    public MissedMembers(CoreClock clock, Crypto crypto, Ledger ledger) {
+        this.clock = clock;
+        this.crypto = crypto;
+        this.ledger = ledger;
+    }
+
+    static boolean isForMembersOnly(Entry entry) {
+        return MEMBERS_ONLY.contains(entry.kind());
+    }
+
+    /** Empty unless the node is such a contact now. */
+    public Optional<PublicKey32> controlKeyOf(NodeId node) {
+        return Optional.ofNullable(contacts.get(node))
+                .filter(held -> clock.millis() < held.untilMillis())
+                .map(Held::controlKey);
+    }
+
+    /** Records an authenticated datagram. */
+    public void heard() {
+        silentAt = clock.millis() + SILENCE_MILLIS;
+    }
+
+    /** Takes the admission of an unknown inviter. */
+    void vouched(Entry voucher) {
+        memberAbove(voucher).ifPresent(member -> inviters.put(voucher.author(), member));
+    }
+
+    /** Returns whether the admission's author has become a contact. */
+    boolean accepts(Entry admission, Entry news) {
+        if (!wasMissed(news) || memberAbove(admission).isEmpty()) {
+            return false;
+        }
+        contacts.put(
+                admission.author(),
+                new Held(AdmissionCheck.controlKey(admission).orElseThrow(), clock.millis() + CONTACT_MILLIS));
+        return true;
+    }
+
+    /** An entry of a member within reach is merely on its way. */
+    private boolean wasMissed(Entry news) {
+        NodeId author = news.author();
+        return isForMembersOnly(news)
+                && ledger.trust().isMember(author)
+                && (author.equals(ledger.self())
+                        || clock.millis() >= silentAt
+                        || ledger.record(author)
+                                .filter(record -> record.status() != MemberStatus.ALIVE)
+                                .isPresent())
+                && MISSED.contains(ledger.feeds().check(news))
+                && news.hasValidSignature(crypto);
+    }
+
+    /** The member to which the invites lead, unless something that is known here speaks against the admission. */
+    private Optional<NodeId> memberAbove(Entry admission) {
+        if (!(EventCodec.decode(admission) instanceof Event.Admission joining)) {
+            return Optional.empty();
+        }
+        Invite invite = joining.invite();
+        NodeId inviter = invite.inviterId();
+        return Optional.of(inviters.getOrDefault(inviter, inviter))
+                .filter(member -> ledger.trust().isMember(member)
+                        && ledger.overruledBy(inviter).isEmpty()
+                        && AdmissionCheck.refusal(ledger, admission, HybridTime.wallMillis(admission.time()))
+                                .isEmpty()
+                        && ledger.isProven(admission, joining));
+    }
+}
