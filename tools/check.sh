@@ -2,7 +2,7 @@
 # ./run check: everything that has to pass before a release, with the long forms of the tests.
 
 long_forms=(-Dplanted.all=true -Dsimulator.seeds=300 -Dlab.absenceSeconds=300 -Dlab.chatRepeats=5 -Dlab.walkSteps=120 -Dwalk.seeds=1000 -Dpaths.seeds=40
-    -Dproduct.seeds=300 -Dlaws.seeds=300 -Daccess.seeds=40 -Dlab.accessEpisodes=3 -Dlab.long=true -Dlab.productRounds=6 -Dlab.journeyMoves=40
+    -Dproduct.seeds=300 -Dlaws.seeds=300 -Daccess.seeds=40 -Ddrill.all=true -Dlab.accessEpisodes=3 -Dlab.long=true -Dlab.productRounds=6 -Dlab.journeyMoves=40
     -Dlab.nginx=../target/nginx/usr/sbin/nginx -Dlab.removal=true -Dlab.large=true -Dsimulator.runners=25000 -Dlab.routers=true)
 long_labs=(ProductWalkLabTest AccessWalkLabTest LostMachineLabTest RestoredKeysLabTest AlertsLabTest ChatFailuresLabTest AgentDownLabTest
     RendezvousLabTest AcceptingRouterLabTest RegainedAccessLabTest)

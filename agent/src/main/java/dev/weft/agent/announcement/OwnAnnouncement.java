@@ -14,6 +14,7 @@ import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.agent.routing.Statements;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;
+import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Service;
@@ -125,6 +126,11 @@ public final class OwnAnnouncement {
     public LocalFacts currentFacts() {
         decideRelay(controlPlane.snapshot(), addresses.now(), false);
         return facts.facts(addresses.now(), reach, services);
+    }
+
+    /** Where this machine's WireGuard may be reached. */
+    public List<Endpoint> endpoints() {
+        return facts.facts(addresses.now(), reach, services).endpoints();
     }
 
     /** Serialized, so that older facts are never announced after newer ones. */

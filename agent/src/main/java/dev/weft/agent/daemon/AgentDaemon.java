@@ -447,6 +447,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         AgentFindings.collect(diagnosis, parts, addresses.now(), tunnels(), unreached());
         diagnosis.add(Code.RULES_INEFFECTIVE, rules().warnings());
         diagnosis.add(Code.EXPECTATION_BROKEN, rules().brokenExpectations());
+        diagnosis.unanswered(status, announcement::endpoints);
         AgentFindings.ofFiles(diagnosis, parts.settings());
         return diagnosis.findings();
     }

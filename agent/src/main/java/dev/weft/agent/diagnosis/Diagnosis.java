@@ -4,18 +4,23 @@ import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.finding.Remedies;
 import dev.weft.controlplane.ControlPlaneStatus;
+import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.invite.Contact;
+import dev.weft.program.command.Remedy;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Collects facts about one moment, and returns the findings that follow from them. */
 public final class Diagnosis {
@@ -65,6 +70,32 @@ public final class Diagnosis {
                 .add(Code.DECISIONS_CONFLICT, status.conflicts())
                 .add(Code.LIMIT_NEAR, status.limits())
                 .add(OwnerFindings.of(snapshot));
+    }
+
+    /**
+     * Adds the command for the other side to the finding of a join that nobody has answered. It names this machine by
+     * its id, because a successor does not know its name yet.
+     *
+     * @param own where this machine's WireGuard may be reached
+     */
+    public Diagnosis unanswered(ControlPlaneStatus status, Supplier<List<Endpoint>> own) {
+        if (snapshot.standing() == Snapshot.Standing.JOINING
+                && snapshot.view().members().isEmpty()
+                && !status.counters().containsKey("received.refused")) {
+            Optional<Endpoint> outside = own.get().stream()
+                    .filter(endpoint -> !Contact.isPrivate(endpoint))
+                    .findFirst();
+            Remedy call = Remedy.on(
+                    "the machine that made the token",
+                    "If only this machine can be reached" + (outside.isPresent() ? "" : ", at its public ADDRESS"),
+                    Remedy.quoted(List.of(
+                            "weft",
+                            "locate",
+                            snapshot.self().shortText(),
+                            outside.map(Endpoint::toString).orElse("ADDRESS"))));
+            found.replaceAll(finding -> finding.code() == Code.NOT_A_MEMBER ? finding.mendedBy(call) : finding);
+        }
+        return this;
     }
 
     private List<Finding> ofMembership(String note) {

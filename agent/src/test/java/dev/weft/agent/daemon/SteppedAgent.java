@@ -87,6 +87,7 @@ public final class SteppedAgent implements AgentNode {
         health.register((snapshot, status) -> {
             Diagnosis diagnosis = new Diagnosis(snapshot)
                     .controlPlane(status)
+                    .unanswered(status, announcement::endpoints)
                     .add(Code.RULES_INEFFECTIVE, rules().warnings())
                     .add(Code.EXPECTATION_BROKEN, rules().brokenExpectations());
             AgentFindings.ofFiles(diagnosis, running);

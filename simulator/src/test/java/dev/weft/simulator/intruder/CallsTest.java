@@ -19,12 +19,12 @@ import dev.weft.controlplane.nodeplane.step.DropReason;
 import dev.weft.controlplane.nodeplane.step.Step;
 import dev.weft.controlplane.nodeplane.wire.Calls;
 import dev.weft.controlplane.nodeplane.wire.Introduction;
+import dev.weft.controlplane.nodeplane.wire.Message;
 import dev.weft.controlplane.nodeplane.wire.SealedDatagrams;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
-import dev.weft.controlplane.nodeplane.wire.Message;
 
 /** Whom a node answers when it is called, and whom it believes to have joined while it was away. */
 class CallsTest extends BadInput {
@@ -106,6 +106,7 @@ class CallsTest extends BadInput {
         Entry released = anna.author.announce("earlier");
         assertTaken(seal(new Message.Gossip(0), anna.author.write(new Event.Checkpoint(List.of(2L)))));
         joinYesterday(invite(1));
+        assertThat(core.ledger().feeds().base(anna.author.id)).isGreaterThan(released.sequence());
         assertThat(core.ledger().feeds().holds(released)).isFalse();
         assertThat(isHeardAfter(bert, released)).isFalse();
 

@@ -1,5 +1,6 @@
 package dev.weft.agent.cli.command;
 
+import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Remedies;
 import dev.weft.agent.hosts.HostsException;
 import dev.weft.agent.hosts.WantedNames;
@@ -155,16 +156,20 @@ final class Startup {
             if (service.state().hasEnded()) {
                 throw failed();
             }
-            String note = status.map(known -> known.controlPlane().note()).orElse("");
-            if (!note.isEmpty() && isOver(start, MEMBERS_LIMIT) && explained.add(note)) {
-                // It may ask for a command on another machine, which lets this one go on.
-                waiting.accept("Still " + note);
-            }
+            Remedy call = new Remedy(status.stream()
+                    .flatMap(known -> known.findings().stream())
+                    .filter(finding -> finding.has(Code.NOT_A_MEMBER))
+                    .flatMap(finding -> finding.commands().stream())
+                    .toList());
             if (isOver(start, JOIN_LIMIT)) {
+                String note = status.map(known -> known.controlPlane().note()).orElse("");
                 throw new CliException(
-                        (note.isEmpty() ? "no member answers" : note) + "\n" + service.unit()
+                        (note.isEmpty() ? "no member answers" : note) + ". " + service.unit()
                                 + " keeps trying; check with weft status",
-                        ifUnanswered);
+                        call.and(ifUnanswered));
+            }
+            if (isOver(start, MEMBERS_LIMIT)) {
+                call.lines(true).stream().filter(explained::add).forEach(waiting);
             }
             pause(start, "for a member to answer");
         }

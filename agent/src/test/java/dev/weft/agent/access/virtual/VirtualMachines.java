@@ -212,11 +212,11 @@ public final class VirtualMachines implements Machines {
                     catchUp(machine);
                 }
             }
-            runPlanes(running, Math.min(end, VirtualTime.millis + TICK_MILLIS));
+            runPlanes(running, inFlight, Math.min(end, VirtualTime.millis + TICK_MILLIS));
         }
     }
 
-    private void runPlanes(List<VirtualMachine> running, long end) {
+    static void runPlanes(List<VirtualMachine> running, Queue<Runnable> inFlight, long end) {
         while (VirtualTime.millis < end) {
             long next = end;
             for (int left = inFlight.size(); left > 0; left--) {

@@ -13,7 +13,6 @@ import dev.weft.controlplane.nodeplane.step.Outbox;
 import dev.weft.controlplane.nodeplane.step.ThrottledLog;
 import dev.weft.controlplane.time.Backoff;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -209,25 +208,14 @@ public final class Joining {
     }
 
     /** Explains to the user why the join is pending; empty once this node has joined. */
-    public String note(List<Endpoint> own) {
+    public String note() {
         if (members.isSynced()) {
             return "";
         }
         if (members.hasJoined()) {
             return "joining: fetching the members, revocations and access rules; there are no tunnels until all have arrived";
         }
-        return note.endsWith(NO_ANSWER) ? note + tried() + callMe(own) : note;
-    }
-
-    /** The id names this machine, because a successor does not know its name yet. The command ends the note. */
-    private String callMe(List<Endpoint> own) {
-        Optional<Endpoint> outside =
-                own.stream().filter(endpoint -> !Contact.isPrivate(endpoint)).findFirst();
-        return ". If it is this machine that can be reached" + (outside.isPresent() ? "" : ", at ADDRESS")
-                + ", run on the one that made the token: sudo weft locate "
-                + ledger.self().shortText() + " "
-                + outside.map(control -> new Endpoint(control.address(), Math.max(1, control.port() - 1)).toString())
-                        .orElse("ADDRESS");
+        return note.endsWith(NO_ANSWER) ? note + tried() : note;
     }
 
     /** Lists the addresses and ports tried, which the user needs to open a firewall. */

@@ -103,6 +103,8 @@ public final class MissedMembers {
                         || ledger.record(author)
                                 .filter(record -> record.status() != MemberStatus.ALIVE)
                                 .isPresent())
+                // One before the last checkpoint may have been pruned, and be all that a revoked member has.
+                && news.sequence() > ledger.feeds().base(author)
                 && MISSED.contains(ledger.feeds().check(news))
                 && news.hasValidSignature(crypto);
     }

@@ -100,9 +100,13 @@ public final class SuccessorSearch {
 
     private long gapMillis() {
         long quick = Math.min(MAX_GAP_MILLIS, Math.max(MIN_GAP_MILLIS, (clock.millis() - beganAt) / GAPS_PER_WAIT));
-        boolean invites = offers.stream()
-                .anyMatch(invite -> isOpen(invite) && invite.inviterId().equals(ledger.self()));
-        return invites ? quick : quick * Math.max(1, LEISURE * members.present().size());
+        return isUrgent() ? quick : quick * LEISURE * members.present().size();
+    }
+
+    private boolean isUrgent() {
+        return members.present().isEmpty()
+                || offers.stream()
+                        .anyMatch(invite -> isOpen(invite) && invite.inviterId().equals(ledger.self()));
     }
 
     public long nextWakeMillis() {
@@ -137,7 +141,7 @@ public final class SuccessorSearch {
         Collections.rotate(others, turn++);
         return Stream.concat(vacated(offers.stream().filter(this::isOpen)), others.stream())
                 .distinct()
-                .limit(MAX_MEMBERS_PER_TURN)
+                .limit(isUrgent() ? MAX_MEMBERS_PER_TURN : 1)
                 .toList();
     }
 

@@ -291,7 +291,7 @@ public final class NodeCore {
 
     /** A status note for the user; empty when all is well. */
     public String note() {
-        return expulsion.isExpelled() ? expulsion.text() : joining.note(ownEndpoints);
+        return expulsion.isExpelled() ? expulsion.text() : joining.note();
     }
 
     public SortedMap<String, Long> counters() {

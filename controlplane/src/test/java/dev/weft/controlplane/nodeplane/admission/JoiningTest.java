@@ -85,10 +85,9 @@ class JoiningTest {
         joining.start();
         joining.wake(0);
 
-        assertThat(joining.note(List.of(Endpoint.parse("203.0.113.9:51821"))))
+        assertThat(joining.note())
                 .startsWith("joining: no member has answered yet (tried UDP 198.18.0.1:51821)")
-                .contains("firewall")
-                .endsWith("weft locate " + self.id.shortText() + " 203.0.113.9:51820");
+                .contains("firewall");
     }
 
     /** It knows the founder but no address; the member that answered fell silent before it sent more. */

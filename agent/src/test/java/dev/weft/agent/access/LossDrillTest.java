@@ -1,0 +1,72 @@
+package dev.weft.agent.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Loses each machine of the tutorial's network, which is then its founder. It comes back from a {@code backup}, from a
+ * {@code first-backup} that is older than the other members, or is replaced by a {@code second-owner} or with the
+ * {@code phrase}. It has {@code moved} or {@code stayed}. The laptop is {@code asleep}, or reaches home {@code direct}
+ * or {@code relayed}.
+ */
+@Tag("slow")
+class LossDrillTest {
+    private static final long SEED = Long.getLong("drill.seed", 1);
+
+    static Stream<String> cases() {
+        if (!Boolean.getBoolean("drill.all")) {
+            return Stream.of(System.getProperty(
+                            "drill.cases",
+                            "cloud phrase stayed asleep,cloud second-owner moved asleep,home first-backup moved relayed")
+                    .split(",", -1));
+        }
+        return Stream.concat(
+                Stream.of("cloud", "home", "laptop")
+                        .flatMap(with("backup", "first-backup", "second-owner", "phrase"))
+                        .flatMap(with("stayed", "moved"))
+                        .flatMap(with("direct", "relayed", "asleep"))
+                        .filter(facts -> !facts.matches("laptop.*asleep")),
+                Stream.of("cloud backup stayed alone", "cloud backup moved alone"));
+    }
+
+    private static Function<String, Stream<String>> with(String... words) {
+        return facts -> Stream.of(words).map(word -> facts + " " + word);
+    }
+
+    @ParameterizedTest
+    @MethodSource("cases")
+    void everyFlowIsAsBefore(String words, @TempDir Path folder) throws Exception {
+        List<String> facts = List.of(words.split(" ", -1));
+        try (Machines clock = OneProcess.machines(folder, SEED)) {
+            Callable<?> drill = (Callable<?>) clock.getClass()
+                    .getClassLoader()
+                    .loadClass("dev.weft.agent.access.virtual.LossDrill")
+                    .getConstructor(Path.class, List.class)
+                    .newInstance(folder, facts);
+            System.out.print("seed " + SEED + ", " + words + ": ");
+            List<?> typed = (List<?>) drill.call();
+            System.out.println(typed);
+
+            assertThat(typed.stream().map(Object::toString).filter(command -> !command.endsWith("guest")))
+                    .hasSizeLessThanOrEqualTo(commands(facts));
+        }
+    }
+
+    /** Each group of machines that has lost the server must be told its address once. */
+    private static int commands(List<String> facts) {
+        int first = facts.contains("phrase") ? 3 : facts.contains("second-owner") ? 2 : 1;
+        if (!facts.contains("cloud")) {
+            return first + (facts.contains("first-backup") ? 1 : 0);
+        }
+        return first + (facts.contains("stayed") || facts.contains("alone") ? 0 : facts.contains("direct") ? 1 : 2);
+    }
+}

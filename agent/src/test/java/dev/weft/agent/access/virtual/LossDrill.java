@@ -1,0 +1,216 @@
+package dev.weft.agent.access.virtual;
+
+import static dev.weft.agent.access.virtual.NatSites.CLOUD;
+import static dev.weft.agent.access.virtual.NatSites.HOME;
+import static dev.weft.agent.access.virtual.NatSites.LAPTOP;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.agent.access.GuestFile;
+import dev.weft.agent.access.Machines;
+import dev.weft.agent.cli.CommandRun;
+import dev.weft.controlplane.MemberStatus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Builds the tutorial's network, loses its founder, and mends that. The user knows the manual's first step and the
+ * server's address, and takes every further command from what Weft prints.
+ */
+public final class LossDrill implements Callable<List<String>> {
+    private static final int MAX_STEPS = 8;
+    private static final String QUERIED = "nas.office.internal";
+    private static final Pattern STEP =
+            Pattern.compile("[Rr]un (?:here|on ([^:\\n]+)): (?:sudo )?weft ((?:locate|guest renew) .*)");
+
+    private final Path folder;
+    private final List<String> facts;
+    private final String lost;
+    private final NatSites sites;
+    private final List<String> typed = new ArrayList<>();
+    private final StringBuilder transcript = new StringBuilder();
+    private String owner;
+    private String restoreText = "";
+    private int files;
+
+    /** @param facts the lost machine, and words that {@code LossDrillTest} explains */
+    public LossDrill(Path folder, List<String> facts) {
+        this.folder = folder;
+        this.facts = facts;
+        lost = facts.get(0);
+        owner = lost;
+        sites = new NatSites(folder, facts.contains("direct"));
+    }
+
+    /** Returns the commands that the user has typed after the loss. */
+    @Override
+    public List<String> call() throws IOException {
+        try (sites) {
+            build();
+            Set<String> before = sites.flows(QUERIED);
+            assertThat(before.toString())
+                    .contains("phone > cloud:80")
+                    .doesNotContain("phone > cloud:22", "home > laptop", "stolen");
+            if (!facts.contains("alone")) {
+                assertThat(before.toString())
+                        .contains("laptop > printer:22", "phone > printer:53", "phone asks 192.168.1.20");
+            }
+            typed.clear();
+            lose();
+            followAdvice();
+            if (sites.asleep.remove(LAPTOP)) {
+                VirtualTime.millis += Duration.ofDays(2).toMillis();
+                followAdvice();
+            }
+            assertThat(sites.flows(QUERIED)).as(transcript::toString).isEqualTo(before);
+            return typed;
+        }
+    }
+
+    private String helper() {
+        return lost.equals(CLOUD) ? HOME : CLOUD;
+    }
+
+    private void build() throws IOException {
+        List<String> names = facts.contains("alone") ? List.of(CLOUD) : List.of(CLOUD, HOME, LAPTOP);
+        names.forEach(name -> sites.install(name, 1 + names.indexOf(name)));
+        type(lost, "", "init --recovery-file " + folder.resolve("phrase"));
+        sites.start(lost, lost);
+        backUpIf("first-backup");
+        for (String name : names) {
+            if (!name.equals(lost)) {
+                join(name, name, "invite");
+                followAdvice();
+            }
+        }
+        String rules = "allow all to cloud port 80\n";
+        if (names.contains(HOME)) {
+            type(HOME, "", "route add " + Machines.LAN);
+            sites.run(2_000);
+            type(owner, "", "route approve home " + Machines.LAN);
+            type(owner, "", "dns add office.internal 192.168.1.20");
+            rules += "allow laptop to all\nallow laptop to 192.168.1.20\nallow all to 192.168.1.20 port 53\n";
+        }
+        type(owner, "", "guest add phone --via cloud");
+        type(owner, "", "guest add stolen --via cloud");
+        type(owner, "", "guest remove stolen");
+        type(owner, "", "rules apply --yes " + Files.writeString(folder.resolve("rules"), rules));
+        if (facts.contains("second-owner")) {
+            type(owner, "", "role set " + helper() + " owner");
+        }
+        sites.run(5_000);
+        backUpIf("backup");
+        VirtualTime.millis += Duration.ofDays(40).toMillis();
+        sites.run(20_000);
+    }
+
+    private void backUpIf(String fact) {
+        if (facts.contains(fact)) {
+            type(lost, "", "backup " + folder.resolve("backup.tar.gz"));
+        }
+    }
+
+    private void lose() throws IOException {
+        if (facts.contains("asleep")) {
+            sites.asleep.add(LAPTOP);
+        }
+        sites.get(lost).stop();
+        sites.run(90_000);
+        sites.install(lost, facts.contains("moved") ? 9 : sites.get(lost).uplink.getAddress()[3]);
+        if (facts.contains("backup") || facts.contains("first-backup")) {
+            CommandRun run = type(lost, "", "restore " + folder.resolve("backup.tar.gz"));
+            restoreText = run.out() + run.err();
+            sites.start(lost, "fresh");
+            return;
+        }
+        owner = helper();
+        if (facts.contains("phrase")) {
+            type(owner, Files.readString(folder.resolve("phrase")), "recover --yes " + lost);
+        }
+        join(lost, "fresh", "invite --replace " + lost);
+    }
+
+    private void join(String name, String hostName, String invite) {
+        type(name, type(owner, "", invite).out(), "join -");
+        sites.start(name, hostName);
+    }
+
+    private void followAdvice() {
+        for (int step = 0; step < MAX_STEPS; step++) {
+            boolean areInTouch = sites.eventually(sites::areInTouch);
+            Map<String, String> screens = new TreeMap<>();
+            sites.awake()
+                    .forEach(name -> screens.put(name, weft(name, "", "status").out()));
+            if (!followsCommand(screens) && (areInTouch || !followsPattern(screens))) {
+                break;
+            }
+        }
+        assertThat(sites.areInTouch()).as(transcript::toString).isTrue();
+    }
+
+    private boolean followsCommand(Map<String, String> screens) {
+        for (Map.Entry<String, String> screen : screens.entrySet()) {
+            for (Matcher step = STEP.matcher(screen.getValue()); step.find(); ) {
+                String where = Objects.requireNonNullElse(step.group(1), screen.getKey());
+                // The model's NATs translate no addresses, so Weft may take any machine for a possible gateway.
+                if (!sites.asleep.contains(where) && !step.group(2).contains("--via")) {
+                    type(sites.machines.containsKey(where) ? where : owner, "", step.group(2));
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** A machine that hears nobody cannot know the address that it asks for. */
+    private boolean followsPattern(Map<String, String> screens) {
+        for (Map.Entry<String, String> screen : screens.entrySet()) {
+            String name = screen.getKey();
+            if (!name.equals(CLOUD)
+                    && sites.get(name).plane().snapshot().view().count(MemberStatus.ALIVE) < screens.size()
+                    && !typed.contains(name + ": locate")
+                    && (screen.getValue() + (name.equals(lost) || lost.equals(CLOUD) ? restoreText : ""))
+                            .contains("weft locate")) {
+                type(name, "", "locate cloud " + sites.get(CLOUD).uplink.getHostAddress());
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private CommandRun type(String name, String input, String line) {
+        List<String> words = List.of(line.split(" ", -1));
+        boolean makesCode = line.matches("guest (add|renew) .*");
+        Path file = folder.resolve("guest" + files++ + ".conf");
+        CommandRun run = weft(name, input, makesCode ? line + " --output " + file : line);
+        assertThat(run.exitCode()).as(transcript::toString).isZero();
+        if (makesCode) {
+            sites.phones.put(words.get(2), GuestFile.read(file));
+        }
+        typed.add(name + ": " + words.get(0));
+        return run;
+    }
+
+    private CommandRun weft(String name, String input, String line) {
+        CommandRun run = CommandRun.withInput(input, sites.get(name).folder, line.split(" ", -1));
+        transcript
+                .append("\n")
+                .append(name)
+                .append("$ weft ")
+                .append(line)
+                .append("\n")
+                .append(run.err())
+                .append(run.out());
+        return run;
+    }
+}
