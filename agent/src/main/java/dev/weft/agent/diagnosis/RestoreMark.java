@@ -42,7 +42,8 @@ public final class RestoreMark {
                 .member(snapshot.self())
                 .filter(self -> Inbound.of(self, snapshot.view()) != Inbound.CLOSED
                         && !self.endpoints().isEmpty())
-                .map(self -> GuestEndpoint.of(null, self).dialled(self))
+                .flatMap(
+                        self -> Optional.ofNullable(GuestEndpoint.of(null, self).dialled(self)))
                 .map(DialledAddress::address);
     }
 

@@ -75,11 +75,10 @@ public final class Risks {
                 || Rendezvous.in(view).isPresent()) {
             return Optional.empty();
         }
-        return Optional.of(Code.ONLY_REACHABLE
-                .found(
+        return Optional.of(
+                Code.ONLY_REACHABLE.found(
                         "only " + open.get(0).name()
-                                + " can be reached from outside: if it is lost, members in different places may not find each other until it is replaced")
-                .mendedBy(Remedy.here("To add a second machine with a public address", "weft invite")));
+                                + " can be reached from outside: if it is lost, members in different places may not find each other until it is replaced; add a second public machine with 'weft invite', or run 'weft rendezvous on'"));
     }
 
     /** No command can be pasted, since the DNS name is for the user to choose. */

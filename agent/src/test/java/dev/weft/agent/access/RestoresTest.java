@@ -2,11 +2,14 @@ package dev.weft.agent.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.finding.Code;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
@@ -44,12 +47,24 @@ class RestoresTest {
         return printed;
     }
 
-    /** The first command that a finding prints, without the program's name. */
-    private String remedy(String machine, String code, String where) {
-        Matcher step = Pattern.compile("\\[" + code + "]\\n.*un " + where + ": (?:sudo )?weft (.*)")
-                .matcher(network.run(machine, "status").out());
+    /** Runs the first command that a finding prints, on the machine that it names. */
+    private void mend(String machine, Code code, String listing) {
+        mend(machine, code, listing, network::run);
+    }
+
+    private void mend(String machine, Code code, String listing, BiConsumer<String, String> shell) {
+        String mark = "[" + code.word() + "]";
+        Matcher step = Pattern.compile(Pattern.quote(mark) + "\\n.*un (?:here|on (\\w+)): (?:sudo )?weft (.*)")
+                .matcher(network.attempt(machine, listing).out());
         assertThat(step.find()).as(network::transcript).isTrue();
-        return step.group(1);
+        shell.accept(Objects.requireNonNullElse(step.group(1), machine), step.group(2));
+        assertThat(network.attempt(machine, listing).out())
+                .as(network::transcript)
+                .doesNotContain(mark);
+    }
+
+    private void renew(String owner, String command) {
+        network.connect("renewed", owner, command);
     }
 
     private List<String> risks(String machine) {
@@ -109,14 +124,16 @@ class RestoresTest {
 
         restore(ELSEWHERE, "");
         network.pass(Duration.ofSeconds(30));
-        assertThat(remedy(ELSEWHERE, "restored-elsewhere", "on home")).isEqualTo("locate server 198.18.0.3");
+        mend(ELSEWHERE, Code.RESTORED_ELSEWHERE, "status", (machine, command) -> {
+            assertThat(machine + ": " + command).isEqualTo("home: locate server 198.18.0.3");
+            network.heal();
+            network.run(machine, command);
+        });
         assertThat(network.get(ELSEWHERE, "/v1/guests").findValuesAsText("state"))
                 .containsExactly("valid", "valid", "outdated");
-        network.connect("renewed", ELSEWHERE, remedy(ELSEWHERE, "guest-cut-off", "here"));
-        network.heal();
+        mend(ELSEWHERE, Code.GUEST_CUT_OFF, "status", this::renew);
 
         assertThat(network.reaches("renewed", "home", SSH)).isTrue();
-        assertThat(network.findings(ELSEWHERE)).doesNotContain("restored-elsewhere", "guest-cut-off");
     }
 
     @Test
@@ -128,9 +145,8 @@ class RestoresTest {
         assertThat(network.findings(SERVER)).contains("guest-cut-off");
         network.run(SERVER, "revoke router");
 
-        network.connect("renewed", SERVER, remedy(SERVER, "guest-cut-off", "here"));
+        mend(SERVER, Code.GUEST_CUT_OFF, "status", this::renew);
         assertThat(network.reaches("renewed", SERVER, SSH)).isTrue();
-        assertThat(network.findings(SERVER)).doesNotContain("guest-cut-off");
     }
 
     private void fork() {
@@ -146,22 +162,24 @@ class RestoresTest {
         network.run(SERVER, "backup " + archive);
         fork();
         assertThat(network.attempt("home", "accept-fork server").succeeded()).isFalse();
-        network.run(SERVER, remedy("home", "fork", "on server"));
-        assertThat(network.findings("home")).doesNotContain("fork");
+        mend("home", Code.FORK, "status");
         assertThat(network.run("home", "members").out()).doesNotContain("forked");
 
         fork();
         assertThat(network.findings("home")).contains("fork");
         network.run(SERVER, "role set home owner");
         assertThat(network.attempt(SERVER, "accept-fork server").err()).contains("cannot vouch for itself");
-        network.run("home", remedy(SERVER, "fork", "on home"));
-        assertThat(network.findings(SERVER)).doesNotContain("fork");
+        mend(SERVER, Code.FORK, "status");
     }
 
     @Test
     void risksAreToldBeforehandAndEndWithTheirCure() {
         assertThat(risks(SERVER)).containsExactly("backup-outdated");
-        network.run(SERVER, "backup " + archive);
+        mend(
+                SERVER,
+                Code.BACKUP_OUTDATED,
+                "doctor",
+                (machine, command) -> network.run(machine, command.replace("weft-", folder + "/")));
         network.start(SERVER, SERVER);
         assertThat(risks(SERVER)).isEmpty();
         network.run(SERVER, "guest add phone");
@@ -172,8 +190,7 @@ class RestoresTest {
         network.add("home", SERVER, "");
         assertThat(risks(SERVER)).containsExactly("only-owner");
         assertThat(risks("home")).isEmpty();
-        assertThat(network.attempt(SERVER, "doctor").out()).contains("weft role set home owner");
-        network.run(SERVER, "role set home owner");
+        mend(SERVER, Code.ONLY_OWNER, "doctor");
         assertThat(risks(SERVER)).isEmpty();
     }
 
@@ -199,7 +216,7 @@ class RestoresTest {
         if (followsAdvice) {
             assertThat(network.run(SERVER, "ip nas").out()).contains(address);
         } else {
-            network.run(SERVER, remedy(SERVER, "name-shared", "here"));
+            mend(SERVER, Code.NAME_SHARED, "status");
         }
         assertThat(network.findings(SERVER)).doesNotContain("name-shared");
         assertThat(network.get(SERVER, "/v1/members/nas").path("status").asText())

@@ -136,7 +136,7 @@ class BackupCommandsTest {
         Path key = Files.createDirectories(original.resolve("ann's chat")).resolve("identity.key");
         Files.writeString(key, "secret");
         paste(
-                "To save it",
+                "(To save it|Then).*",
                 CommandRun.with(
                                 Map.of("WEFT_CHAT_STATE", key.resolveSibling("").toString()),
                                 "",
@@ -148,16 +148,15 @@ class BackupCommandsTest {
                 .hasSize(2);
         Files.delete(key);
 
-        paste("If the chat", CommandRun.print(successor, "restore", archive.toString()));
+        paste("If the chat.*", CommandRun.print(successor, "restore", archive.toString()));
         assertThat(key).hasContent("secret");
     }
 
     private static void paste(String purpose, String printed) {
-        String step = printed.lines()
-                .filter(line -> line.startsWith(purpose))
-                .findFirst()
-                .orElseThrow();
-        ProcessRunner.local().run(List.of("sh", "-c", step.replaceFirst(".*run here: (sudo )?", "")));
+        printed.lines()
+                .filter(line -> line.matches(purpose))
+                .forEach(step ->
+                        ProcessRunner.local().run(List.of("sh", "-c", step.replaceFirst(".*run here: (sudo )?", ""))));
     }
 
     private void assertRefused(String reason) {

@@ -13,6 +13,7 @@ import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.invite.Rendezvous;
+import dev.weft.controlplane.ledger.event.AcceptedForks;
 import dev.weft.controlplane.ledger.event.EntryText;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.naming.Alias;
@@ -78,6 +79,11 @@ class FactSentencesTest {
                     AcceptedDomains.KEY,
                     new AcceptedDomains(Set.of("2e")),
                     "reported which of the network's domains it has accepted"),
+            new Sample(
+                    "accepted-forks",
+                    NAS.toString(),
+                    new AcceptedForks("7:2"),
+                    "confirmed that nas was restored from a backup"),
             new Sample("ssh-host-key", "ssh-ed25519", "AAAA", "published its SSH host key"),
             new Sample(
                     "forwarding",

@@ -38,15 +38,21 @@ final class ChatBackup {
                     ? List.of("The chat is not in it. Stop its daemon, and copy its user's ~/.local/state/weft-chat.")
                     : List.of();
         }
-        String tar = "umask 077; " + Remedy.quoted(tar(folder, beside(archive)));
+        // It holds keys, and tar keeps the permissions of a file that exists.
         Remedy save = Remedy.here(
-                ofService.isPresent() ? "To save it" : "To save it while its daemon is stopped",
-                Remedy.quoted(List.of(
-                        "sh",
-                        "-c",
-                        ofService.isPresent()
-                                ? "systemctl stop " + unit + "; " + tar + "; systemctl start " + unit
-                                : tar)));
+                        ofService.isPresent() ? "Then" : "To save it while its daemon is stopped",
+                        Remedy.quoted(List.of(
+                                "install",
+                                "-m",
+                                "600",
+                                "/dev/null",
+                                beside(archive).toString())))
+                .and(Remedy.here("Then", Remedy.quoted(tar(folder, beside(archive)))));
+        if (ofService.isPresent()) {
+            save = Remedy.here("To save it", "systemctl stop " + unit)
+                    .and(save)
+                    .and(Remedy.here("Then", "systemctl start " + unit));
+        }
         return Stream.concat(Stream.of("The chat in " + folder + " is not in it."), command.lines(save).stream())
                 .toList();
     }
