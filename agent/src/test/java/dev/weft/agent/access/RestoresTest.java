@@ -175,11 +175,9 @@ class RestoresTest {
     @Test
     void risksAreToldBeforehandAndEndWithTheirCure() {
         assertThat(risks(SERVER)).containsExactly("backup-outdated");
-        mend(
-                SERVER,
-                Code.BACKUP_OUTDATED,
-                "doctor",
-                (machine, command) -> network.run(machine, command.replace("weft-", folder + "/")));
+        BiConsumer<String, String> inFolder =
+                (machine, line) -> network.run(machine, line.replace("weft-", folder + "/"));
+        mend(SERVER, Code.BACKUP_OUTDATED, "doctor", inFolder);
         network.start(SERVER, SERVER);
         assertThat(risks(SERVER)).isEmpty();
         network.run(SERVER, "guest add phone");

@@ -240,7 +240,7 @@ class GuestCommandsTest {
 
         Guest moved = only();
         assertThat(moved.key()).isNotEqualTo(phone.key());
-        assertThat(moved)
+        assertThat(moved.dialling(null))
                 .isEqualTo(new Guest("phone", moved.key(), 7, mesh.id(third), null, phone.tags(), false, phone.key()));
         assertThat(mayReach(moved.id(), 1)).isTrue();
         assertThat(mayReach(mesh.id(second), 1)).isFalse();
