@@ -46,7 +46,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "The original must no longer run, or the two take packets away from each other. What this machine has is",
-            "put aside, and not deleted. A newer ledger of the same member is kept, and so are the [rules] of the settings.",
+            "put aside, and not deleted. A newer ledger of the same member is kept, and so are its [rules].",
             "",
             "Example:",
             "  weft restore home.tar.gz"

@@ -70,7 +70,7 @@ final class RestoredState {
                                     ? ""
                                     : ", and these guests get in even if you have removed them: "
                                             + String.join(", ", guests))
-                            + "; check 'weft rules' and 'weft guest'");
+                            + "; check 'weft rules' and 'weft guest'; if members have joined since, run 'weft locate NODE ADDRESS' on whichever side cannot be reached");
         } else if (!isCompared) {
             preview.add("note", "it has the members and rules of that time until it reaches a member");
         }
