@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Loses each machine of the tutorial's network, which is then its founder. It comes back from a {@code backup}, from a
  * {@code first-backup} that is older than the other members, or is replaced by a {@code second-owner} or with the
  * {@code phrase}. It has {@code moved} or {@code stayed}. The laptop is {@code asleep}, or reaches home {@code direct}
- * or {@code relayed}.
+ * or {@code relayed}. The server may be {@code alone}, or {@code named} in the DNS.
  */
 @Tag("slow")
 class LossDrillTest {
@@ -35,7 +35,10 @@ class LossDrillTest {
                         .flatMap(with("stayed", "moved"))
                         .flatMap(with("direct", "relayed", "asleep"))
                         .filter(facts -> !facts.matches("laptop.*asleep")),
-                Stream.of("cloud backup stayed alone", "cloud backup moved alone"));
+                Stream.of(
+                        "cloud backup stayed alone",
+                        "cloud backup moved alone",
+                        "cloud second-owner moved direct named"));
     }
 
     private static Function<String, Stream<String>> with(String... words) {
@@ -67,6 +70,9 @@ class LossDrillTest {
         if (!facts.contains("cloud")) {
             return first + (facts.contains("first-backup") ? 1 : 0);
         }
-        return first + (facts.contains("stayed") || facts.contains("alone") ? 0 : facts.contains("direct") ? 1 : 2);
+        return first
+                + (facts.contains("stayed") || facts.contains("named") || facts.contains("alone")
+                        ? 0
+                        : facts.contains("direct") ? 1 : 2);
     }
 }

@@ -84,7 +84,11 @@ public final class LossDrill implements Callable<List<String>> {
     private void build() throws IOException {
         List<String> names = facts.contains("alone") ? List.of(CLOUD) : List.of(CLOUD, HOME, LAPTOP);
         names.forEach(name -> sites.install(name, 1 + names.indexOf(name)));
-        type(lost, "", "init --recovery-file " + folder.resolve("phrase"));
+        type(
+                lost,
+                "",
+                "init --recovery-file " + folder.resolve("phrase")
+                        + (facts.contains("named") ? " --endpoint " + ServerName.HOST : ""));
         sites.start(lost, lost);
         backUpIf("first-backup");
         for (String name : names) {

@@ -124,6 +124,7 @@ final class NatSites implements AutoCloseable {
             awake.stream()
                     .filter(machine -> machine.plane().hasNews())
                     .forEach(machine -> machine.agent().catchUp());
+            awake.forEach(machine -> new ServerName(machine.plane()).search(get(CLOUD).uplink));
             VirtualMachines.runPlanes(awake, inFlight, VirtualTime.millis + TICK_MILLIS);
         }
     }
@@ -150,7 +151,8 @@ final class NatSites implements AutoCloseable {
         phones.forEach((name, file) -> {
             InetAddress source = Endpoint.parseAddress(file.address());
             VirtualMachine gateway = get(CLOUD);
-            if (Endpoint.parse(file.endpoint()).address().equals(gateway.uplink)
+            if ((file.endpoint().startsWith(ServerName.HOST)
+                            || Endpoint.parse(file.endpoint()).address().equals(gateway.uplink))
                     && gateway.admits(GUESTS, file.publicKey(), source)) {
                 open.addAll(flows(name, gateway, source, queried));
             }
