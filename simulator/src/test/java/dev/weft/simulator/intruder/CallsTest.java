@@ -88,7 +88,7 @@ class CallsTest extends BadInput {
         Entry held = anna.author.head();
         Entry missed = anna.author.announce("later");
         byte[] forged = missed.wire().clone();
-        forged[forged.length - 1] ^= 1;
+        forged[forged.length - 1]++;
 
         assertThat(isHeardAfter(bert, held)).isFalse();
         assertThat(isHeardAfter(bert, Entry.decode(forged, forged.length))).isFalse();

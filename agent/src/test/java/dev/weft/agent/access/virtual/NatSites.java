@@ -54,6 +54,7 @@ final class NatSites implements AutoCloseable {
     private int installed;
 
     /** @param punches whether two NATs allow a direct path */
+    @SuppressWarnings("StaticAssignmentInConstructor") // the product pauses through a static method
     NatSites(Path folder, boolean punches) {
         this.folder = folder;
         this.punches = punches;
