@@ -40,6 +40,7 @@ public final class LossDrill implements Callable<List<String>> {
     private final List<String> typed = new ArrayList<>();
     private final StringBuilder transcript = new StringBuilder();
     private String owner;
+    private String restoreText = "";
     private int files;
 
     /** @param facts the lost machine, and words that {@code LossDrillTest} explains */
@@ -131,7 +132,8 @@ public final class LossDrill implements Callable<List<String>> {
         sites.run(90_000);
         sites.install(lost, facts.contains("moved") ? 9 : sites.get(lost).uplink.getAddress()[3]);
         if (facts.contains("backup") || facts.contains("first-backup")) {
-            type(lost, "", "restore " + folder.resolve("backup.tar.gz"));
+            CommandRun run = type(lost, "", "restore " + folder.resolve("backup.tar.gz"));
+            restoreText = run.out() + run.err();
             sites.start(lost, "fresh");
             return;
         }
@@ -174,18 +176,15 @@ public final class LossDrill implements Callable<List<String>> {
         return false;
     }
 
-    /**
-     * A machine that hears nobody cannot know the address that it asks for. After a backup that knows no other member,
-     * the advice is the manual's.
-     */
+    /** A machine that hears nobody cannot know the address that it asks for. */
     private boolean followsPattern(Map<String, String> screens) {
         for (Map.Entry<String, String> screen : screens.entrySet()) {
             String name = screen.getKey();
             if (!name.equals(CLOUD)
                     && sites.get(name).plane().snapshot().view().count(MemberStatus.ALIVE) < screens.size()
                     && !typed.contains(name + ": locate")
-                    && (screen.getValue().contains("weft locate")
-                            || (facts.contains("first-backup") && (name.equals(lost) || lost.equals(CLOUD))))) {
+                    && (screen.getValue() + (name.equals(lost) || lost.equals(CLOUD) ? restoreText : ""))
+                            .contains("weft locate")) {
                 type(name, "", "locate cloud " + sites.get(CLOUD).uplink.getHostAddress());
                 return true;
             }
