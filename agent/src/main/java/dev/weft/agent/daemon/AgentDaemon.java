@@ -344,7 +344,8 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     }
 
     @Override
-    public ManualSource.Outcome locate(Member member, PublicEndpoint where) throws InterruptedException {
+    public ManualSource.Outcome locate(Supplier<Optional<Member>> member, PublicEndpoint where)
+            throws InterruptedException {
         return parts.hints().manual().locate(member, where);
     }
 
@@ -463,6 +464,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         AgentFindings.collect(diagnosis, parts, addresses.now(), links(snapshot));
         diagnosis.add(Code.RULES_INEFFECTIVE, rules().warnings());
         diagnosis.add(Code.EXPECTATION_BROKEN, rules().brokenExpectations());
+        diagnosis.unanswered(status, announcement::endpoints);
         AgentFindings.ofFiles(diagnosis, parts.settings());
         return diagnosis.findings();
     }

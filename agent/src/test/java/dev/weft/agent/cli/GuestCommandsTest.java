@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -139,6 +140,21 @@ class GuestCommandsTest {
         assertThat(guests()).containsExactly(phone);
     }
 
+    @Test
+    void theOnlyMemberThatCanBeReachedIsARisk() {
+        int cloud = mesh.join("cloud");
+        int laptop = mesh.join("laptop");
+        IntStream.rangeClosed(1, laptop)
+                .forEach(node -> announces(node, node == cloud ? Inbound.PUBLIC : Inbound.CLOSED));
+        agent.controlPlane.follow(mesh);
+        assertThat(CommandRun.in(folder, "doctor").out())
+                .contains("only node" + cloud + " can be reached", "[only-reachable]");
+
+        announces(laptop, Inbound.MAPPED);
+        agent.controlPlane.follow(mesh);
+        assertThat(CommandRun.in(folder, "doctor").out()).doesNotContain("[only-reachable]");
+    }
+
     private void announces(int node, Inbound inbound) {
         Map<String, String> attributes =
                 Map.of(FeatureLevel.ATTRIBUTE, String.valueOf(FeatureLevel.CURRENT), Inbound.ATTRIBUTE, inbound.word());
@@ -224,7 +240,7 @@ class GuestCommandsTest {
 
         Guest moved = only();
         assertThat(moved.key()).isNotEqualTo(phone.key());
-        assertThat(moved)
+        assertThat(moved.dialling(null))
                 .isEqualTo(new Guest("phone", moved.key(), 7, mesh.id(third), null, phone.tags(), false, phone.key()));
         assertThat(mayReach(moved.id(), 1)).isTrue();
         assertThat(mayReach(mesh.id(second), 1)).isFalse();

@@ -36,12 +36,15 @@ import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.nodeplane.SteppedPlane;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The parts of {@link AgentDaemon} that decide about access, wired the same way, but driven by a test. */
@@ -84,6 +87,7 @@ public final class SteppedAgent implements AgentNode {
         health.register((snapshot, status) -> {
             Diagnosis diagnosis = new Diagnosis(snapshot)
                     .controlPlane(status)
+                    .unanswered(status, announcement::endpoints)
                     .add(Code.RULES_INEFFECTIVE, rules().warnings())
                     .add(Code.EXPECTATION_BROKEN, rules().brokenExpectations());
             AgentFindings.ofFiles(diagnosis, running);
@@ -105,6 +109,11 @@ public final class SteppedAgent implements AgentNode {
     @Override
     public RunningSettings settings() {
         return running;
+    }
+
+    @Override
+    public Optional<Path> stateFile(String name) {
+        return Optional.of(running.paths().stateFolder().resolve(name));
     }
 
     @Override
@@ -201,8 +210,9 @@ public final class SteppedAgent implements AgentNode {
     }
 
     @Override
-    public ManualSource.Outcome locate(Member member, PublicEndpoint where) {
-        throw new UnsupportedOperationException();
+    public ManualSource.Outcome locate(Supplier<Optional<Member>> member, PublicEndpoint where)
+            throws InterruptedException {
+        return new ManualSource(plane, host -> new InetAddress[0], Clock.system()).locate(member, where);
     }
 
     @Override
