@@ -9,8 +9,6 @@ import dev.weft.agent.finding.Code;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.link.Cause;
 import dev.weft.agent.link.Links;
-import dev.weft.agent.http.json.TunnelJson;
-import dev.weft.agent.http.view.Views;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.portmap.NatKind;
 import dev.weft.agent.reconcile.InterfaceStatus;

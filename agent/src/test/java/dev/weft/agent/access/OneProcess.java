@@ -65,7 +65,9 @@ public final class OneProcess extends ClassLoader {
         return switch (name) {
             case "dev.weft.agent.os.Clock$1", "dev.weft.controlplane.time.SystemTime" ->
                 file.replace("java/lang/System", VIRTUAL + "VirtualTime");
-            case "dev.weft.agent.cli.rules.EnforcementReport", "dev.weft.agent.cli.command.Restart", "dev.weft.agent.endpoint.ManualSource" ->
+            case "dev.weft.agent.cli.rules.EnforcementReport",
+                    "dev.weft.agent.cli.command.Restart",
+                    "dev.weft.agent.endpoint.ManualSource" ->
                 file.replace("java/util/concurrent/locks/LockSupport", VIRTUAL + "VirtualTime");
             case "dev.weft.controlplane.identity.Entropy" ->
                 file.replace("java/security/SecureRandom", VIRTUAL + "SeededEntropy");

@@ -9,6 +9,7 @@ import dev.weft.agent.routing.ForwardingFaults;
 import dev.weft.agent.routing.GuestMapping;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.StopNotice;
 import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
@@ -119,7 +120,8 @@ class FactSentencesTest {
                     "tunnels",
                     StandingWish.KEY,
                     new StandingWish(false, new TreeSet<>(Set.of(NAS))),
-                    "asked for standing tunnels with nas"));
+                    "asked for standing tunnels with nas"),
+            new Sample("stop", StopNotice.KEY, new StopNotice(StopNotice.Purpose.SHUTDOWN, 3), "shut its agent down"));
 
     @Test
     void everyTopicHasASentenceForItsStatementAndItsRemoval() throws Exception {

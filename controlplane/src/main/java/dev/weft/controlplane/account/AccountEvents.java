@@ -42,8 +42,7 @@ public final class AccountEvents {
         for (Member member : after.view().members()) {
             Member was = old.get(member.id());
             if (was != null
-                    && !ofAccount(before.account(was), after.account(member), after)
-                            .isEmpty()) {
+                    && !ofAccount(before.account(was), after.account(member)).isEmpty()) {
                 events.putIfAbsent(member.id(), new MembershipEvent(Kind.UPDATED, member));
             }
         }
@@ -63,7 +62,7 @@ public final class AccountEvents {
             }
             if (was != null) {
                 changes.putAll(ofRecord(was, member));
-                changes.putAll(ofAccount(before.account(was), after.account(member), after));
+                changes.putAll(ofAccount(before.account(was), after.account(member)));
             }
         }
         if (event.kind() == Kind.UPDATED && was != null && was.status() != member.status()) {
@@ -74,7 +73,7 @@ public final class AccountEvents {
         return new MembershipEvent(event.kind(), member, was == null ? null : before.account(was), changes);
     }
 
-    private static Map<String, String> ofAccount(Account was, Account now, Snapshot snapshot) {
+    private static Map<String, String> ofAccount(Account was, Account now) {
         Map<String, String> changes = new TreeMap<>();
         Observation.Reason reason = now.now().reason();
         if (was.now().status() == now.now().status()) {
@@ -82,9 +81,7 @@ public final class AccountEvents {
                 changes.put("missed", "has not come back");
             } else if (reason != was.now().reason()
                     && (reason.isPlanned() || was.now().reason().isPlanned())) {
-                changes.put(
-                        "reason",
-                        reason.isPlanned() ? "gave notice: " + now.now().detail(snapshot) : "has started again");
+                changes.put("reason", reason.isPlanned() ? "gave notice that it stops" : "has started again");
             }
         }
         if (now.keepsRestarting() != was.keepsRestarting()) {

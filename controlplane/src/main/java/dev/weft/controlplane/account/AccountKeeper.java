@@ -110,7 +110,8 @@ final class AccountKeeper {
                 && (was.status() == MemberStatus.DEAD || account.isMissed())
                 && !isRenewed;
         Observation seen = staysDead ? was : said;
-        if (notice != null) {
+        // Where nobody checks, nothing would ever call a restart overdue.
+        if (notice == StopNotice.Purpose.SHUTDOWN || (notice != null && seen.status() != MemberStatus.UNKNOWN)) {
             return seen.because(notice == StopNotice.Purpose.SHUTDOWN ? Reason.STOPPED : Reason.RESTARTING);
         }
         // A restarted member's announcement arrives before the coordinator has heard from it.
@@ -125,8 +126,9 @@ final class AccountKeeper {
         }
         Observation last = history.isEmpty() ? null : history.get(history.size() - 1);
         if (last != null && last.status() == seen.status()) {
-            // Anything may have led to an incarnation that began while this machine was not looking.
-            boolean wasUnseen = isRenewed
+            // It has come and gone again while this machine was not looking.
+            boolean wasUnseen = seen.status() == MemberStatus.DEAD
+                    && isRenewed
                     && seen.since().isBefore(startedAt)
                     && seen.since().isAfter(last.since());
             history.set(history.size() - 1, wasUnseen ? seen : seen.from(last.since()));

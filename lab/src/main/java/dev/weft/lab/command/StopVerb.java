@@ -9,7 +9,7 @@ import picocli.CommandLine.Parameters;
 /** Stops agents cleanly. */
 @Command(
         name = "stop",
-        description = "Stop agents cleanly (SIGTERM). The others see such a node fail until it is back.",
+        description = "Stop agents cleanly (SIGTERM). The others show such a node as stopped until it is back.",
         footer = {"", "Examples:", "  weft lab stop node2", "  weft lab stop all"})
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 final class StopVerb extends NamedLabVerb {
