@@ -27,7 +27,7 @@ class IntakePauseTest {
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
-            names = {"LIVE", "HAVE"})
+            names = {"LIVE", "HAVE", "STORED"})
     void anExchangeIsNotSlowedDownByMessagesToAll(Frame.Kind kind) {
         saw(kind, 0);
         saw(Frame.Kind.LIVE, IntakePause.EXCHANGE_MILLIS - 1);

@@ -211,7 +211,10 @@ public final class OwnAnnouncement {
             stating.worked();
         } catch (RuntimeException e) {
             LOG.debug("cannot announce the data plane's facts yet", e);
-            stating.failed(e);
+            // A refusal, as on a full disk, has a finding of its own, and no restart would end it.
+            if (!(e instanceof ControlPlaneException)) {
+                stating.failed(e);
+            }
         }
     }
 

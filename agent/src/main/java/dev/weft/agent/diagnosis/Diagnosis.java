@@ -130,7 +130,10 @@ public final class Diagnosis {
 
     /** Judges whether the members have found this machine after a restore. */
     public Diagnosis restored(Path stateFolder, long epochSeconds) {
-        return add(RestoreMark.findings(stateFolder, snapshot, epochSeconds));
+        List<Finding> moved = RestoreMark.findings(stateFolder, snapshot, epochSeconds);
+        // That one guesses at a firewall, and has this machine call members that cannot be called.
+        found.removeIf(finding -> !moved.isEmpty() && finding.code() == Code.MEMBERS_UNREACHABLE);
+        return add(moved);
     }
 
     public List<Finding> findings() {

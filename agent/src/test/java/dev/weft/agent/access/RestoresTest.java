@@ -113,6 +113,21 @@ class RestoresTest {
     }
 
     @Test
+    void aServerAtANewAddressBlamesNoFirewall() {
+        network.add("home", SERVER, "");
+        network.add("laptop", SERVER, "");
+        network.run(SERVER, "backup " + archive);
+        network.cutOff("home", "laptop");
+
+        restore(ELSEWHERE, "");
+        network.pass(Duration.ofSeconds(30));
+
+        assertThat(network.get(ELSEWHERE, "/v1/status").get("findings").findValuesAsText("evidence"))
+                .anyMatch(text -> text.contains("was restored"))
+                .noneMatch(text -> text.contains("firewall"));
+    }
+
+    @Test
     void aServerAtANewAddressNamesWhoHasTheOldOne() {
         network.add("home", SERVER, "");
         network.connect("phone", SERVER, "guest add phone");

@@ -90,10 +90,10 @@ public final class SteppedAgent implements AgentNode {
                     .unanswered(status, announcement::endpoints)
                     .add(Code.RULES_INEFFECTIVE, rules().warnings())
                     .add(Code.EXPECTATION_BROKEN, rules().brokenExpectations());
+            diagnosis.members(List.of(), Set.of());
             AgentFindings.ofFiles(diagnosis, running);
             AgentFindings.ofRouting(diagnosis, snapshot, reconciler, links(snapshot));
             return diagnosis
-                    .members(List.of(), Set.of())
                     .add(Stream.of(consent.undecided(snapshot.view()))
                             .filter(finding -> !finding.evidence().isEmpty())
                             .toList())

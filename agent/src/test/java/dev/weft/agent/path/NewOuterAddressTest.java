@@ -7,6 +7,7 @@ import dev.weft.agent.path.simulated.Kind;
 import dev.weft.agent.path.simulated.Node;
 import dev.weft.agent.path.simulated.World;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -26,7 +27,7 @@ class NewOuterAddressTest extends PathScenario {
         add("hub", Kind.PUBLIC, World.HUB);
         Node laptop = add("laptop", Kind.EASY);
         laptop.moveTo(world.place(Kind.NO_UDP));
-        world.run(ofSeconds(180));
+        world.run(Duration.ofMinutes(3));
         assertThat(laptop.announced()).containsExactly("192.168.1.101");
     }
 

@@ -3,6 +3,7 @@ package dev.weft.controlplane.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.coordinator.CoordinatorState.Phase;
 import dev.weft.controlplane.coordinator.service.CoordinatorService;
@@ -156,7 +157,9 @@ class CoordinatorServiceTest {
             @Override
             public DatagramChannel udpChannel() throws IOException {
                 DatagramChannel channel = SYSTEM.udpChannel();
-                return sockets.incrementAndGet() > 2 ? channel : channel.bind(new InetSocketAddress("::1", 0));
+                return sockets.incrementAndGet() > 2
+                        ? channel
+                        : channel.bind(new InetSocketAddress(Endpoint.parseAddress("::1"), 0));
             }
         };
         HeldEntries machine = machines.get(2);

@@ -69,7 +69,7 @@ public final class LossDrill implements Callable<List<String>> {
             lose();
             followAdvice();
             if (sites.asleep.remove(LAPTOP)) {
-                VirtualTime.millis += Duration.ofDays(2).toMillis();
+                VirtualTime.millis = VirtualTime.millis + Duration.ofDays(2).toMillis();
                 followAdvice();
             }
             assertThat(sites.flows(QUERIED)).as(transcript::toString).isEqualTo(before);
@@ -114,7 +114,7 @@ public final class LossDrill implements Callable<List<String>> {
         }
         sites.run(5_000);
         backUpIf("backup");
-        VirtualTime.millis += Duration.ofDays(40).toMillis();
+        VirtualTime.millis = VirtualTime.millis + Duration.ofDays(40).toMillis();
         sites.run(20_000);
     }
 
