@@ -322,7 +322,7 @@ public final class TunnelProbes {
         if (!soon && !state.isSinceDeath && state.roundTripMillis.isPresent()) {
             silent.add(peer);
         }
-        state.nextAt = now + (soon && !isDead(peer) ? timeoutMillis(state) * patience.applyAsInt(now) : DOUBT_MILLIS);
+        state.nextAt = now + (soon && !isDead(peer) ? waitMillis(state, now) : DOUBT_MILLIS);
         Optional<InetSocketAddress> to = tunnels.to(peer);
         if (to.isPresent()) {
             state.sentAt = now;
@@ -333,6 +333,12 @@ public final class TunnelProbes {
             state.awaited.add(new Sent(probeId, now));
             transmitter.reply(peer, to.get(), new Ping(probeId, ledger.digest()));
         }
+    }
+
+    /** Load lengthens the measured round trip too, and must not count twice. */
+    private long waitMillis(State state, long now) {
+        long timeout = timeoutMillis(state);
+        return Math.max(timeout, Math.min(TIMEOUT_MILLIS, timeout) * patience.applyAsInt(now));
     }
 
     private static long timeoutMillis(State state) {
