@@ -16,6 +16,7 @@ public final class Computer {
     private final List<IpPrefix> addresses;
     private final long clockAheadMillis;
     private Host host;
+    private boolean hasPower;
     private @Nullable BiConsumer<byte[], InetSocketAddress> listener;
 
     private record Control(byte[] datagram, Runnable refused) {}
@@ -35,15 +36,19 @@ public final class Computer {
         host = new Host(world);
         host.clockAheadMillis = clockAheadMillis;
         host.agent = this::receive;
+        hasPower = true;
         plug();
     }
 
     public void cutPower() {
+        hasPower = false;
         host.cutPower();
     }
 
     public void plug() {
-        host.plug(place, addresses);
+        if (hasPower) {
+            host.plug(place, addresses);
+        }
     }
 
     public void unplug() {
