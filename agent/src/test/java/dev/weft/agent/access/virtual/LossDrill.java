@@ -69,7 +69,7 @@ public final class LossDrill implements Callable<List<String>> {
             lose();
             followAdvice();
             if (sites.asleep.remove(LAPTOP)) {
-                VirtualTime.millis = VirtualTime.millis + Duration.ofDays(2).toMillis();
+                skip(Duration.ofDays(2));
                 followAdvice();
             }
             assertThat(sites.flows(QUERIED)).as(transcript::toString).isEqualTo(before);
@@ -114,7 +114,7 @@ public final class LossDrill implements Callable<List<String>> {
         }
         sites.run(5_000);
         backUpIf("backup");
-        VirtualTime.millis = VirtualTime.millis + Duration.ofDays(40).toMillis();
+        skip(Duration.ofDays(40));
         sites.run(20_000);
     }
 
@@ -216,5 +216,10 @@ public final class LossDrill implements Callable<List<String>> {
                 .append(run.err())
                 .append(run.out());
         return run;
+    }
+
+    private static void skip(Duration time) {
+        long later = VirtualTime.millis + time.toMillis();
+        VirtualTime.millis = later;
     }
 }
