@@ -31,7 +31,9 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(300)
 @LongForm
 class AlertsLabTest {
-    private static final List<Integer> ALL = List.of(1, 2, 3, 4);
+    /** Only the others can miss node3. */
+    private static final List<Integer> SCRAPED = List.of(1, 2, 4);
+
     private static final String STATE = "/var/lib/weft/weft";
 
     @FromLab
@@ -43,7 +45,7 @@ class AlertsLabTest {
     static void up() throws IOException {
         LabPrometheus.assumeInstalled();
         Prerequisite.require(fakeClock().isPresent(), "libfaketime");
-        prometheus = LabPrometheus.start(lab, ALL);
+        prometheus = LabPrometheus.start(lab, SCRAPED);
     }
 
     static Optional<Path> fakeClock() throws IOException {
@@ -64,7 +66,7 @@ class AlertsLabTest {
     void eachAlertFiresWithItsCauseAndClearsWithIt() throws IOException {
         prometheus.awaitTrue(
                 "all members are read, and nothing is wrong",
-                () -> prometheus.values("up == 1").size() == ALL.size()
+                () -> prometheus.values("up == 1").size() == SCRAPED.size()
                         && prometheus.firing().isEmpty());
 
         List<Runnable> repairs = new ArrayList<>();
@@ -84,8 +86,8 @@ class AlertsLabTest {
                                 "WeftDiskNearlyFull node2",
                                 "WeftEnforcementFailed node1",
                                 "WeftInviteExpires",
-                                "WeftMemberDead node1",
-                                "WeftMemberDown node3",
+                                "WeftMemberDead node3",
+                                "WeftMemberDown node4",
                                 "WeftNotReady node1",
                                 "WeftPlaneStale node2",
                                 "WeftTunnelDown node1",
