@@ -72,7 +72,7 @@ class CrowdedHostLabTest {
             }
             assertThat(residentKilobytes(lab, ROUTES)).isLessThan(residentKilobytes(lab, ORDINARY) * 6 / 5);
             all.forEach(node ->
-                    assertThat(run(lab, node, "tail", "-n", "20", "/etc/hosts")).contains("node1.", "node2."));
+                    assertThat(run(lab, node, "grep", "[.]weft", "/etc/hosts")).contains("node1.", "node2."));
 
             // What the agent remembers of the routes must not hide a change.
             run(lab, ROUTES, "ip", "route", "flush", "dev", "wg0");
