@@ -73,7 +73,8 @@ final class DescribedRoutes {
         if (schema.has("type")) {
             lines.add(prefix + path + ": " + types(schema.get("type")));
         }
-        schema.path("enum").forEach(value -> lines.add(prefix + path + ": '" + value.asText() + "'"));
+        schema.path(schema.has("enum") ? "enum" : "x-extensible-enum")
+                .forEach(value -> lines.add(prefix + path + ": '" + value.asText() + "'"));
         if (schema.has("items")) {
             fields(prefix, path + "[]", schema.get("items"));
         }

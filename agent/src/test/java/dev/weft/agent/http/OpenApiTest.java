@@ -111,6 +111,37 @@ class OpenApiTest {
         assertThat(described).isEqualTo(new TreeSet<>(server.routes()));
     }
 
+    /** A generated client names its methods after them. */
+    @Test
+    void everyOperationHasItsOwnId() {
+        assertThat(document.get("paths").findParents("responses"))
+                .map(operation -> operation.path("operationId").asText())
+                .hasSameSizeAs(server.routes())
+                .doesNotHaveDuplicates()
+                .allMatch(id -> id.matches("[a-z][A-Za-z]+"));
+    }
+
+    /** A generated client throws on a later agent's answer unless the description allows what is new in it. */
+    @Test
+    void answersMayGainFieldsAndValues() {
+        document.get("paths").findValues("responses").forEach(this::assertOpen);
+    }
+
+    private void assertOpen(JsonNode described) {
+        assertThat(described.has("enum"))
+                .as("an answer needs x-extensible-enum: %s", described)
+                .isFalse();
+        if (described.has("properties")) {
+            assertThat(described.path("additionalProperties").asBoolean())
+                    .as("an answer needs additionalProperties: %s", described)
+                    .isTrue();
+        }
+        if (described.has("$ref")) {
+            assertOpen(document.at(described.get("$ref").asText().substring(1)));
+        }
+        described.forEach(this::assertOpen);
+    }
+
     @Test
     void everyAnswerIsAsDescribed() throws Exception {
         showEverything();

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /**
  * Validates the subset of JSON Schema that the API description uses. Any other keyword is an error, so nothing goes
- * unchecked. It is stricter in one respect: undescribed properties are rejected.
+ * unchecked. It is stricter in one respect: undescribed properties and values are rejected.
  */
 final class Schema {
     private static final Set<String> IGNORED_KEYWORDS = Set.of("description", "default", "required");
@@ -92,7 +92,7 @@ final class Schema {
     private boolean holds(String keyword, JsonNode wanted, JsonNode schema, JsonNode value, String path) {
         return switch (keyword) {
             case "type" -> isOfType(wanted, value);
-            case "enum" -> contains(wanted, value);
+            case "enum", "x-extensible-enum" -> contains(wanted, value);
             case "pattern" ->
                 !value.isTextual()
                         || Pattern.compile(wanted.asText())
