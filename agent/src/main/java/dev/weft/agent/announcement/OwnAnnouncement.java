@@ -21,6 +21,7 @@ import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.StopNotice;
 import dev.weft.controlplane.Topic;
+import dev.weft.controlplane.ledger.event.Invitees;
 import dev.weft.controlplane.routing.Gateway;
 import dev.weft.controlplane.routing.Resident;
 import dev.weft.controlplane.time.Loops;
@@ -49,6 +50,8 @@ public final class OwnAnnouncement {
     private final ControlPlane controlPlane;
     private final OwnAddresses addresses;
     private final FaultStatements faults = new FaultStatements();
+    private final InviteeStatements invitees =
+            new InviteeStatements(Clock.system().monotonicMillis());
 
     /** Changed by one request at a time, read by all. */
     private volatile List<Service> services = List.of();
@@ -208,6 +211,8 @@ public final class OwnAnnouncement {
             Resident.toState(routing.topology().residents(), snapshot.self(), snapshot.view())
                     .forEach((key, residents) -> Statements.state(
                             controlPlane, Resident.TOPIC, key, residents.isEmpty() ? null : residents));
+            invitees.due(snapshot.self(), snapshot.view(), Clock.system().monotonicMillis())
+                    .forEach((key, members) -> state(Invitees.TOPIC, key, members));
             stating.worked();
         } catch (RuntimeException e) {
             LOG.debug("cannot announce the data plane's facts yet", e);

@@ -121,6 +121,7 @@ class FactSentencesTest {
                     StandingWish.KEY,
                     new StandingWish(false, new TreeSet<>(Set.of(NAS))),
                     "asked for standing tunnels with nas"),
+            new Sample("invitees", "0", List.of(NAS), "confirmed that it has let in nas"),
             new Sample("stop", StopNotice.KEY, new StopNotice(StopNotice.Purpose.SHUTDOWN, 3), "shut its agent down"));
 
     @Test

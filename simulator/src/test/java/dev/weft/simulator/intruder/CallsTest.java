@@ -2,6 +2,7 @@ package dev.weft.simulator.intruder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.encoding.MalformedException;
@@ -11,12 +12,9 @@ import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.invite.InviteToken;
 import dev.weft.controlplane.ledger.event.Event;
-import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
 import dev.weft.controlplane.nodeplane.admission.Calling;
 import dev.weft.controlplane.nodeplane.admission.MissedMembers;
-import dev.weft.controlplane.nodeplane.step.DropReason;
-import dev.weft.controlplane.nodeplane.step.Step;
 import dev.weft.controlplane.nodeplane.wire.Calls;
 import dev.weft.controlplane.nodeplane.wire.Introduction;
 import dev.weft.controlplane.nodeplane.wire.Message;
@@ -27,13 +25,7 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 /** Whom a node answers when it is called, and whom it believes to have joined while it was away. */
-class CallsTest extends BadInput {
-    private static final long DAY_MILLIS = 86_400_000;
-
-    private final Calls calls = new Calls(crypto, network);
-    private final Puppet bert = new Puppet(crypto, network, random, 2);
-    private long number;
-
+class CallsTest extends Callers {
     @Test
     void memberGetsOneAnswerThatIsShorterThanItsCall() {
         byte[] call = call(anna, 0);
@@ -73,37 +65,30 @@ class CallsTest extends BadInput {
     }
 
     @Test
-    void missedEntryMakesAContactForAMinute() throws MalformedException {
+    void confirmationMakesAContactForAMinute() throws MalformedException {
         joinYesterday(invite(1));
 
-        assertThat(isHeardAfter(bert, anna.author.announce("later"))).isTrue();
+        assertThat(isHeardAfter(bert, confirmation(anna, bert))).isTrue();
         assertThat(core.ledger().record(bert.author.id)).isEmpty();
         millis += MissedMembers.CONTACT_MILLIS;
         assertThat(isHeard(bert)).isFalse();
     }
 
     @Test
-    void expiredTokenGainsNothingWithoutAMissedEntry() throws MalformedException {
+    void forgedOrHeldConfirmationGainsNothing() throws MalformedException {
         joinYesterday(invite(1));
-        Entry held = anna.author.head();
-        Entry missed = anna.author.announce("later");
-        byte[] forged = missed.wire().clone();
+        Entry confirmation = confirmation(anna, bert);
+        byte[] forged = confirmation.wire().clone();
         forged[forged.length - 1]++;
 
-        assertThat(isHeardAfter(bert, held)).isFalse();
         assertThat(isHeardAfter(bert, Entry.decode(forged, forged.length))).isFalse();
-        assertThat(isHeardAfter(bert, bert.author.next(missed.kind(), missed.body())))
-                .isFalse();
-        assertThat(isHeardAfter(bert, anna.author.next(EventCodec.REVOKED, missed.body())))
-                .as("refusals show this kind")
-                .isFalse();
-        assertTaken(seal(new Message.Gossip(0)));
-        assertThat(isHeardAfter(bert, missed)).as("its author is within reach").isFalse();
+        assertTaken(seal(new Message.Gossip(0), confirmation));
+        assertThat(isHeardAfter(bert, confirmation)).isFalse();
     }
 
     @Test
     void entriesThatWerePrunedOrAreOfTheRevokedWereNotMissed() throws MalformedException {
-        Entry released = anna.author.announce("earlier");
+        Entry released = confirmation(anna, bert);
         assertTaken(seal(new Message.Gossip(0), anna.author.write(new Event.Checkpoint(List.of(2L)))));
         joinYesterday(invite(1));
         assertThat(core.ledger().feeds().base(anna.author.id)).isGreaterThan(released.sequence());
@@ -111,94 +96,73 @@ class CallsTest extends BadInput {
         assertThat(isHeardAfter(bert, released)).isFalse();
 
         sign(new TrustChange.Revoke(anna.author.id, OptionalLong.empty(), Readmissions.NONE));
-        assertThat(isHeardAfter(bert, anna.author.announce("later"))).isFalse();
+        assertThat(isHeardAfter(bert, confirmation(anna, bert))).isFalse();
     }
 
     @Test
-    void missedEntryGainsNothingWithoutAnInvite() throws MalformedException {
+    void confirmationGainsNothingWithoutAnInvite() throws MalformedException {
         InviteToken withdrawn = invite(1);
         Invite open = invite(1).invite();
         sign(new TrustChange.Withdraw(withdrawn.invite().name()));
         joinYesterday(withdrawn);
-        Entry missed = anna.author.announce("later");
+        Entry missed = confirmation(anna, bert);
         assertThat(isHeardAfter(bert, missed)).isFalse();
 
         PrivateKey32 key = PrivateKey32.random(random);
         for (Invite invite : List.of(open, bert.author.invite(network, key, false, open.expiresAtMillis(), 1))) {
             Puppet stranger = new Puppet(crypto, network, random, 3);
             stranger.author.join(invite, key);
-            assertThat(isHeardAfter(stranger, missed)).isFalse();
+            assertThat(isHeardAfter(stranger, confirmation(anna, stranger))).isFalse();
         }
     }
 
     @Test
-    void unknownInviterCountsOnceItsAdmissionWasShown() throws MalformedException {
-        InviteToken token = invite(1);
-        joinYesterday(token);
-        Puppet carl = new Puppet(crypto, network, random, 3);
-        PrivateKey32 key = PrivateKey32.random(random);
-        Entry admission = carl.author.join(
-                bert.author.invite(network, key, false, token.invite().expiresAtMillis(), 1), key);
-        Entry missed = anna.author.announce("later");
-        assertThat(isHeardAfter(carl, missed)).isFalse();
+    void unknownInviterCountsOnceItIsConfirmedItself() throws MalformedException {
+        joinYesterday(invite(1));
+        Puppet carl = invitedBy(bert);
+        Entry bertsWord = confirmation(bert, carl);
 
-        answersTo(carl.introduce(
-                self,
-                controlKey,
-                new Introduction(admission.wire(), 1, bert.author.head().wire()).encode()));
+        vouch(carl, bert);
+        assertThat(isHeardAfter(carl, bertsWord))
+                .as("both may come from one expired token")
+                .isFalse();
+        assertThat(isHeardAfter(carl, confirmation(anna, bert))).isFalse();
+        assertThat(isHeardAfter(carl, bertsWord)).isTrue();
 
-        assertThat(isHeardAfter(carl, missed)).isTrue();
+        millis += MissedMembers.CONTACT_MILLIS;
+        sign(new TrustChange.Revoke(anna.author.id, OptionalLong.empty(), Readmissions.NONE));
+        assertThat(isHeardAfter(carl, bertsWord)).isFalse();
     }
 
     @Test
-    void replayedRefusalDrawsNoCredentialsToAnotherAddress() {
-        byte[] refusal = seal(new Message.Refused("invite-expired"));
-        anna.restart(100);
-        assertTaken(seal(new Message.Gossip(0)));
+    void refusalDrawsCredentialsOnlyToAnAddressThatWasCalled() {
+        byte[] refusal = recordedRefusal();
+        assertThat(drawsCredentials(refusal, bert.address)).isFalse();
 
-        assertThat(answersTo(refusal)).noneMatch(send -> send.datagram()[1] == SealedDatagrams.INTRODUCTION);
-        core.receive(refusal, anna.address, now());
-        assertThat(core.takeStep().sends()).anyMatch(send -> send.datagram()[1] == SealedDatagrams.INTRODUCTION);
+        core.callAt(List.of(Endpoint.of(bert.address)), now());
+        assertThat(drawsCredentials(refusal, bert.address)).isTrue();
+        millis += 1_000;
+        assertThat(drawsCredentials(refusal, bert.address)).isFalse();
     }
 
-    private void sign(TrustChange change) {
-        core.sign(change, now());
-        core.takeStep();
+    @Test
+    void capturedCallAndRecordedRefusalDrawOnlyOneIntroduction() {
+        byte[] refusal = recordedRefusal();
+
+        assertThat(answersTo(call(anna, 0))).hasSize(1);
+        assertThat(drawsCredentials(refusal, bert.address)).isFalse();
     }
 
-    private void joinYesterday(InviteToken token) {
-        bert.author.join(token.invite(), token.key());
-        millis += DAY_MILLIS;
-    }
+    @Test
+    void expiredTokenGainsNothingWithNewerEntries() throws MalformedException {
+        joinYesterday(invite(1));
 
-    private boolean isHeardAfter(Puppet puppet, Entry news) {
-        answersTo(puppet.introduce(
-                self,
-                controlKey,
-                new Introduction(puppet.author.head().wire(), 1)
-                        .withNews(news.wire())
-                        .encode()));
-        return isHeard(puppet);
-    }
-
-    private boolean isHeard(Puppet puppet) {
-        return !answersTo(puppet.seal(self, controlKey, new Message.Ping(number++, 0)))
-                .isEmpty();
-    }
-
-    private byte[] call(Puppet caller, long aheadMillis) {
-        PrivateKey32 key = caller.author.keys.signing();
-        return calls.write(
-                new Calls.Call(crypto.signingPublicKey(key), now().wallMillis() + aheadMillis, number++), key);
-    }
-
-    private void assertIgnored(byte[] call) {
-        assertThat(answersTo(call)).isEmpty();
-        assertDropped(DropReason.CALL_IGNORED, call);
-    }
-
-    private List<Step.Send> answersTo(byte[] datagram) {
-        core.receive(datagram, bert.address, now());
-        return core.takeStep().sends();
+        assertThat(isHeardAfter(bert, anna.author.announce("later"))).isFalse();
+        assertThat(isHeardAfter(bert, confirmation(anna, anna)))
+                .as("it names another")
+                .isFalse();
+        assertThat(isHeardAfter(bert, confirmation(bert, bert)))
+                .as("its own word")
+                .isFalse();
     }
 }

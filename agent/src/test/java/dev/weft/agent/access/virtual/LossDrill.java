@@ -115,6 +115,7 @@ public final class LossDrill implements Callable<List<String>> {
         sites.run(5_000);
         backUpIf("backup");
         skip(Duration.ofDays(40));
+        sites.checkPeriodically();
         sites.run(20_000);
     }
 

@@ -130,6 +130,11 @@ final class NatSites implements AutoCloseable {
         }
     }
 
+    /** Does what agents do every few seconds without any news. */
+    void checkPeriodically() {
+        awake().forEach(name -> get(name).agent().catchUp());
+    }
+
     /** Whether all hold the same entries, and show each other as alive. */
     boolean areInTouch() {
         return awake().stream()
@@ -145,7 +150,7 @@ final class NatSites implements AutoCloseable {
     /** Every open flow, with its destination's address, and the server that answers each device's query for a name. */
     Set<String> flows(String queried) {
         Set<String> open = new TreeSet<>();
-        awake().forEach(name -> get(name).agent().catchUp());
+        checkPeriodically();
         for (String name : awake()) {
             get(name).meshAddress().ifPresent(source -> open.addAll(flows(name, get(name), source, queried)));
         }

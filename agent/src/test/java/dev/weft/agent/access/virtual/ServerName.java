@@ -54,11 +54,11 @@ final class ServerName implements MemberCaller {
 
     @Override
     public void call(NodeId member, List<Endpoint> candidates) {
-        throw new UnsupportedOperationException();
+        plane.call(member, candidates);
     }
 
     @Override
     public CompletableFuture<List<Endpoint>> takeSources(NodeId member) {
-        throw new UnsupportedOperationException();
+        return plane.takeSources(member);
     }
 }

@@ -67,6 +67,7 @@ public enum FactKind {
     ACCEPTED("accepted", false, EntryTopic.NAMES),
     TUNNELS("tunnels", false, EntryTopic.BOOKKEEPING),
     RESIDENTS(Resident.TOPIC.name(), false, EntryTopic.BOOKKEEPING),
+    INVITEES(Invitees.TOPIC.name(), false, EntryTopic.BOOKKEEPING),
     STOP(StopNotice.TOPIC.name(), false, EntryTopic.AVAILABILITY),
     UNKNOWN("", false, EntryTopic.BOOKKEEPING);
 
@@ -174,6 +175,7 @@ public enum FactKind {
                 || this == ACCEPTED
                 || this == TUNNELS
                 || this == BAN
+                || this == INVITEES
                 || this == RESIDENTS;
     }
 }

@@ -95,6 +95,10 @@ public final class FactText {
                 yield "asked for standing tunnels with "
                         + (with.equals("all") ? "all members" : each(with, id -> names.apply(NodeId.parse(id))));
             }
+            case INVITEES ->
+                "confirmed that it has let in "
+                        + Phrases.list(
+                                read(Invitees.TOPIC, fact).stream().map(names).toList());
             case RESIDENTS ->
                 "reported that its routes lead to "
                         + Phrases.list(read(Resident.TOPIC, fact).stream()
@@ -123,6 +127,7 @@ public final class FactText {
             case SEALED_KEY -> "removed the encrypted copy of its key for guests";
             case STOP -> "withdrew its notice of a stop";
             case TUNNELS -> "stopped asking for standing tunnels";
+            case INVITEES -> "withdrew a list of the members that it has let in";
             case RESIDENTS -> "withdrew a report of members that its routes lead to";
             default -> described(fact);
         };

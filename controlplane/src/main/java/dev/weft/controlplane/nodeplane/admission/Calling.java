@@ -6,19 +6,17 @@ import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.nodeplane.delivery.PeerDirectory;
-import dev.weft.controlplane.nodeplane.delivery.Transmitter;
 import dev.weft.controlplane.nodeplane.step.CoreClock;
 import dev.weft.controlplane.nodeplane.step.DropReason;
 import dev.weft.controlplane.nodeplane.step.Outbox;
 import dev.weft.controlplane.nodeplane.wire.Calls;
 import dev.weft.controlplane.time.TokenBucket;
 import java.net.InetSocketAddress;
-import java.util.List;
 import java.util.Optional;
 
 /**
- * Sends {@link Calls}, and answers those of members and of the token's contacts with an ordinary introduction. A call
- * thus only opens the way back through the caller's NAT: who is let in is decided as for any introduction.
+ * Sends {@link Calls}, and answers those of members and of the token's contacts with one introduction. A call thus only
+ * opens the way back through the caller's NAT: who is let in is decided as for any introduction.
  */
 public final class Calling {
     /** How far a call's time may be from this machine's. */
@@ -34,11 +32,10 @@ public final class Calling {
     private final PrivateKey32 signingKey;
     private final PublicKey32 ownKey;
     private final PeerDirectory directory;
-    private final Transmitter transmitter;
+    private final Credentials credentials;
     private final Outbox outbox;
     private final TokenBucket checks = new TokenBucket(MAX_CHECKS_PER_SECOND, MAX_CHECKS_PER_SECOND);
     private final LruMap<Calls.Call, Boolean> answered = new LruMap<>(MAX_REMEMBERED);
-    private final LruMap<InetSocketAddress, Boolean> partners = new LruMap<>(MAX_REMEMBERED);
     private long sent;
 
     public Calling(
@@ -46,21 +43,21 @@ public final class Calling {
             Crypto crypto,
             PrivateKey32 signingKey,
             PeerDirectory directory,
-            Transmitter transmitter,
+            Credentials credentials,
             Outbox outbox) {
         this.clock = clock;
         this.calls = new Calls(crypto, directory.ledger().network());
         this.signingKey = signingKey;
         this.ownKey = crypto.signingPublicKey(signingKey);
         this.directory = directory;
-        this.transmitter = transmitter;
+        this.credentials = credentials;
         this.outbox = outbox;
     }
 
     /** Each endpoint gets a call of its own, so that the holder of one cannot use up that for another. */
     public void call(Endpoint endpoint) {
         InetSocketAddress to = endpoint.toSocketAddress();
-        partners.put(to, true);
+        credentials.called(to);
         outbox.send("call", to, calls.write(new Calls.Call(ownKey, clock.wallMillis(), sent++), signingKey), null);
     }
 
@@ -72,8 +69,7 @@ public final class Calling {
         }
         outbox.count("received.call");
         answered.put(call.get(), true);
-        partners.put(from, true);
-        transmitter.introduceAt(call.get().caller(), List.of(from));
+        credentials.answerCall(call.get().caller(), from);
     }
 
     private boolean isWanted(Calls.Call call) {
@@ -84,10 +80,5 @@ public final class Calling {
                 && call.wallMillis() <= clock.wallMillis() + MAX_AGE_MILLIS
                 && !answered.containsKey(call)
                 && checks.take(clock.millis());
-    }
-
-    /** Whether a call has gone to this address, or was answered there, since this was last asked. */
-    boolean takePartner(InetSocketAddress address) {
-        return partners.remove(address) != null;
     }
 }

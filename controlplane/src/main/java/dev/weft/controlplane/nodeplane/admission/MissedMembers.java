@@ -1,6 +1,5 @@
 package dev.weft.controlplane.nodeplane.admission;
 
-import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.collection.LruMap;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.EntryFit;
@@ -12,33 +11,24 @@ import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.event.Invitees;
 import dev.weft.controlplane.nodeplane.step.CoreClock;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /**
  * Recognizes a member that joined while this node was away. Its invite has usually expired, and whoever finds an
- * expired token can sign an admission that looks the same. But only a member can also show an entry that this node has
- * missed. Such a node becomes a contact for a while, as if a token had named it, and the entries that it then supplies
- * decide whether it is a member.
+ * expired token can sign an admission that looks the same. So it must also show an entry in which a member
+ * {@link Invitees confirms} that it has joined. It then becomes a contact for a while, as if a token had named it, and
+ * the entries that it supplies decide whether it is a member.
  */
 public final class MissedMembers {
     public static final long CONTACT_MILLIS = 60_000;
     public static final int MAX_CONTACTS = 16;
 
-    /** A node that hears nobody takes much longer than this to accuse anybody. */
-    private static final long SILENCE_MILLIS = 5_000;
-
-    private static final int MAX_INVITERS = 64;
-
-    /** No refusal carries these: see {@link ExpulsionProof}. */
-    private static final Set<Integer> MEMBERS_ONLY = Set.of(
-            EventCodec.ANNOUNCED,
-            EventCodec.INVITE_ISSUED,
-            EventCodec.TERMS_MET,
-            EventCodec.SUSPECTED,
-            EventCodec.DEAD);
+    public static final int MAX_INVITERS = 64;
 
     private static final Set<EntryFit> MISSED =
             EnumSet.of(EntryFit.NEXT, EntryFit.GAP, EntryFit.FORK, EntryFit.DETACHED, EntryFit.TOO_FAR);
@@ -51,7 +41,8 @@ public final class MissedMembers {
     /** Unknown nodes whose admissions lead to a member, each with that member. */
     private final LruMap<NodeId, NodeId> inviters = new LruMap<>(MAX_INVITERS);
 
-    private long silentAt = Long.MIN_VALUE;
+    /** Those of them whose joining is confirmed, each with the member's entry at which that began. */
+    private final LruMap<NodeId, Entry> confirmed = new LruMap<>(MAX_INVITERS);
 
     private record Held(PublicKey32 controlKey, long untilMillis) {}
 
@@ -61,20 +52,11 @@ public final class MissedMembers {
         this.ledger = ledger;
     }
 
-    static boolean isForMembersOnly(Entry entry) {
-        return MEMBERS_ONLY.contains(entry.kind());
-    }
-
     /** Empty unless the node is such a contact now. */
     public Optional<PublicKey32> controlKeyOf(NodeId node) {
         return Optional.ofNullable(contacts.get(node))
                 .filter(held -> clock.millis() < held.untilMillis())
                 .map(Held::controlKey);
-    }
-
-    /** Records an authenticated datagram. */
-    public void heard() {
-        silentAt = clock.millis() + SILENCE_MILLIS;
     }
 
     /** Takes the admission of an unknown inviter. */
@@ -84,7 +66,17 @@ public final class MissedMembers {
 
     /** Returns whether the admission's author has become a contact. */
     boolean accepts(Entry admission, Entry news) {
-        if (!wasMissed(news) || memberAbove(admission).isEmpty()) {
+        List<NodeId> named = Invitees.confirmedBy(news);
+        Entry root = ledger.record(news.author()).isPresent() ? news : confirmed.get(news.author());
+        if (named.isEmpty()
+                || root == null
+                || !wasMissed(root)
+                || ledger.overruledBy(news.author()).isPresent()
+                || !news.hasValidSignature(crypto)) {
+            return false;
+        }
+        named.stream().filter(inviters::containsKey).forEach(inviter -> confirmed.put(inviter, root));
+        if (!named.contains(admission.author()) || memberAbove(admission).isEmpty()) {
             return false;
         }
         contacts.put(
@@ -93,20 +85,13 @@ public final class MissedMembers {
         return true;
     }
 
-    /** An entry of a member within reach is merely on its way. */
+    /** Whoever is named in an entry that is held here, and yet is no member, has been removed. */
     private boolean wasMissed(Entry news) {
         NodeId author = news.author();
-        return isForMembersOnly(news)
-                && ledger.trust().isMember(author)
-                && (author.equals(ledger.self())
-                        || clock.millis() >= silentAt
-                        || ledger.record(author)
-                                .filter(record -> record.status() != MemberStatus.ALIVE)
-                                .isPresent())
+        return ledger.trust().isMember(author)
                 // One before the last checkpoint may have been pruned, and be all that a revoked member has.
                 && news.sequence() > ledger.feeds().base(author)
-                && MISSED.contains(ledger.feeds().check(news))
-                && news.hasValidSignature(crypto);
+                && MISSED.contains(ledger.feeds().check(news));
     }
 
     /** The member to which the invites lead, unless something that is known here speaks against the admission. */

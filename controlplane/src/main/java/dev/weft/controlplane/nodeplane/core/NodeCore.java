@@ -234,8 +234,8 @@ public final class NodeCore {
                 new TunnelSurvey(members, tunnels, relays, probes, transmitter),
                 new GuestSurvey(self, ledger, transmitter),
                 outbox);
-        this.calling = new Calling(clock, crypto, keys.signing(), directory, transmitter, outbox);
-        this.credentials = new Credentials(clock, ledger, members, transmitter, calling);
+        this.credentials = new Credentials(clock, directory, members, transmitter);
+        this.calling = new Calling(clock, crypto, keys.signing(), directory, credentials, outbox);
         this.successors = new SuccessorSearch(clock, directory, members, activeRole, calling);
         this.inbox = new Inbox(
                 clock,
@@ -868,7 +868,6 @@ public final class NodeCore {
         @Override
         public void heardFrom(NodeId sender, InetSocketAddress from) {
             lan.heardFrom(sender);
-            missed.heard();
             sources.heardFrom(sender, from);
         }
 

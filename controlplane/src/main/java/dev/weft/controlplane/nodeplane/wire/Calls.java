@@ -23,8 +23,8 @@ import java.util.function.Predicate;
  * caller's key from a chance receiver, and makes noise cheap to drop.
  */
 public final class Calls {
-    /** At least as long as the introduction with the longest admission, so that no answer amplifies. */
-    public static final int BYTES = 1_104;
+    /** No datagram is longer, so the one that answers a call cannot amplify it. */
+    public static final int BYTES = SealedDatagrams.MAX_DATAGRAM_BYTES;
 
     private static final int CALL = 7;
     private static final int SALT_BYTES = 16;

@@ -13,7 +13,7 @@ import dev.weft.controlplane.ledger.event.LedgerLimits;
  * @param headSequence the last entry of its own feed that the sender holds
  * @param voucher the first entry of a direct or indirect inviter of the sender, for a receiver that does not know that
  *     node; otherwise empty
- * @param news an entry that the receiver may have missed, to show that the sender holds the ledger; otherwise empty
+ * @param news an entry that confirms the joining of the sender or of such an inviter; otherwise empty
  */
 public record Introduction(byte[] admission, long headSequence, byte[] voucher, byte[] news) {
     private static final byte[] NONE = {};

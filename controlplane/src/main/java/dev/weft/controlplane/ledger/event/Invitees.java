@@ -1,0 +1,46 @@
+package dev.weft.controlplane.ledger.event;
+
+import dev.weft.controlplane.Topic;
+import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.identity.NodeId;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * An inviter's word that these nodes have joined. The time of an admission is the newcomer's own word, so nothing else
+ * tells a member from the finder of an expired token. It has no effect on who is a member.
+ */
+public final class Invitees {
+    /** So few that the entry fits into an introduction, beside an admission. */
+    public static final int MAX_PER_STATEMENT = 8;
+
+    public static final Topic<List<NodeId>> TOPIC = new Topic<>(
+            "invitees",
+            false,
+            ids -> Map.of("members", ids.stream().map(NodeId::toString).collect(Collectors.joining(","))),
+            (key, fields) -> Stream.of(Topic.required(fields, "members").split(",", -1))
+                    .map(NodeId::parse)
+                    .toList());
+
+    private Invitees() {}
+
+    /** Those whose joining the entry confirms, by this fact or as a {@link Event.TermsMet}. */
+    public static List<NodeId> confirmedBy(Entry entry) {
+        if (entry.kind() != EventCodec.STATED && entry.kind() != EventCodec.TERMS_MET) {
+            return List.of();
+        }
+        Event event = EventCodec.decode(entry);
+        if (event instanceof Event.TermsMet met) {
+            return List.of(met.invitee());
+        }
+        try {
+            return event instanceof Event.Stated fact && FactKind.of(fact) == FactKind.INVITEES
+                    ? TOPIC.reader().apply(fact.key(), fact.fields())
+                    : List.of();
+        } catch (IllegalArgumentException removedOrUnreadable) {
+            return List.of();
+        }
+    }
+}
