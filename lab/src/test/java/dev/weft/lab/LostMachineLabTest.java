@@ -260,7 +260,10 @@ class LostMachineLabTest {
             assertThat(network.weft(1, "status")).contains("no recovery phrase");
             assertThat(refused(network, 1, Documented.PROMOTE.line)).contains("too old", "node2, node3, node4");
             shell(network, 1, Documented.NEW_PHRASE.line);
-            assertThat(network.status(1).advice()).singleElement().asString().contains("write it down");
+            assertThat(network.status(1).advice())
+                    .singleElement()
+                    .asString()
+                    .contains("the recovery phrase is still in");
             Path paper = scratch.resolve("phrase");
             Files.move(network.folder(1).state().resolve("recovery-phrase"), paper);
             assertThat(network.status(1).advice()).isEmpty();

@@ -2,11 +2,13 @@ package dev.weft.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.finding.Code;
 import dev.weft.lab.process.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -65,7 +67,8 @@ class NamesLabTest {
     void listedNamesResolveWithoutTheDomainAndHideNoLineOfTheFile() throws IOException {
         // The file gives node1 its own name already.
         Files.writeString(
-                lab.folder().node("node1").config().resolve("weft.toml"), "shortNames = [\"node1\", \"node2\"]\n");
+                lab.folder().node("node1").config().resolve("weft.toml"),
+                "shortNames = [\"node1\", \"node2\", \"former\"]\n");
         assertThat(lab.attempt(1, List.of("weft", "config", "check")).exitCode())
                 .isZero();
         lab.end(List.of(1), false);
@@ -76,6 +79,18 @@ class NamesLabTest {
         assertThat(lookUp("node2")).containsOnly(mesh.addresses(2).get(0));
         assertThat(lookUp("node1")).containsOnly("127.0.0.1");
         assertThat(lookUp("node3")).isEmpty();
+        mend(1, Code.SHORT_NAME_UNKNOWN);
+    }
+
+    /** Pastes the command that the status prints below the finding. */
+    private static void mend(int node, Code code) {
+        Supplier<String> status =
+                () -> lab.attempt(node, List.of("weft", "status")).output();
+        awaitTrue(code.word(), () -> status.get().contains(code.word()));
+        String command = status.get().replaceFirst("(?s).*" + code.word() + ".*?run here: (?:sudo )?([^\n]*).*", "$1");
+
+        assertThat(exits(node, command.split(" ", -1))).as(command).isTrue();
+        assertThat(status.get()).contains("member").doesNotContain(code.word());
     }
 
     private static List<String> lookUp(String name) {

@@ -83,9 +83,12 @@ final class StatusSummary {
         if (shown.isEmpty()) {
             facts.print("to do", Style.GREEN, "nothing");
         }
+        Map<String, FindingJson> lastOfKind = shown.stream()
+                .filter(FindingJson::lacksAdvice)
+                .collect(Collectors.toMap(FindingJson::code, finding -> finding, (earlier, later) -> later));
         for (FindingJson finding : shown) {
             details.print(finding);
-            if (finding.needsAction() && finding.commands().isEmpty()) {
+            if (lastOfKind.remove(finding.code(), finding)) {
                 facts.print("to do", Style.PLAIN, finding.remedy());
             }
         }

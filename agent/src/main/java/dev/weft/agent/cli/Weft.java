@@ -49,6 +49,18 @@ public final class Weft extends ProgramContext implements Runnable, RootCommand 
     private static final List<String> FIRST_COMMANDS =
             List.of("init", "invite", "join", "status", "members", "ip", "ping", "guest", "config", "page", "doctor");
 
+    /** The nearest spelling would mislead: that of "remove" is "recover". */
+    private static final Map<String, String> SYNONYMS = Map.of(
+            "remove", "revoke",
+            "delete", "revoke",
+            "rm", "revoke",
+            "add", "invite",
+            "list", "members",
+            "peers", "members",
+            "rename", "config set name",
+            "start", "up",
+            "stop", "down");
+
     @Mixin
     private Locations locations;
 
@@ -99,7 +111,7 @@ public final class Weft extends ProgramContext implements Runnable, RootCommand 
         CommandLine weft = new CommandLine(new Weft(input, environment));
         subcommands.addTo(weft); // the settings below apply only to commands already added
         return weft.setExecutionExceptionHandler(new Failure())
-                .setParameterExceptionHandler(new WrongUsage())
+                .setParameterExceptionHandler(new WrongUsage(SYNONYMS))
                 .registerConverter(Path.class, new PathConverter())
                 // A name or a path that begins with @ does not mean a file with further arguments.
                 .setExpandAtFiles(false)

@@ -108,7 +108,9 @@ public final class SettingValues {
      */
     public static @Nullable Object typed(ConfigKey key, List<String> words) {
         if (isList(key)) {
-            return elements(key, words);
+            // Whoever takes a list for a switch hears from the reader what it holds.
+            String only = TomlTable.word(String.join(" ", words));
+            return TomlTable.FLAGS.containsKey(only) ? TomlTable.FLAGS.get(only) : elements(key, words);
         }
         String text = String.join(" ", words).strip().replaceFirst("^([\"'])(.*)\\1$", "$2");
         String word = TomlTable.word(text);

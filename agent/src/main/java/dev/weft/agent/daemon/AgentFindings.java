@@ -67,9 +67,8 @@ final class AgentFindings {
         Path phrase = settings.paths().recoveryPhraseFile().toAbsolutePath();
         if (Files.exists(phrase)) {
             diagnosis.add(List.of(Code.PHRASE_ON_DISK
-                    .found(
-                            "the recovery phrase is still in " + phrase
-                                    + ", where anybody who steals this machine would find it: write it down, then delete the file")
+                    .found("the recovery phrase is still in " + phrase
+                            + ", where anybody who steals this machine would find it")
                     .mendedBy(Remedy.here("To see it", Remedy.quoted(List.of("cat", phrase.toString())))
                             .and(Remedy.here(
                                     "When you have written it down",

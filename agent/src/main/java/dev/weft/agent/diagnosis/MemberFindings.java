@@ -35,14 +35,13 @@ final class MemberFindings {
                 .ambiguous()
                 .forEach((name, instead) -> findings.add(Code.NAME_SHARED
                         .found(instead.size() + " members are called '" + name + "', so they are reached as "
-                                + String.join(" and ", domains(instead))
-                                + ": rename all but one, or revoke the one that no longer exists")
+                                + String.join(" and ", domains(instead)))
                         .mendedBy(revokingNamesake(name, snapshot).and(renamingNamesakes(name, snapshot)))));
         findings.addAll(ofReservedNames(snapshot));
         snapshot.view().members().stream()
                 .filter(member -> snapshot.account(member).keepsRestarting())
-                .forEach(member -> findings.add(Code.MEMBER_RESTARTING.found(
-                        member, "the agent of " + member.name() + " keeps restarting; its log there says why")));
+                .forEach(member -> findings.add(
+                        Code.MEMBER_RESTARTING.found(member, "the agent of " + member.name() + " keeps restarting")));
         skipped.forEach(reason ->
                 findings.add(Code.PEER_SKIPPED.found("no tunnel to " + reason + "; everybody else is served")));
         snapshot.reach()
@@ -133,7 +132,7 @@ final class MemberFindings {
                                         + (reserved.hosts().contains(member.name()) ? "host or as an alias" : "guest")
                                         + ", so it is reached as "
                                         + HostNames.byId(view).get(member.id().toString())
-                                        + ": rename it, or revoke it")
+                                        + ". Revoke it if it took the name on purpose")
                         .mendedBy(renaming(member, snapshot)));
         Stream<Finding> guests = reserved.guests().stream()
                 .filter(reserved.hosts()::contains)

@@ -195,6 +195,7 @@ public final class NameService implements AutoCloseable {
                 Code.RESOLVER_PORT_TAKEN.found(toExit.problem()),
                 Code.SSH_KEY_UNUSABLE.found(hostKey.problem())));
         found.add(hosts.unaccepted());
+        found.addAll(hosts.unknownShortNames());
         found.addAll(aboutServers);
         if (machine != null) {
             found.add(Code.RESOLVER_UNREGISTERED.found(machine.resolved().problem()));

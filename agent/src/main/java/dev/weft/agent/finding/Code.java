@@ -105,7 +105,7 @@ public enum Code {
     AGENT_DOWN(
             Symptom.MEMBERSHIP,
             Severity.WARNING,
-            "The member's tunnel works, but its agent is stopped or cannot be reached. It learns of no new"
+            "The member's machine answers, but its agent is stopped or cannot be reached. It learns of no new"
                     + " member, revocation or rule.",
             "Run 'weft doctor' on that machine, and start its agent with 'weft up'."),
     MEMBER_UNREPORTED(
@@ -355,6 +355,11 @@ public enum Code {
             Severity.WARNING,
             "Several members have the same name, so each gets its short id added.",
             "Run 'weft config set name NAME' on all but one, or revoke the member that no longer exists."),
+    SHORT_NAME_UNKNOWN(
+            Symptom.NAMES,
+            Severity.NOTE,
+            "The setting 'shortNames' lists a name that nothing in the network has. A short name does not follow a machine that is renamed.",
+            "List the new name with 'weft config add shortNames NAME', and remove the former. To keep that instead, have an owner run 'weft name add FORMER --to NAME'."),
     HOSTS_FILE_FAILED(
             Symptom.NAMES,
             Severity.WARNING,
@@ -490,8 +495,7 @@ public enum Code {
     MEMBERS_TOO_OLD(
             Symptom.RULES,
             Severity.WARNING,
-            "These members run a version that ignores some of the owners' decisions, or reads them differently. Before version 0.3, they may keep talking"
-                    + " to revoked machines.",
+            "These members run a version that ignores some of the owners' decisions, or  reads them differently.",
             "Upgrade Weft on the members that are named."),
 
     PHRASE_ON_DISK(
@@ -620,6 +624,24 @@ public enum Code {
     /** What to do about findings of this kind, in sentences. */
     public String advice() {
         return advice;
+    }
+
+    /** Whether the evidence says what to do in its own case, so that the general advice would repeat it. */
+    public boolean isAdvisedByEvidence() {
+        return switch (this) {
+            case MEMBERS_UNREACHABLE,
+                    CLONED,
+                    MEMBER_CLONED,
+                    TUNNEL_UNANSWERED,
+                    RELAY_IPV4_ONLY,
+                    ROUTE_CONFLICT,
+                    NAME_RESERVED,
+                    RULES_INEFFECTIVE,
+                    MEMBERS_TOO_OLD,
+                    LIMIT_NEAR,
+                    DISK_FULL -> true;
+            default -> false;
+        };
     }
 
     /** That of a finding which brings none of its own. */

@@ -22,9 +22,16 @@ public record Finding(
         this(code, member, name, evidence, code.remedy());
     }
 
-    /** The evidence and the commands in one text, for where a finding is only mentioned. */
-    public String withRemedy() {
-        return Stream.concat(Stream.of(evidence), remedy.lines(true).stream()).collect(Collectors.joining(". "));
+    /**
+     * The evidence and the commands in one text, for where a finding is only mentioned.
+     *
+     * @param here this machine's name, since the text may be read on another
+     */
+    public String withRemedy(String here) {
+        Stream<String> steps = remedy.steps().stream()
+                .map(step -> step.machine().isEmpty() ? new Remedy.Step(step.purpose(), here, step.command()) : step)
+                .map(step -> step.text(true));
+        return Stream.concat(Stream.of(evidence), steps).collect(Collectors.joining(". "));
     }
 
     /** For a remedy that has to name a member, a range or a file. */

@@ -25,13 +25,13 @@ public final class HostsKeeper {
     /** How long the privileged unit may take, counted from its last change. */
     static final long HAND_OVER_TIMEOUT_MILLIS = 30_000;
 
-    private static final String REMEDY =
-            "'weft hosts --apply' as root writes them now, and under systemd 'weft restart' lets that happen by itself again";
+    private static final String REMEDY = "under systemd, 'weft restart' has them written automatically again";
 
     private static final Finding ALL_DECIDED = Code.DOMAIN_NOT_ACCEPTED.found("");
     private static final Logger LOG = LoggerFactory.getLogger(HostsKeeper.class);
 
     private final @Nullable HostsFile hosts;
+    private final ShortNames shortNames;
     private final DomainConsent consent;
     private final Path wanted;
     private final Clock clock;
@@ -49,6 +49,7 @@ public final class HostsKeeper {
 
     private @Nullable DomainName domain;
     private Finding unaccepted = ALL_DECIDED;
+    private List<Finding> unknownShortNames = List.of();
     private List<Object> linesFrom = List.of();
     private final HandOver handOver;
     private boolean gone;
@@ -75,6 +76,7 @@ public final class HostsKeeper {
             Path wanted,
             Clock clock,
             long takenWithinMillis) {
+        this.shortNames = shortNames;
         this.consent = consent;
         this.handOver = new HandOver(Math.max(HAND_OVER_TIMEOUT_MILLIS, takenWithinMillis));
         this.hosts = hosts == null ? null : new HostsFile(hosts, BlockKind.HOSTS, shortNames, clock);
@@ -92,6 +94,11 @@ public final class HostsKeeper {
         return unaccepted;
     }
 
+    /** The short names that stand for nothing. */
+    public synchronized List<Finding> unknownShortNames() {
+        return unknownShortNames;
+    }
+
     /** Updates the file in a network without guests. */
     public void update(Snapshot snapshot) {
         update(snapshot, NameDuties.NONE);
@@ -105,6 +112,7 @@ public final class HostsKeeper {
         network = snapshot.view().network();
         if (snapshot.standing() != Snapshot.Standing.MEMBER) {
             unaccepted = ALL_DECIDED;
+            unknownShortNames = List.of();
             set(hosts, snapshot.view(), List.of());
             return;
         }
@@ -115,6 +123,7 @@ public final class HostsKeeper {
             wantedLines = names.lines();
             domain = OwnDomain.in(snapshot.view()).filter(consent::accepts).orElse(null);
             unaccepted = consent.undecided(snapshot.view());
+            unknownShortNames = shortNames.missingFrom(names);
             linesFrom = inputs;
         }
         set(hosts, snapshot.view(), wantedLines);
@@ -177,10 +186,7 @@ public final class HostsKeeper {
         // Rewrite even if unchanged: the watcher may have missed the last write.
         WantedNames.write(wanted, whose + (domain == null ? "" : " " + domain), lines);
         if (handOver.isOverdue(inFile, clock.monotonicMillis())) {
-            problem(
-                    file,
-                    "this user may not write it, and nobody took the names from " + wanted,
-                    REMEDY + "; --apply reports if the file is immutable or read-only even for root");
+            problem(file, "this user may not write it, and nobody took the names from " + wanted, REMEDY);
         }
     }
 

@@ -1,5 +1,8 @@
 package dev.weft.agent.hosts;
 
+import dev.weft.agent.finding.Code;
+import dev.weft.agent.finding.Finding;
+import dev.weft.program.command.Remedy;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -41,6 +44,19 @@ public record ShortNames(Set<String> labels) {
                             ? line + " " + parts.group(1)
                             : line;
                 })
+                .toList();
+    }
+
+    /** A finding for each that nothing in the network has, as after a rename. */
+    List<Finding> missingFrom(HostNames names) {
+        Set<String> taken = labels.isEmpty() ? Set.of() : names.taken();
+        return labels.stream()
+                .filter(label -> !taken.contains(label))
+                .sorted()
+                .map(label -> Code.SHORT_NAME_UNKNOWN
+                        .found("the short name '" + label + "' stands for nothing, because there is no " + label + "."
+                                + HostNames.DOMAIN + "; if that was renamed, add its new name to shortNames")
+                        .mendedBy(Remedy.here("To forget it", "weft config remove shortNames " + label)))
                 .toList();
     }
 

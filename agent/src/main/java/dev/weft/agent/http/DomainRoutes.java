@@ -101,7 +101,8 @@ final class DomainRoutes {
                         domain.text(),
                         agent.consent().accepts(domain),
                         acceptedBy(domain, view),
-                        notes(List.of(domain))))
+                        notes(List.of(domain)),
+                        consentNote(List.of(domain))))
                 .orElse(new DomainJson(
                         null,
                         false,
@@ -109,7 +110,8 @@ final class DomainRoutes {
                         OwnDomain.withheld(view).stream()
                                 .map(domain -> "queries for " + domain + " fail until an owner decides: run 'weft"
                                         + " domain set DOMAIN', or 'weft domain remove'")
-                                .toList()));
+                                .toList(),
+                        List.of()));
     }
 
     private DnsJson showServers(View view) {
@@ -126,7 +128,8 @@ final class DomainRoutes {
                                 agent.dnsObstacle().isEmpty() ? null : agent.dnsObstacle(),
                                 acceptedBy(stated.domain(), view)))
                         .toList(),
-                all.isEmpty() ? List.of() : serverNotes(all));
+                all.isEmpty() ? List.of() : serverNotes(all),
+                consentNote(all.stream().map(DnsServers::domain).toList()));
     }
 
     private static @Nullable List<NamedNodeJson> acceptedBy(DomainName domain, View view) {
@@ -156,17 +159,12 @@ final class DomainRoutes {
 
     /** Who does not follow a decision about these domains. */
     private List<String> notes(List<DomainName> domains) {
-        List<String> notes = new ArrayList<>();
-        List<DomainName> needConsent =
-                domains.stream().filter(domain -> !domain.isPrivate()).toList();
-        if (!needConsent.isEmpty()) {
-            notes.add(
-                    "a member uses this once its root has agreed, with '" + DomainConsent.command("accept", needConsent)
-                            + "' or, before version 0.6, with the setting acceptDomains; this machine "
-                            + (domains.stream().allMatch(agent.consent()::accepts) ? "has agreed" : "has not yet")
-                            + ", and guests need nothing");
-        }
+        List<String> notes = new ArrayList<>(consentNote(domains));
         OldMembers.namingNote(plan().view(), "this").ifPresent(notes::add);
         return notes;
+    }
+
+    private List<String> consentNote(List<DomainName> domains) {
+        return DomainConsent.howToAgree(domains, plan().view()).stream().toList();
     }
 }

@@ -100,6 +100,14 @@ class RemediesTest {
     }
 
     @Test
+    void aChangeIsNotBlamedForWhatAnotherSettingHasCaused() throws IOException {
+        begin("home");
+
+        assertThat(network.run("home", "config set name anna").out()).contains("But 2 members are called");
+        assertThat(network.run("home", "config set mtu 1300").out()).doesNotContain("But");
+    }
+
+    @Test
     void settings() throws IOException {
         begin();
         append("anna", "metered = true");

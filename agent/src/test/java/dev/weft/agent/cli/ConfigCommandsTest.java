@@ -147,6 +147,7 @@ class ConfigCommandsTest {
             set METERED = On                        | metered = true
             set listen-port 4000                    | listenPort = 4000
             set name Attic                          | name = "attic"
+            set shortNames on.weft                  | shortNames = ["on"]
             set hostsFile false                     | hostsFile = "off"
             set shortNames home.weft,NAS            | shortNames = ["home", "nas"]
             set acceptDomains ["Example.org.", "."] | acceptDomains = ["example.org", "."]
@@ -169,6 +170,8 @@ class ConfigCommandsTest {
             set metered true            | relay and metered are both true
             set listenPort 51821        | each needs a port of its own
             add shortNames localhost    | without localhost
+            set shortNames true         | a list such as
+            set acceptDomains Yes       | a list such as
             add mtu 1300                | is not a list
             set rules x                 | rules edit --own
             set onEvent /nonexistent/me | onEvent

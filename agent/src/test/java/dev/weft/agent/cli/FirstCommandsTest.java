@@ -2,6 +2,7 @@ package dev.weft.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.diagnosis.CloneWatch;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.http.AgentServer;
 import dev.weft.agent.http.client.AgentClient;
@@ -71,10 +72,11 @@ class FirstCommandsTest {
     @Test
     void aRemedyIsNeverWrappedAndAPersonIsToldWhatToDo() {
         agent.findings = List.of(
-                Code.EXIT_UNUSABLE.found("nothing reaches the internet"), Code.DISK_FULL.found("5 KiB are left"));
+                Code.EXIT_UNUSABLE.found("nothing reaches the internet"),
+                Code.IPV6_BLOCKED.found("IPv6 does not get through"));
 
         assertThat(client.text("/v1/text/status?summary=true&sudo=true&width=50"))
-                .contains("run here: sudo weft exit off\n", "to do      Free some space")
+                .contains("run here: sudo weft exit off\n", "to do      Accept IPv6")
                 .doesNotContain("to do      nothing");
     }
 
@@ -95,5 +97,17 @@ class FirstCommandsTest {
                 .contains("still runs version " + agent.version())
                 .as("only a service can be restarted into another version")
                 .doesNotContain("weft restart");
+    }
+
+    @Test
+    void adviceIsGivenOnce() {
+        agent.findings = List.of(
+                CloneWatch.findings(Samples.snapshot(), true).get(0),
+                Code.RELAY_SILENT.found("nothing comes back from node2"),
+                Code.RELAY_SILENT.found("nothing comes back from node3"));
+
+        assertThat(client.text("/v1/text/status?summary=true"))
+                .containsOnlyOnce("--new-identity")
+                .containsOnlyOnce("On the relay");
     }
 }

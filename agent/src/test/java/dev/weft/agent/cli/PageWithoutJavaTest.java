@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weft.agent.http.AgentServer;
 import dev.weft.agent.testing.FakeAgentNode;
 import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -14,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -110,5 +114,17 @@ class PageWithoutJavaTest {
         server.close();
 
         assertThat(launched("status")).isEqualTo(JAVA);
+    }
+
+    @Test
+    @Tag("slow")
+    void aSlowAgentIsLeftToJavaWithoutAWordFromTheShell() throws Exception {
+        Path silent = folder.resolve("silent.sock");
+        environment.put("WEFT_SOCKET", silent.toString());
+        try (ServerSocketChannel listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+            listener.bind(UnixDomainSocketAddress.of(silent));
+
+            assertThat(launched("status")).isEqualTo(JAVA);
+        }
     }
 }

@@ -52,7 +52,8 @@ class MemberFindingsTest {
                 .startsWith("2 members are called 'web'")
                 .contains("web-" + Samples.node(2).shortText() + ".weft")
                 .contains("web-" + Samples.node(3).shortText() + ".weft")
-                .contains("rename all but one");
+                .as("its commands say what to do")
+                .doesNotContain("rename");
     }
 
     @Test

@@ -197,7 +197,7 @@ class HostsKeeperTest {
         keeper.update(snapshot);
         keeper.update(snapshot);
         assertThat(logged()).containsOnlyOnce("names.missing").contains("'weft restart'");
-        assertThat(keeper.problem()).contains(forbidden.toString(), "nobody took the names", "weft hosts --apply");
+        assertThat(keeper.problem()).contains(forbidden.toString(), "nobody took the names", "weft restart");
 
         keeper.remove(snapshot);
         assertThat(WantedNames.apply(wanted, hosts, ShortNames.NONE, DomainConsent.NONE))

@@ -3,7 +3,9 @@ package dev.weft.agent.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weft.agent.os.Clock;
 import dev.weft.agent.testing.Samples;
+import dev.weft.controlplane.MemberStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,5 +68,21 @@ class ShortNamesTest {
     void theAgentCannotAskForAShortName(String line) {
         assertThatThrownBy(() -> apply(LISTED, line)).hasMessageContaining("is not a line with names in .weft");
         assertThat(hosts).hasContent(BEFORE);
+    }
+
+    @Test
+    void oneThatARenameHasEndedIsReported() {
+        HostsKeeper keeper = new HostsKeeper(
+                hosts,
+                new ShortNames(Set.of("home")),
+                DomainConsent.NONE,
+                hosts.resolveSibling("wanted"),
+                Clock.system(),
+                0);
+        keeper.update(Samples.snapshot(Samples.member(1, "home", MemberStatus.ALIVE)));
+        assertThat(keeper.unknownShortNames()).isEmpty();
+
+        keeper.update(Samples.snapshot(Samples.member(1, "attic", MemberStatus.ALIVE)));
+        assertThat(keeper.unknownShortNames()).singleElement().asString().contains("there is no home.weft");
     }
 }

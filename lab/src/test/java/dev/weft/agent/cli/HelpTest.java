@@ -88,6 +88,9 @@ class HelpTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             statsu          | weft: unknown command 'statsu'; did you mean 'status'?
+            remove laptop   | weft: unknown command 'remove'; did you mean 'revoke'?
+            stop            | weft: unknown command 'stop'; did you mean 'down'?
+            rename attic    | weft: unknown command 'rename'; did you mean 'config set name'?
             lab partiton    | weft lab: unknown command 'partiton'; did you mean 'partition'?
             status --jsn    | weft status: unknown option '--jsn'; did you mean '--json'?
             explain a b     | weft explain: unexpected argument 'b'

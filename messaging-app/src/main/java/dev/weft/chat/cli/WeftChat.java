@@ -106,7 +106,7 @@ public final class WeftChat extends ProgramContext implements Callable<Integer>,
                     }
                     return ExitCode.FAILED;
                 })
-                .setParameterExceptionHandler(new WrongUsage())
+                .setParameterExceptionHandler(new WrongUsage(Map.of()))
                 // "@bob" is a mention, not the argument file 'bob'.
                 .setExpandAtFiles(false)
                 .setUsageHelpWidth(110)

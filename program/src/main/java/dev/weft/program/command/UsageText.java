@@ -1,6 +1,7 @@
 package dev.weft.program.command;
 
 import java.util.Collection;
+import java.util.Map;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -9,14 +10,14 @@ import picocli.CommandLine.UnmatchedArgumentException;
 public final class UsageText {
     private UsageText() {}
 
-    public static String of(ParameterException e) {
+    static String of(ParameterException e, Map<String, String> synonyms) {
         if (e instanceof UnmatchedArgumentException unmatched) {
-            return of(unmatched);
+            return of(unmatched, synonyms);
         }
         return String.valueOf(e.getMessage()).replaceFirst(" is not an? (int|long)$", " is not a whole number");
     }
 
-    private static String of(UnmatchedArgumentException e) {
+    private static String of(UnmatchedArgumentException e, Map<String, String> synonyms) {
         String first = e.getUnmatched().get(0);
         if (e.isUnknownOption()) {
             String name = first.split("=", 2)[0];
@@ -28,13 +29,19 @@ public final class UsageText {
         return e.getCommandLine().getSubcommands().isEmpty()
                 ? "unexpected argument '" + first + "'"
                 : "unknown command '" + first + "'"
-                        + didYouMean(first, e.getCommandLine().getSubcommands().keySet());
+                        + (synonyms.containsKey(first)
+                                ? suggesting(synonyms.get(first))
+                                : didYouMean(
+                                        first,
+                                        e.getCommandLine().getSubcommands().keySet()));
     }
 
     /** A "did you mean" suffix for a message; empty if no word is close. */
     public static String didYouMean(String typed, Collection<String> words) {
-        return TypoSuggestion.of(typed, words)
-                .map(word -> "; did you mean '" + word + "'?")
-                .orElse("");
+        return TypoSuggestion.of(typed, words).map(UsageText::suggesting).orElse("");
+    }
+
+    private static String suggesting(String word) {
+        return "; did you mean '" + word + "'?";
     }
 }

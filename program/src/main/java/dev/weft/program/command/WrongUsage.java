@@ -1,18 +1,26 @@
 package dev.weft.program.command;
 
 import java.io.PrintWriter;
+import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.ParameterException;
 
 /** Reports invalid command-line arguments. */
 public final class WrongUsage implements IParameterExceptionHandler {
+    private final Map<String, String> synonyms;
+
+    /** @param synonyms the program's commands, by other words that people try for them */
+    public WrongUsage(Map<String, String> synonyms) {
+        this.synonyms = Map.copyOf(synonyms);
+    }
+
     @Override
     public int handleParseException(ParameterException e, String[] arguments) {
         CommandLine commandLine = e.getCommandLine();
         PrintWriter err = commandLine.getErr();
         String name = commandLine.getCommandSpec().qualifiedName();
-        err.println(name + ": " + UsageText.of(e));
+        err.println(name + ": " + UsageText.of(e, commandLine.getParent() == null ? synonyms : Map.of()));
         err.println("See '" + name + " --help'.");
         return ExitCode.WRONG_USAGE;
     }

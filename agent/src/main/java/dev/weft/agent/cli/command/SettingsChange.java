@@ -26,16 +26,23 @@ import picocli.CommandLine.ParameterException;
 
 /** Changes the settings file, and lets the agent take it. A change with which the agent cannot run is taken back. */
 public final class SettingsChange {
-    /** What a setting can bring about, while the agent runs all the same. */
-    private static final Set<Code> CONSEQUENCES = Set.of(
-            Code.TCP_NOT_ACCEPTING,
-            Code.RELAY_FAILED,
+    /** What can go wrong while the agent runs all the same, with the settings that it bears on. */
+    private static final Map<Code, Set<ConfigKey>> CONSEQUENCES = Map.of(
+            Code.TCP_NOT_ACCEPTING, Set.of(ConfigKey.TCP_URL, ConfigKey.TCP_LISTEN),
+            Code.RELAY_FAILED, Set.of(ConfigKey.RELAY, ConfigKey.INTERFACE),
             Code.ROUTING_FAILED,
-            Code.SSH_KEY_UNUSABLE,
-            Code.HOSTS_FILE_FAILED,
+                    Set.of(ConfigKey.GUEST_PORT, ConfigKey.LISTEN_PORT, ConfigKey.CONTROL_PORT, ConfigKey.INTERFACE),
+            Code.SSH_KEY_UNUSABLE, Set.of(ConfigKey.SSH_HOST_KEY),
+            Code.HOSTS_FILE_FAILED, Set.of(ConfigKey.HOSTS_FILE, ConfigKey.SHORT_NAMES, ConfigKey.ACCEPT_DOMAINS),
             Code.DNS_SERVERS_UNUSED,
-            Code.NAME_SHARED,
-            Code.NAME_RESERVED);
+                    Set.of(
+                            ConfigKey.HOSTS_FILE,
+                            ConfigKey.ACCEPT_DOMAINS,
+                            ConfigKey.DECLINE_DOMAINS,
+                            ConfigKey.STRICT_DNS),
+            Code.SHORT_NAME_UNKNOWN, Set.of(ConfigKey.SHORT_NAMES, ConfigKey.NAME),
+            Code.NAME_SHARED, Set.of(ConfigKey.NAME),
+            Code.NAME_RESERVED, Set.of(ConfigKey.NAME));
 
     private final WeftCommand command;
     private final Path path;
@@ -119,7 +126,8 @@ public final class SettingsChange {
         if (agent.isPresent() && !agent.get().pending().isEmpty()) {
             restart(agent.get(), before);
             findings = agent.get().status().findings().stream()
-                    .filter(finding -> CONSEQUENCES.stream().anyMatch(finding::has))
+                    .filter(finding -> Code.of(finding.code()).map(CONSEQUENCES::get).orElse(Set.of()).stream()
+                            .anyMatch(key -> keys.contains(key.key())))
                     .toList();
         } else if (agent.isEmpty()
                 && before.faults().isEmpty()

@@ -34,8 +34,7 @@ record FirstHandshake(WeftCommand command, GuestsJson.Added added) {
                 say(name + " is connected.");
                 return true;
             } else if (unanswered == MAX_UNANSWERED) {
-                say(gateway + " does not say whether " + name + " is connected: it is offline, or runs a version"
-                        + " before 0.6. There, 'weft guest' shows it.");
+                say(gateway + " does not say whether " + name + " is connected. There, 'weft guest' shows it.");
                 return false;
             } else if (++polls == POLLS_BEFORE_ADVICE) {
                 advise(gateway);

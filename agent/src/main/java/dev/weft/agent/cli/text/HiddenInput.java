@@ -51,6 +51,11 @@ public final class HiddenInput {
             text.append(line).append('\n');
             if (line.isBlank() || text.length() > MAX_LENGTH || isWhole.test(text.toString())) {
                 break;
+            } else if (!lines.ready()) {
+                // Nothing is echoed, so the user could not tell this wait from a command that hangs.
+                prompts.printf(
+                        "%nThat is incomplete or mistyped. Enter the rest, or press Enter if there is no more: ");
+                prompts.flush();
             }
         }
         return text.toString();

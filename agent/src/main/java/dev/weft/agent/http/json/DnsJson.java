@@ -7,8 +7,12 @@ import org.jspecify.annotations.Nullable;
  * The network's DNS servers.
  *
  * @param notes sentences about what keeps them from working, and the remedy
+ * @param remarks those of the notes that call for no action; null from an older agent
  */
-public record DnsJson(List<ZoneJson> domains, List<String> notes) {
+public record DnsJson(
+        List<ZoneJson> domains,
+        List<String> notes,
+        @Nullable List<String> remarks) {
     /**
      * @param accepted whether this machine's settings let it use these servers
      * @param obstacle why its programs do not use them even so; null if nothing is known to be in the way

@@ -10,9 +10,14 @@ import org.jspecify.annotations.Nullable;
  * @param accepted whether this machine's settings let it use the domain
  * @param acceptedBy the members that say they have accepted the domain; null if it needs no consent
  * @param notes sentences about what keeps it from working, and the remedy
+ * @param remarks those of the notes that call for no action; null from an older agent
  */
 public record DomainJson(
-        @Nullable String domain, boolean accepted, @Nullable List<NamedNodeJson> acceptedBy, List<String> notes) {
+        @Nullable String domain,
+        boolean accepted,
+        @Nullable List<NamedNodeJson> acceptedBy,
+        List<String> notes,
+        @Nullable List<String> remarks) {
     /** The body of {@code POST /v1/domain}. */
     public record Request(@Nullable String domain) {}
 }

@@ -59,4 +59,11 @@ public record FindingJson(
     public boolean needsAction() {
         return has(Severity.ERROR) || has(Severity.WARNING);
     }
+
+    /** Whether somebody should act, and only {@link #remedy} says how. */
+    public boolean lacksAdvice() {
+        return needsAction()
+                && commands.isEmpty()
+                && Code.of(code).filter(Code::isAdvisedByEvidence).isEmpty();
+    }
 }

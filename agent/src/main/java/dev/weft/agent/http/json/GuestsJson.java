@@ -10,8 +10,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param ranges from which guests get their addresses; null from an agent before version 0.4
  * @param notes what keeps guests from working
+ * @param remarks those of the notes that call for no action; null from an older agent
  */
-public record GuestsJson(List<GuestJson> guests, @Nullable List<String> ranges, List<String> notes) {
+public record GuestsJson(
+        List<GuestJson> guests,
+        @Nullable List<String> ranges,
+        List<String> notes,
+        @Nullable List<String> remarks) {
 
     /**
      * A guest to add or to renew. A renewal keeps what is left out.

@@ -11,13 +11,15 @@ import org.jspecify.annotations.Nullable;
  * @param declined the ranges and addresses that this machine has declined
  * @param preferred the hosts for which it prefers a route to its own network
  * @param notes what keeps any of this from working
+ * @param remarks those of the notes that call for no action; null from an older agent
  */
 public record RoutesJson(
         List<RouteJson> routes,
         @Nullable NamedNodeJson exit,
         List<String> declined,
         List<String> preferred,
-        List<String> notes) {
+        List<String> notes,
+        @Nullable List<String> remarks) {
     public static final String UNAPPROVED = "unapproved";
     public static final String CARRYING = "carrying";
     /** It would take over from the router that carries the range. */

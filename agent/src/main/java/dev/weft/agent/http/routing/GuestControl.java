@@ -46,14 +46,7 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine, Ru
     public GuestsJson list() {
         List<GuestJson> guests = guests();
         View view = view();
-        Stream<String> faults = Guest.in(view).stream()
-                .map(guest -> guest.value().gateway())
-                .distinct()
-                .flatMap(gateway -> ForwardingFaults.statedBy(gateway, view)
-                        .note(
-                                Flow.Duty.GUESTS,
-                                "the gateway " + NamedNodeJson.of(gateway, view).name())
-                        .stream());
+        List<String> remarks = faults(view, false).toList();
         Stream<String> remedies = Guest.in(view).stream().flatMap(fact -> {
             GuestState state = GuestState.of(fact, view, machine.epochSeconds());
             if (state == GuestState.VALID) {
@@ -70,9 +63,27 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine, Ru
                 Ranges.guests(view).stream().map(Ranges::text).toList(),
                 guests.isEmpty()
                         ? List.of()
-                        : Stream.of(remedies, faults, OldMembers.routingNote(view).stream())
+                        : Stream.of(
+                                        remedies,
+                                        faults(view, true),
+                                        OldMembers.routingNote(view).stream(),
+                                        remarks.stream())
                                 .flatMap(notes -> notes)
-                                .toList());
+                                .toList(),
+                remarks);
+    }
+
+    /** @param isBroken selects the gateways that carry nothing, or those that lack only IPv6 */
+    private static Stream<String> faults(View view, boolean isBroken) {
+        return Guest.in(view).stream()
+                .map(guest -> guest.value().gateway())
+                .distinct()
+                .filter(gateway -> ForwardingFaults.statedBy(gateway, view).dropsGuests(true) == isBroken)
+                .flatMap(gateway -> ForwardingFaults.statedBy(gateway, view)
+                        .note(
+                                Flow.Duty.GUESTS,
+                                "the gateway " + NamedNodeJson.of(gateway, view).name())
+                        .stream());
     }
 
     public List<GuestJson> guests() {
@@ -197,7 +208,8 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine, Ru
         return new GuestsJson(
                 all.guests(),
                 all.ranges(),
-                Stream.concat(idle.stream(), all.notes().stream()).toList());
+                Stream.concat(idle.stream(), all.notes().stream()).toList(),
+                all.remarks());
     }
 
     /** What {@link #remove} would sign. */

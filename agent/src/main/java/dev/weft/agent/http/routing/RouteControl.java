@@ -1,6 +1,7 @@
 package dev.weft.agent.http.routing;
 
 import dev.weft.agent.finding.Finding;
+import dev.weft.agent.finding.Severity;
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.RoutesJson;
 import dev.weft.agent.routing.Flow;
@@ -40,12 +41,16 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
         List<RoutesJson.RouteJson> routes = OfferedRoute.in(view).stream()
                 .map(route -> json(route, snapshot))
                 .toList();
-        List<String> notes = new ArrayList<>(
-                machine.findings().stream().map(Finding::withRemedy).toList());
+        List<String> notes = new ArrayList<>();
+        List<String> remarks = new ArrayList<>();
+        for (Finding finding : machine.findings()) {
+            (finding.code().severity() == Severity.NOTE ? remarks : notes)
+                    .add(finding.withRemedy(
+                            NamedNodeJson.of(snapshot.self(), view).name()));
+        }
         OfferedRoute.in(view).stream()
                 .filter(route -> route.isApproved() && !route.router().equals(snapshot.self()))
-                .flatMap(route -> faultOf(route, view).stream())
-                .forEach(notes::add);
+                .forEach(route -> faultOf(route, view).ifPresent((isCarried(route, view) ? remarks : notes)::add));
         if (!routes.isEmpty()) {
             OldMembers.routingNote(view).ifPresent(notes::add);
             notes.addAll(bypasses(view));
@@ -56,7 +61,14 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
                 exit == null ? null : NamedNodeJson.of(exit, view),
                 choices.declined().stream().map(Ranges::text).toList(),
                 choices.preferred().stream().map(Ranges::text).toList(),
-                notes);
+                Stream.concat(notes.stream(), remarks.stream()).toList(),
+                remarks);
+    }
+
+    private static boolean isCarried(OfferedRoute route, View view) {
+        return ForwardingFaults.statedBy(route.router(), view)
+                .reason(route.offer())
+                .isEmpty();
     }
 
     /** Where a route would lead past a member's rules after these changes. */

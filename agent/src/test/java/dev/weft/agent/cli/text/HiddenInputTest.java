@@ -57,4 +57,13 @@ class HiddenInputTest {
     void inputIsReadEvenIfEchoCannotBeDisabled() {
         assertThat(ask("abcdef\n", false)).isEqualTo("abcdef\n");
     }
+
+    @Test
+    void aSecretThatHasLostItsEndIsNotMetWithSilence() {
+        ask("abc\ndef\n", true);
+        assertThat(prompts.toString()).as("the rest was pasted with it").doesNotContain("incomplete");
+
+        ask("abc\n", true);
+        assertThat(prompts.toString()).containsOnlyOnce("incomplete").doesNotContain("abc");
+    }
 }

@@ -83,7 +83,7 @@ export function awaitConnection({ guest, configuration }, open) {
     } else if (Date.now() - start > ADVICE_AFTER_MILLIS) {
       const advice =
         now.connected === null
-          ? `${gateway} does not say whether it is connected: it is offline, or runs a version before 0.6.`
+          ? `${gateway} does not say whether it is connected. There, 'sudo weft guest' shows it.`
           : `If the tunnel is switched on in the app, its UDP packets to ${endpoint} do not reach ${gateway}. Open that port in the router or the provider's firewall, and run 'sudo weft doctor --fix' on ${gateway}.`;
       if (advice !== shown) status.replaceChildren(paragraph(waiting, 'waiting'), paragraph(advice, 'note'));
       shown = advice;
