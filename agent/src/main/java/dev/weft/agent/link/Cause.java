@@ -17,7 +17,7 @@ public enum Cause {
     /** Its agent was shut down a moment ago, as for an upgrade. */
     STOPPED(Level.FINE, "stopped"),
     STAYS_STOPPED(Level.DOUBT, "stopped"),
-    /** The tunnel answers, and the agent does not. */
+    /** Its WireGuard answers, and its agent does not. */
     AGENT_DOWN(Level.DOUBT, "agent down"),
     /** The coordinator has it for dead, but its agent has answered here since. */
     COORDINATOR_LOST(Level.DOUBT, "unreported"),

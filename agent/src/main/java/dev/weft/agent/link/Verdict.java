@@ -71,6 +71,7 @@ final class Verdict {
             case RELAYED -> isDead && !path.isNested() && !agentAnswers() ? State.UNKNOWN : State.RELAYED;
             case DOWN -> State.DOWN;
             case IDLE -> State.IDLE;
+            case UNCONFIRMED -> State.UNKNOWN;
             // WireGuard does not count packets that it could not send. A nested tunnel is unreached even while it
             // works.
             case UNKNOWN ->
@@ -100,7 +101,7 @@ final class Verdict {
         } else if (reason == Reason.COORDINATOR && !probe.isSilent()) {
             return Cause.UNREPORTED;
         }
-        return state.works() ? Cause.AGENT_DOWN : Cause.UNTESTED;
+        return state.works() || path.status() == TunnelState.Status.UNCONFIRMED ? Cause.AGENT_DOWN : Cause.UNTESTED;
     }
 
     private Cause ofPresent(State state) {

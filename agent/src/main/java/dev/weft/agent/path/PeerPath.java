@@ -84,6 +84,9 @@ final class PeerPath {
     /** Keeps the session with a dead member's machine alive. */
     private static final long PROBE_EVERY_MILLIS = 40_000;
 
+    /** How long a packet from that machine confirms its tunnel: until the next probe has had its time. */
+    private static final long CARRIED_MILLIS = PROBE_EVERY_MILLIS + WANTED_MILLIS;
+
     /** WireGuard renews a session with the first packet after 120 s, which a metered member may not send by itself. */
     private static final long RENEW_SECONDS = 135;
 
@@ -148,6 +151,10 @@ final class PeerPath {
 
     private long probedMillis = LONG_AGO;
     private boolean isHeardSinceVerdict;
+
+    /** When a packet last came out of the tunnel, unless there has been a verdict or a break since. */
+    private long carriedMillis = LONG_AGO;
+
     private boolean mayLackKeys;
     private long receivedMillis = LONG_AGO;
 
@@ -185,9 +192,10 @@ final class PeerPath {
         isHeardSinceVerdict = !hasVerdict && (isHeardSinceVerdict || change.isHeard());
         mayLackKeys &= !change.isHeard();
         receivedMillis = change.hasReceived() ? millis() : receivedMillis;
+        carriedMillis = change.hasReceivedData() ? millis() : carriedMillis;
         if (hasVerdict) {
             verdictMillis = millis();
-            probedMillis = LONG_AGO;
+            doubt();
             answersLate = false;
         }
         if (change.hasSent() && !peer.hasSession() && state != State.UP) {
@@ -223,7 +231,16 @@ final class PeerPath {
         if (state != next) {
             state = next;
             sinceMillis = millis();
+            if (next != State.UP && next != State.MOVING) {
+                doubt();
+            }
         }
+    }
+
+    /** A dead member's tunnel has to show again that it carries packets. */
+    private void doubt() {
+        carriedMillis = LONG_AGO;
+        probedMillis = LONG_AGO;
     }
 
     private boolean isWanted() {
@@ -737,9 +754,13 @@ final class PeerPath {
     TunnelState.Status shown(TunnelState.Status bySession, boolean isDead) {
         if (bySession != TunnelState.Status.UP) {
             return state == State.IDLE || (state == State.SILENT && !isWanted()) ? TunnelState.Status.IDLE : bySession;
-        } else if (isDead && state == State.DORMANT) {
+        } else if (!isDead) {
+            return bySession;
+        } else if (state == State.DORMANT) {
             return traffic.unansweredMillis() >= WANTED_MILLIS ? TunnelState.Status.DOWN : TunnelState.Status.UNKNOWN;
+        } else if (!peer.isDead() || !isHeardSinceVerdict) {
+            return TunnelState.Status.UNKNOWN;
         }
-        return isDead && !(peer.isDead() && isHeardSinceVerdict) ? TunnelState.Status.UNKNOWN : bySession;
+        return millis() - carriedMillis < CARRIED_MILLIS ? bySession : TunnelState.Status.UNCONFIRMED;
     }
 }

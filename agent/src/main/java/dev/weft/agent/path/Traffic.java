@@ -18,6 +18,9 @@ final class Traffic {
     /** Long enough to tell a stream from a probe of full size. */
     private static final long RATE_MILLIS = 5_000;
 
+    /** Over a longer time, as when the agent stood still, handshakes and keepalives can add up to any number. */
+    private static final long MAX_TELLING_MILLIS = 30_000;
+
     private static final long NEVER = Long.MAX_VALUE;
 
     private long receivedBytes;
@@ -40,9 +43,11 @@ final class Traffic {
      * What has happened between two readings.
      *
      * @param isHeard whether more has arrived than initiations, which a peer also sends when it has lost the session
+     * @param hasReceivedData whether more has arrived than handshakes and keepalives, which a peer also sends when it
+     *     drops every packet
      * @param hasSentData whether more was sent than WireGuard sends by itself
      */
-    record Change(boolean hasReceived, boolean isHeard, boolean hasSent, boolean hasSentData) {}
+    record Change(boolean hasReceived, boolean isHeard, boolean hasReceivedData, boolean hasSent, boolean hasSentData) {}
 
     Traffic(long receivedBytes, long sentBytes, long nowMillis) {
         this.receivedBytes = receivedBytes;
@@ -81,7 +86,14 @@ final class Traffic {
             recentBytes = 0;
             recentMillis = 0;
         }
-        return new Change(received > 0, isHeard, sent > 0, hasSentData);
+        return new Change(received > 0, isHeard, millis < MAX_TELLING_MILLIS && holdsData(received, millis), sent > 0, hasSentData);
+    }
+
+    /** One keepalive may confirm a handshake, beside those of the peer's timers. */
+    private static boolean holdsData(long received, long millis) {
+        long keepalives = 2 + millis / PASSIVE_KEEPALIVE_MILLIS;
+        long initiations = 1 + millis / REKEY_TIMEOUT_MILLIS;
+        return !isOwn(received, keepalives, initiations) && !isOwn(received - RESPONSE_BYTES, keepalives, initiations);
     }
 
     /** In both directions together, during the last seconds. */

@@ -34,6 +34,8 @@ public record TunnelState(
     public enum Status {
         /** There is a session. */
         UP,
+        /** A dead member's WireGuard answers, but no packet comes out of the tunnel. */
+        UNCONFIRMED,
         /** WireGuard is trying to reach the peer but has no session. */
         DOWN,
         /** There is no direct session, and a relay carries the traffic. */

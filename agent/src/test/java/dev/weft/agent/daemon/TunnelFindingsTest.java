@@ -51,6 +51,8 @@ class TunnelFindingsTest {
             DEAD     | REFUSED     | RELAYED  | unreached answered   | RELAYED | AGENT_DOWN       | AGENT_DOWN
             DEAD     | SILENT      | RELAYED  | unreached readable   | UNKNOWN | UNTESTED         | MEMBERS_DEAD
             DEAD     | SILENT      | DOWN     | unreached            | DOWN    | OFFLINE          | MEMBERS_DEAD
+            DEAD     | REFUSED     | UNCONFIRMED | -                 | UNKNOWN | AGENT_DOWN       | AGENT_DOWN
+            DEAD     | STOPPED     | UNCONFIRMED | missed            | UNKNOWN | STAYS_STOPPED    | AGENT_DOWN
             DEAD     | SILENT      | IDLE     | -                    | IDLE    | UNTESTED         | MEMBERS_DEAD
             DEAD     | COORDINATOR | UP       | answered             | UP      | UNREPORTED       | MEMBERS_DEAD
             DEAD     | COORDINATOR | UP       | answered since       | UP      | COORDINATOR_LOST | MEMBER_UNREPORTED

@@ -54,9 +54,11 @@ class DeadMembersTest {
         await(MemberStatus.DEAD);
         world.run(ofSeconds(15));
 
-        assertThat(world.within(ofMinutes(10), () -> here.tunnelTo(there).status() != Status.UP))
+        Status unused = dropsProbes ? Status.UNCONFIRMED : Status.UP;
+        assertThat(world.within(ofMinutes(10), () -> here.tunnelTo(there).status() != unused))
                 .isFalse();
         assertThat(world.lostPings(here, there, ofSeconds(10))).isZero();
+        assertThat(here.tunnelTo(there).status()).isEqualTo(Status.UP);
         assertThat(here.takeChanges()).isEmpty();
     }
 
@@ -96,6 +98,20 @@ class DeadMembersTest {
 
         world.lose(0);
         assertThat(world.reaches(here, there, ofMinutes(6))).isTrue();
+    }
+
+    @Test
+    void machineThatHadGivenThisOneUpBeforeItsAgentEndedIsNeverUp() {
+        world.lose(100);
+        assertThat(world.within(ofSeconds(60), () -> !there.ping(here, () -> {}))).isTrue();
+        there.killAgent();
+        world.run(ofSeconds(10));
+        world.lose(0);
+        here.ping(there, () -> {});
+
+        assertThat(world.within(ofMinutes(5), () -> here.tunnelTo(there).status() == Status.UP))
+                .isFalse();
+        assertThat(world.reaches(here, there, ofSeconds(5))).isFalse();
     }
 
     @Test
