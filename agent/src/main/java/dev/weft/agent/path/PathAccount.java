@@ -33,7 +33,7 @@ final class PathAccount {
                                 punching,
                                 peer.isDead()
                                         ? "a direct path is tried again when its agent is back"
-                                        : "a direct path is tried again within " + PeerPath.KNOCK_MILLIS / 1_000 + " s")
+                                        : "a direct path is tried again within " + Detours.KNOCK_MILLIS / 1_000 + " s")
                         : List.of();
             case SILENT -> search(path, punching, "programs fail at once until it is heard again");
             case SEARCHING -> search(path, punching, "its endpoints are tried in turn" + relay(path));

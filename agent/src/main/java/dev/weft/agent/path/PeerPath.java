@@ -87,6 +87,9 @@ final class PeerPath {
     /** How long a packet from that machine confirms its tunnel: until the next probe has had its time. */
     private static final long CARRIED_MILLIS = PROBE_EVERY_MILLIS + WANTED_MILLIS;
 
+    /** A new session first brings the packets that have waited for it. They confirm nothing, so the probe is repeated. */
+    private static final long BACKLOG_SECONDS = 2;
+
     /** WireGuard renews a session with the first packet after 120 s, which a metered member may not send by itself. */
     private static final long RENEW_SECONDS = 135;
 
@@ -98,18 +101,6 @@ final class PeerPath {
     /** Longer than the interval between the probes of a standing tunnel. */
     private static final long IN_USE_MILLIS = 60_000;
 
-    static final int MAX_KNOCKS_AT_ONCE = 8;
-    private static final long FIRST_KNOCKS_MILLIS = 5_000;
-    private static final int FIRST_KNOCKS = 12;
-
-    /** Shorter than the 30 s for which NATs keep an unanswered mapping, so the two ends need not knock together. */
-    static final long KNOCK_MILLIS = 20_000;
-
-    /** With less traffic, there are pauses in which a knock succeeds, unless the round trip is long. */
-    private static final long BUSY_BYTES_PER_SECOND = 2_000;
-
-    private static final long LONG_ROUND_TRIP_MILLIS = 300;
-
     private static final long LONG_AGO = Long.MIN_VALUE / 2;
 
     private State state = State.IDLE;
@@ -119,8 +110,7 @@ final class PeerPath {
     private Traffic traffic;
     private Tries tries;
     private BetterPath better = new BetterPath();
-    private WayOut wayOut = new WayOut();
-    private final WayOut outOfVpn = new WayOut();
+    private final Detours detours = new Detours();
     private @Nullable Trial trial;
 
     /** The endpoints of the last step, and those of them that were tried since the last direct session. */
@@ -143,8 +133,6 @@ final class PeerPath {
 
     private long interruptedMillis = LONG_AGO;
 
-    private int knocks;
-    private long knockMillis;
 
     /** When the member last died or came back. */
     private long verdictMillis;
@@ -185,6 +173,7 @@ final class PeerPath {
     /** @param mayMove whether there is room for another trial */
     void step(Peer next, boolean mayMove, Orders out) {
         boolean hasVerdict = next.isDead() != peer.isDead();
+        boolean isSessionNew = peer.now().seconds() - next.present().latestHandshakeSeconds() < BACKLOG_SECONDS;
         peer = next;
         orders = out;
         wantsProbe = false;
@@ -192,7 +181,11 @@ final class PeerPath {
         isHeardSinceVerdict = !hasVerdict && (isHeardSinceVerdict || change.isHeard());
         mayLackKeys &= !change.isHeard();
         receivedMillis = change.hasReceived() ? millis() : receivedMillis;
-        carriedMillis = change.hasReceivedData() ? millis() : carriedMillis;
+        if (change.hasReceivedData() && isSessionNew) {
+            probedMillis = LONG_AGO;
+        } else if (change.hasReceivedData()) {
+            carriedMillis = millis();
+        }
         if (hasVerdict) {
             verdictMillis = millis();
             doubt();
@@ -370,8 +363,7 @@ final class PeerPath {
         interrupted = 0;
         better = new BetterPath();
         wantedMillis = LONG_AGO;
-        knocks = 0;
-        knockMillis = millis() + ROUND_TRIP_MILLIS;
+        detours.knockFrom(millis() + ROUND_TRIP_MILLIS);
     }
 
     /** UP. */
@@ -406,8 +398,8 @@ final class PeerPath {
             }
             probeIfDead();
             knockAtSuccessor();
-            if (!followsDetour() && !(mayMove && (moves() || leavesRelay() || leavesSideVpn()))) {
-                knock();
+            if (!followsDetour() && !(mayMove && (moves() || leavesDetour()))) {
+                tried.addAll(detours.knock(peer, known, orders));
             }
         }
     }
@@ -463,27 +455,6 @@ final class PeerPath {
         return orders.points().containsKey(peer.key());
     }
 
-    /**
-     * One packet of the session goes to each direct endpoint, which opens this machine's NAT. If it arrives, both
-     * WireGuards follow it. A lost packet would make the tunnel to a dead member look silent.
-     */
-    private void knock() {
-        if (!peer.isAt(peer.now()::isDetour) || peer.isDead()) {
-            knocks = 0;
-            knockMillis = millis() + FIRST_KNOCKS_MILLIS;
-        } else if ((millis() >= knockMillis || !known.containsAll(peer.directEndpoints()))
-                && orders.knocks().size() < MAX_KNOCKS_AT_ONCE) {
-            knocks = Math.min(FIRST_KNOCKS, knocks + 1);
-            knockMillis = millis() + (knocks < FIRST_KNOCKS ? FIRST_KNOCKS_MILLIS : KNOCK_MILLIS);
-            List<Endpoint> routed = peer.directEndpoints().stream()
-                    .filter(at -> peer.now().uplinks().isRouted(at.address())
-                            && !peer.now().isInSideVpn(at))
-                    .toList();
-            tried.addAll(routed);
-            orders.knocks().put(peer.key(), routed);
-        }
-    }
-
     /** A member that has replaced the tunnel's endpoint sends from the new one, which a NAT here would keep out. */
     private void knockAtSuccessor() {
         List<Endpoint> announced = peer.directEndpoints();
@@ -509,8 +480,7 @@ final class PeerPath {
         Optional<BetterPath.Move> due = better.take(millis());
         due.ifPresent(move -> {
             if (move.isTrial()) {
-                trial = new Trial(move, 0);
-                enter(State.MOVING);
+                begin(new Trial(move, 0));
             } else {
                 ask(move.to());
                 note("path.lost", move);
@@ -519,51 +489,14 @@ final class PeerPath {
         return due.isPresent();
     }
 
-    /**
-     * Every relayed packet undoes a knock, so a busy tunnel needs a trial. Most relayed pairs have no direct path, and
-     * must not be stalled, so that takes a sign of one.
-     */
-    private boolean leavesRelay() {
-        DirectSign sign =
-                peer.now().snapshot().reach().directSigns().get(peer.member().id());
-        if (sign == null) {
-            wayOut = new WayOut();
-            return false;
-        }
-        List<Endpoint> targets = peer.directEndpoints().stream()
-                .filter(at ->
-                        sign.addresses().contains(at.address()) && !peer.now().isInSideVpn(at))
-                .toList();
-        return peer.isAt(peer.now()::isNested)
-                && (traffic.bytesPerSecond() >= BUSY_BYTES_PER_SECOND || sign.relayedMillis() >= LONG_ROUND_TRIP_MILLIS)
-                && beginsTrial(wayOut.take(targets, millis()), sign.relayedMillis());
-    }
-
-    /** For the relay or, while there is none, for a public endpoint. */
-    private boolean leavesSideVpn() {
-        if (peer.isDead() || !peer.isAt(peer.now()::isInSideVpn)) {
-            return false;
-        }
-        List<Endpoint> targets = isUnreached
-                ? peer.detour().stream().toList()
-                : peer.outsideSideVpns().stream()
-                        .filter(at -> !Contact.isPrivate(at))
-                        .toList();
-        // A relay is known to lead there, so a long wait for its answer stalls nothing.
-        return beginsTrial(outOfVpn.take(targets, millis()), isUnreached ? Trial.MAX_ROUND_TRIP_MILLIS : 0);
-    }
-
-    private boolean beginsTrial(Optional<Endpoint> target, long roundTripMillis) {
-        Endpoint from = peer.present().endpoint().orElseThrow();
-        target.flatMap(to -> peer.now()
-                        .uplinks()
-                        .anySourceTo(to.address())
-                        .map(own -> new BetterPath.Move(from, to, own, true)))
-                .ifPresent(move -> {
-                    trial = new Trial(move, roundTripMillis);
-                    enter(State.MOVING);
-                });
+    private boolean leavesDetour() {
+        detours.takeTrial(peer, traffic, isUnreached).ifPresent(this::begin);
         return state == State.MOVING;
+    }
+
+    private void begin(Trial next) {
+        trial = next;
+        enter(State.MOVING);
     }
 
     private void note(String event, BetterPath.Move move, Object... more) {
@@ -641,7 +574,7 @@ final class PeerPath {
 
     /** This machine has other addresses now, which a peer that only listens would not notice. */
     void moved() {
-        knockMillis = millis();
+        detours.knockAt(millis());
         if (mayLackKeys && (state == State.UP || state == State.SEARCHING) && !peer.isDead()) {
             // A handshake that was begun before the network was back would be repeated only after 5 s.
             renew(Optional.empty());
@@ -659,8 +592,7 @@ final class PeerPath {
     /** Packets to this endpoint were held back until now, so the tries that were made there say nothing. */
     void released(Endpoint endpoint) {
         if (known.contains(endpoint)) {
-            wayOut = new WayOut();
-            knockMillis = millis();
+            detours.released(millis());
             if (state == State.SEARCHING && peer.present().receivedBytes() == 0) {
                 renew(Optional.of(endpoint));
                 // The other end has had its tries meanwhile.
@@ -699,7 +631,7 @@ final class PeerPath {
             case IDLE, SILENT -> Long.MAX_VALUE;
             case SEARCHING -> tries.ageMillis(millis()) < EXPECTED_MILLIS ? soon : Long.MAX_VALUE;
             case UP ->
-                traffic.mayCross() && millis() - sinceMillis < ROUND_TRIP_MILLIS ? soon : Math.max(soon, knockMillis);
+                traffic.mayCross() && millis() - sinceMillis < ROUND_TRIP_MILLIS ? soon : Math.max(soon, detours.knockMillis());
             case MOVING -> Objects.requireNonNull(trial).endMillis();
             case DORMANT -> peer.isDead() ? Long.MAX_VALUE : Math.max(soon, verdictMillis + ROUND_TRIP_MILLIS);
         };

@@ -18,9 +18,6 @@ final class Traffic {
     /** Long enough to tell a stream from a probe of full size. */
     private static final long RATE_MILLIS = 5_000;
 
-    /** Over a longer time, as when the agent stood still, handshakes and keepalives can add up to any number. */
-    private static final long MAX_TELLING_MILLIS = 30_000;
-
     private static final long NEVER = Long.MAX_VALUE;
 
     private long receivedBytes;
@@ -43,7 +40,7 @@ final class Traffic {
      * What has happened between two readings.
      *
      * @param isHeard whether more has arrived than initiations, which a peer also sends when it has lost the session
-     * @param hasReceivedData whether more has arrived than handshakes and keepalives, which a peer also sends when it
+     * @param hasReceivedData whether more has arrived than initiations and keepalives, which a peer also sends when it
      *     drops every packet
      * @param hasSentData whether more was sent than WireGuard sends by itself
      */
@@ -76,7 +73,10 @@ final class Traffic {
         receivedBytes = peer.receivedBytes();
         sentBytes = peer.sentBytes();
         countedMillis = nowMillis;
-        boolean hasSentData = !isOwn(sent, keepalives, 1 + millis / REKEY_TIMEOUT_MILLIS);
+        long initiations = 1 + millis / REKEY_TIMEOUT_MILLIS;
+        // The peer may have persistent keepalives as well.
+        boolean hasReceivedData = !isOwn(received, 2 + millis / PASSIVE_KEEPALIVE_MILLIS, initiations);
+        boolean hasSentData = !isOwn(sent, keepalives, initiations);
         isInUse = hasSentData && hadSentData;
         hadSentData = hasSentData;
         recentBytes += received + sent;
@@ -86,14 +86,7 @@ final class Traffic {
             recentBytes = 0;
             recentMillis = 0;
         }
-        return new Change(received > 0, isHeard, millis < MAX_TELLING_MILLIS && holdsData(received, millis), sent > 0, hasSentData);
-    }
-
-    /** One keepalive may confirm a handshake, beside those of the peer's timers. */
-    private static boolean holdsData(long received, long millis) {
-        long keepalives = 2 + millis / PASSIVE_KEEPALIVE_MILLIS;
-        long initiations = 1 + millis / REKEY_TIMEOUT_MILLIS;
-        return !isOwn(received, keepalives, initiations) && !isOwn(received - RESPONSE_BYTES, keepalives, initiations);
+        return new Change(received > 0, isHeard, hasReceivedData, sent > 0, hasSentData);
     }
 
     /** In both directions together, during the last seconds. */

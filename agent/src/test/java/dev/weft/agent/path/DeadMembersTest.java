@@ -105,6 +105,7 @@ class DeadMembersTest {
         world.lose(100);
         assertThat(world.within(ofSeconds(60), () -> !there.ping(here, () -> {}))).isTrue();
         there.killAgent();
+        await(MemberStatus.DEAD);
         world.run(ofSeconds(10));
         world.lose(0);
         here.ping(there, () -> {});

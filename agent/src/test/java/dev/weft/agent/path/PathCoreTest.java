@@ -144,10 +144,10 @@ class PathCoreTest {
     @Test
     void relayedPeersAreKnockedAtInTurns() {
         Member relay = add(2, ELSEWHERE, Worlds.NOW_SECONDS, 1_000);
-        IntStream.rangeClosed(0, PeerPath.MAX_KNOCKS_AT_ONCE)
+        IntStream.rangeClosed(0, Detours.MAX_KNOCKS_AT_ONCE)
                 .forEach(count -> add(3 + count, portOn(relay), Worlds.NOW_SECONDS, 1_000));
 
-        assertThat(after(0).knocks()).hasSize(PeerPath.MAX_KNOCKS_AT_ONCE);
+        assertThat(after(0).knocks()).hasSize(Detours.MAX_KNOCKS_AT_ONCE);
         assertThat(after(1_500).knocks()).hasSize(1);
     }
 
