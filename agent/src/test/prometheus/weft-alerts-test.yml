@@ -2,6 +2,29 @@
 rule_files: [../../main/dist/prometheus/weft-alerts.yml]
 evaluation_interval: 1m
 tests:
+  - name: one death among five fires one alert
+    interval: 1m
+    input_series:
+      - {series: 'up{job="weft", node="e"}', values: "1 0x20"}
+      - {series: 'weft_members{job="weft", node="a", status="dead"}', values: "0 1x20"}
+      - {series: 'weft_warnings{job="weft", node="a"}', values: "0 1x20"}
+      - {series: 'weft_findings{job="weft", node="a", code="agent-down", severity="warning"}', values: "0 1x20"}
+      - {series: 'weft_member_missed{job="weft", node="a", name="e"}', values: "0 1x20"}
+      - {series: 'weft_members{job="weft", node="b", status="dead"}', values: "0 1x20"}
+      - {series: 'weft_warnings{job="weft", node="b"}', values: "0 1x20"}
+      - {series: 'weft_findings{job="weft", node="b", code="agent-down", severity="warning"}', values: "0 1x20"}
+      - {series: 'weft_member_missed{job="weft", node="b", name="e"}', values: "0 1x20"}
+      - {series: 'weft_members{job="weft", node="c", status="dead"}', values: "0 1x20"}
+      - {series: 'weft_warnings{job="weft", node="c"}', values: "0 1x20"}
+      - {series: 'weft_findings{job="weft", node="c", code="agent-down", severity="warning"}', values: "0 1x20"}
+      - {series: 'weft_member_missed{job="weft", node="c", name="e"}', values: "0 1x20"}
+      - {series: 'weft_members{job="weft", node="d", status="dead"}', values: "0 1x20"}
+      - {series: 'weft_warnings{job="weft", node="d"}', values: "0 1x20"}
+      - {series: 'weft_findings{job="weft", node="d", code="agent-down", severity="warning"}', values: "0 1x20"}
+      - {series: 'weft_member_missed{job="weft", node="d", name="e"}', values: "0 1x20"}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertstate="firing"})', eval_time: 20m, exp_samples: [{labels: "{}", value: 1}]}
+
   - interval: 1m
     input_series:
       - {series: 'up{job="weft", node="a"}', values: "1x20"}

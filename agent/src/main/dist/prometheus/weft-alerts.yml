@@ -45,8 +45,9 @@ groups:
           summary: "{{ $labels.node }} cannot apply a revocation or the access rules"
           description: "It has cut off the members concerned, or all. The first line of 'weft status' there says why."
 
+      # Every member warns of another's absent agent, which has its one alert above.
       - alert: WeftWarning
-        expr: weft_warnings{job="weft"} > 0
+        expr: weft_warnings{job="weft"} > 0 unless weft_warnings == ignoring (code, severity) weft_findings{code="agent-down"}
         for: 10m
         labels: {severity: warning}
         annotations:
