@@ -166,15 +166,14 @@ public final class ChatNetwork implements AutoCloseable {
     private record Attached(long number) {}
 
     private void accept(ServerSocketChannel server) {
-        try {
-            for (SocketChannel channel = server.accept(); channel != null; channel = server.accept()) {
+        SocketChannel channel;
+        while ((channel = listeners.accept(server, nowMillis)) != null) {
+            try {
                 welcome(channel);
+            } catch (IOException e) {
+                MeshListeners.closeQuietly(channel);
+                LOG.atWarn().setMessage("accept.failed").addKeyValue("reason", e.getMessage()).log();
             }
-        } catch (IOException e) {
-            LOG.atWarn()
-                    .setMessage("accept.failed")
-                    .addKeyValue("reason", e.getMessage())
-                    .log();
         }
     }
 
@@ -223,7 +222,7 @@ public final class ChatNetwork implements AutoCloseable {
             channel.connect(new InetSocketAddress(target, peer.port()));
             add(channel, peer, true);
         } catch (IOException | UnresolvedAddressException | UnsupportedAddressTypeException e) {
-            closeQuietly(channel);
+            MeshListeners.closeQuietly(channel);
             count(CloseReason.UNREACHABLE);
             dialling.free(peer.chatId(), false, nowMillis);
         }
@@ -341,16 +340,6 @@ public final class ChatNetwork implements AutoCloseable {
     /** Why the chat cannot listen on its addresses; empty if it can. */
     public String listenProblem() {
         return listeners.problem();
-    }
-
-    private static void closeQuietly(@org.jspecify.annotations.Nullable SocketChannel channel) {
-        if (channel != null) {
-            try {
-                channel.close();
-            } catch (IOException e) {
-                LOG.debug("close.failed", e);
-            }
-        }
     }
 
     /** Closes all connections without reporting the disconnects. */

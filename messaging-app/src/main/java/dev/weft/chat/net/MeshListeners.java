@@ -1,5 +1,9 @@
 package dev.weft.chat.net;
 
+import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
+import java.nio.channels.SocketChannel;
+import java.nio.channels.Channel;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -32,6 +36,7 @@ final class MeshListeners {
     private final Map<InetAddress, ServerSocketChannel> bound = new HashMap<>();
     private final Map<InetAddress, String> problems = new HashMap<>();
     private Set<InetAddress> wanted = Set.of();
+    private String acceptProblem = "";
     private long retryAtMillis = Long.MAX_VALUE;
 
     MeshListeners(Selector selector, int port) {
@@ -49,13 +54,13 @@ final class MeshListeners {
                 }
             }
             problems.keySet().retainAll(next);
-            bindMissing(now);
+            listen(now);
         }
     }
 
     void tick(long now) {
         if (now >= retryAtMillis) {
-            bindMissing(now);
+            listen(now);
         }
     }
 
@@ -63,7 +68,31 @@ final class MeshListeners {
         return retryAtMillis;
     }
 
-    private void bindMissing(long now) {
+    /** The next connection, if one waits and can be taken. */
+    @Nullable SocketChannel accept(ServerSocketChannel server, long now) {
+        try {
+            SocketChannel channel = server.accept();
+            acceptProblem = "";
+            return channel;
+        } catch (IOException e) {
+            String text = "cannot accept connections: " + e.getMessage();
+            if (!text.equals(acceptProblem)) {
+                LOG.atWarn().setMessage("listen.failed").addKeyValue("reason", text).log();
+            }
+            acceptProblem = text;
+            // Without a free descriptor the connection goes on waiting, and the selector would spin.
+            await(0);
+            retryAtMillis = now + RETRY_MILLIS;
+            return null;
+        }
+    }
+
+    private void await(int operations) {
+        bound.values().forEach(server -> server.keyFor(selector).interestOps(operations));
+    }
+
+    private void listen(long now) {
+        await(SelectionKey.OP_ACCEPT);
         retryAtMillis = Long.MAX_VALUE;
         for (InetAddress address : wanted) {
             if (!bound.containsKey(address) && !bind(address)) {
@@ -111,9 +140,9 @@ final class MeshListeners {
         return Set.copyOf(bound.keySet());
     }
 
-    /** Why some addresses could not be bound; empty if all are. */
+    /** Why others cannot connect at some address; empty if they can at all of them. */
     String problem() {
-        return problems.values().stream().sorted().collect(Collectors.joining("; "));
+        return Stream.concat(problems.values().stream(), Stream.of(acceptProblem)).filter(text -> !text.isEmpty()).sorted().collect(Collectors.joining("; "));
     }
 
     void close() {
@@ -128,7 +157,7 @@ final class MeshListeners {
                 .log();
     }
 
-    private static void closeQuietly(@org.jspecify.annotations.Nullable ServerSocketChannel channel) {
+    static void closeQuietly(@Nullable Channel channel) {
         if (channel != null) {
             try {
                 channel.close();

@@ -1,5 +1,6 @@
 package dev.weft.agent.http.connection;
 
+import dev.weft.controlplane.time.Loops;
 import java.io.IOException;
 import java.nio.channels.CancelledKeyException;
 import java.nio.channels.ClosedChannelException;
@@ -26,6 +27,7 @@ public final class SocketActivation implements AutoCloseable {
 
     private final List<ServerSocketChannel> sockets = new CopyOnWriteArrayList<>();
     private final Runnable server;
+    private final Loops.Loop loop = Loops.PROCESS.open("http-start");
     private final Thread thread = new Thread(this::run, "http-activation");
     private volatile @Nullable Selector selector;
     private volatile boolean closed;
@@ -38,7 +40,7 @@ public final class SocketActivation implements AutoCloseable {
 
     /** Starts waiting for a connection. */
     public void start() {
-        thread.start();
+        loop.start(thread);
     }
 
     /** Adds a socket to watch; may be called from any thread. */
@@ -63,11 +65,9 @@ public final class SocketActivation implements AutoCloseable {
 
     private void run() {
         try {
-            do {
-                awaitConnection();
-            } while (!closed && !hasStarted());
-        } catch (IOException e) {
-            LOG.error("http.activation-failed", e);
+            while (!closed && !startsOnConnection()) {
+                TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -94,15 +94,15 @@ public final class SocketActivation implements AutoCloseable {
         }
     }
 
-    private boolean hasStarted() throws InterruptedException {
+    /** The wait is no part of the turn, which would count as stuck. */
+    private boolean startsOnConnection() {
         try {
-            server.run();
-            return true;
-        } catch (RuntimeException e) {
-            LOG.error("http.start-failed", e);
-            TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
+            awaitConnection();
+        } catch (IOException e) {
+            loop.failed(e);
             return false;
         }
+        return closed || loop.run(server);
     }
 
     /** Stops waiting for connections; blocks until any server start in progress has finished. */

@@ -1,5 +1,6 @@
 package dev.weft.agent.http.connection;
 
+import dev.weft.controlplane.time.Loops;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -86,6 +87,7 @@ class SocketActivationTest {
                 assertThat(client.isConnected()).isTrue();
                 assertThat(taken).isNotNull();
                 assertThat(starts).hasValue(2);
+ assertThat(Loops.PROCESS.failedTurns()).containsEntry("http-start", 1L);
             }
         }
     }
