@@ -47,7 +47,7 @@ public final class ObservedEndpoints {
     private long withoutUdpSince = Long.MAX_VALUE;
     private Set<Endpoint> former = Set.of();
     private long formerUntil = Long.MIN_VALUE;
-    private @Nullable RollCall rollCall;
+    private @Nullable SightingCheck check;
 
     public ObservedEndpoints(CoreClock clock, TunnelPaths tunnels, Predicate<NodeId> isPresent) {
         this.clock = clock;
@@ -74,7 +74,7 @@ public final class ObservedEndpoints {
                 .toList();
     }
 
-    /** A member says where it sees this node. Returns the members whose tunnels must be probed for a roll call. */
+    /** A member says where it sees this node. Returns the members whose tunnels must be probed to check that. */
     Set<NodeId> reported(NodeId reporter, Sighted sighted) {
         boolean castsDoubt = false;
         for (Endpoint endpoint : sighted.wireguard()) {
@@ -84,9 +84,9 @@ public final class ObservedEndpoints {
             castsDoubt |= vote(reporter, endpoint, control4, control6);
         }
         Set<NodeId> asked = new TreeSet<>();
-        if (castsDoubt && rollCall == null) {
+        if (castsDoubt && check == null) {
             all.forEach(port -> asked.addAll(port.voters()));
-            rollCall = new RollCall(asked, clock.millis());
+            check = new SightingCheck(asked, clock.millis());
         }
         plan();
         return asked;
@@ -105,15 +105,15 @@ public final class ObservedEndpoints {
 
     /** Records the source of a member's datagram. */
     void heardFrom(NodeId sender, InetAddress from) {
-        RollCall running = rollCall;
+        SightingCheck running = check;
         if (running != null && tunnels.isInside(from)) {
             Optional.ofNullable(tunnels.path().sessions().get(sender)).ifPresent(at -> running.heard(sender, at));
         }
     }
 
     private long changeableAt(PortSightings port) {
-        return rollCall != null && port.isDisputed()
-                ? Math.max(rollCall.endMillis, port.changeableAt())
+        return check != null && port.isDisputed()
+                ? Math.max(check.endMillis, port.changeableAt())
                 : port.changeableAt();
     }
 
@@ -143,7 +143,7 @@ public final class ObservedEndpoints {
         former = Set.copyOf(previous);
         formerUntil = clock.millis() + FORMER_MILLIS;
         all.forEach(PortSightings::forgetVotes);
-        rollCall = null;
+        check = null;
         electAt = Long.MAX_VALUE;
         silentAt = clock.millis() + SILENCE_MILLIS;
     }
@@ -161,11 +161,11 @@ public final class ObservedEndpoints {
     }
 
     long nextWakeMillis() {
-        return Math.min(Math.min(electAt, silentAt), rollCall == null ? Long.MAX_VALUE : rollCall.endMillis);
+        return Math.min(Math.min(electAt, silentAt), check == null ? Long.MAX_VALUE : check.endMillis);
     }
 
     void stop() {
-        rollCall = null;
+        check = null;
         electAt = Long.MAX_VALUE;
         silentAt = Long.MAX_VALUE;
     }
@@ -173,10 +173,10 @@ public final class ObservedEndpoints {
     /** Returns whether the observed addresses have changed. */
     boolean wake(long now) {
         boolean changed = false;
-        RollCall running = rollCall;
+        SightingCheck running = check;
         if (running != null && now >= running.endMillis) {
             all.stream().filter(PortSightings::isDisputed).forEach(port -> port.discard(running::disproves));
-            rollCall = null;
+            check = null;
             electAt = now;
         }
         if (now >= silentAt) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Elects the endpoint that most peers report for one port of this node. A peer that sees the announced endpoint stops
- * reporting, so its last report counts until it sends another, or misses a {@link RollCall}. Behind a NAT with a
+ * reporting, so its last report counts until it sends another, or misses a {@link SightingCheck}. Behind a NAT with a
  * separate mapping per peer all reports differ, and the first one stays.
  */
 final class PortSightings {

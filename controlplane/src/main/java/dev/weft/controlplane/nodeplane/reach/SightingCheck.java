@@ -12,7 +12,7 @@ import java.util.Set;
  * Finds out which reports of this node's endpoint still hold. A peer that a new outer address has cut off is as silent
  * as one that sees the announced endpoint, but only the second answers through its direct tunnel.
  */
-final class RollCall {
+final class SightingCheck {
     /** Longer than a round trip by a geostationary satellite at each end. */
     static final long MILLIS = 2_500;
 
@@ -22,7 +22,7 @@ final class RollCall {
     /** The far end of each tunnel that has answered. */
     private final Map<NodeId, Endpoint> answered = new HashMap<>();
 
-    RollCall(Set<NodeId> asked, long nowMillis) {
+    SightingCheck(Set<NodeId> asked, long nowMillis) {
         this.asked = asked;
         endMillis = nowMillis + MILLIS;
     }
