@@ -1,5 +1,6 @@
 package dev.weft.controlplane.account;
 
+import dev.weft.controlplane.ledger.inquiry.AnnouncedChange;
 import dev.weft.controlplane.Account;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
@@ -94,23 +95,27 @@ public final class AccountEvents {
         Map<String, String> old = described(was);
         Map<String, String> changes = described(now);
         changes.entrySet().removeAll(old.entrySet());
-        if (!offered(was).equals(offered(now))) {
-            changes.put(
-                    "services",
-                    "now offers "
-                            + list(
-                                    offered(now).stream().map(service -> service.name() + " on port " + service.port()),
-                                    "no service"));
+        for (AnnouncedChange change : AnnouncedChange.between(was, now)) {
+            field(change.kind()).ifPresent(field -> changes.merge(field, change.words(), (one, other) -> one + " and " + other));
         }
         return changes;
+    }
+
+    /** Empty for what only agents care about. */
+    private static Optional<String> field(AnnouncedChange.Kind kind) {
+        return switch (kind) {
+            case NAME -> Optional.of("name");
+            case KEY -> Optional.of("wireguardKey");
+            case VERSION -> Optional.of("version");
+            case OFFER, OFFER_DETAILS -> Optional.of("services");
+            case ADDRESSES -> Optional.of("endpoints");
+            case CONTROL_ADDRESSES -> Optional.empty();
+        };
     }
 
     private static Map<String, String> described(Member member) {
         Map<String, String> words = new TreeMap<>();
         InetAddress meshIp4 = member.meshIp4();
-        words.put("name", "is now called " + member.name());
-        words.put("wireguardKey", "now has the WireGuard key " + member.wireguardKey());
-        words.put("endpoints", "is now at " + list(member.endpoints().stream().map(Endpoint::toString), "no address"));
         words.put(
                 "meshIp4",
                 meshIp4 == null ? "has no IPv4 mesh address" : "now has the mesh address " + meshIp4.getHostAddress());
@@ -120,22 +125,12 @@ public final class AccountEvents {
         words.put(
                 "plane",
                 "now follows the control plane "
-                        + attribute(member, Service.MESH_PLANE).orElse("gossip"));
-        attribute(member, Service.MESH_VERSION).ifPresent(version -> words.put("version", "now runs Weft " + version));
+                        + plane(member).orElse("gossip"));
         return words;
     }
 
     /** Any member can sign any text. */
-    private static Optional<String> attribute(Member member, String name) {
-        return Service.meshAttribute(member.services(), name).map(value -> value.replaceAll("[^\\w.+~-]", "?"));
-    }
-
-    private static List<Service> offered(Member member) {
-        return Service.offered(member.services());
-    }
-
-    private static String list(Stream<String> items, String none) {
-        List<String> all = items.toList();
-        return all.isEmpty() ? none : Phrases.list(all);
+    private static Optional<String> plane(Member member) {
+        return Service.meshAttribute(member.services(), Service.MESH_PLANE).map(value -> value.replaceAll("[^\\w.+~-]", "?"));
     }
 }

@@ -154,7 +154,7 @@ class ExplanationTest extends LedgerStory {
     void announcementWithoutASuspicionIsNotARefutation() {
         foundWithTwoMembers();
         take(next(anna).announce("anya"));
-        assertThat(texts(anna)).endsWith("it announced itself (now called anya)");
+        assertThat(texts(anna)).endsWith("it announced itself (changed its name from anna to anya)");
     }
 
     @Test
@@ -247,7 +247,7 @@ class ExplanationTest extends LedgerStory {
         assertThat(member(anna).forked()).isTrue();
         String mark = " (one of 2 entries that it signed as number 3: it was cloned or rolled back)";
         assertThat(texts(anna))
-                .contains("it announced itself" + mark, "it announced itself (now called anna-clone)" + mark)
+                .contains("it announced itself" + mark, "it announced itself (changed its name from anna to anna-clone)" + mark)
                 .filteredOn(text -> text.equals("boris could not reach it (no answer)"))
                 .hasSize(2);
     }

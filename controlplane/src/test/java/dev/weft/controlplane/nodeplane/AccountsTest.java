@@ -194,7 +194,7 @@ class AccountsTest extends LedgerStory {
 
         MembershipEvent last = events.get(events.size() - 1);
         assertThat(last.kind()).isEqualTo(Kind.RECOVERED);
-        assertThat(last.changes()).isEqualTo(Map.of("endpoints", "is now at 192.0.2.9:51820"));
+        assertThat(last.changes()).isEqualTo(Map.of("endpoints", "changed its addresses to 192.0.2.9:51820"));
     }
 
     @Test

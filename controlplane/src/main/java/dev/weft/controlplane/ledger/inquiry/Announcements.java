@@ -19,8 +19,6 @@ import java.util.regex.Pattern;
 
 /** Follows announcements in time order, to tell what is new in each. */
 final class Announcements {
-    private static final Pattern VERSION = Pattern.compile("[0-9][0-9A-Za-z.+-]{0,31}");
-
     private final Map<NodeId, Life> latest = new HashMap<>();
     private final Absences absences;
 
@@ -41,14 +39,14 @@ final class Announcements {
         Life before = latest.put(
                 entry.author(), new Life(new Incarnation(entry.author(), entry.sequence(), entry.shortHash()), now));
         if (before == null) {
-            List<String> offered = offered(now);
+            List<String> offered = AnnouncedChange.offered(now.services());
             Happening.Sentence first = names -> new EntryText(names).of(now);
             return offered.isEmpty()
                     ? Happening.routine(EntryTopic.MACHINES, first)
                     : Happening.notable(
                             EntryTopic.SERVICES, names -> first.with(names) + ", and offered " + Phrases.list(offered));
         }
-        Happening change = changed(before, now);
+        Happening change = changed(AnnouncedChange.between(before.announced(), now));
         return absences.answered(entry, before.incarnation())
                 .map(answer -> change.isRoutine() ? answer : both(answer, change))
                 .orElse(change);
@@ -64,59 +62,25 @@ final class Announcements {
                         + change.sentence().with(names));
     }
 
-    private Happening changed(Life before, Announced now) {
-        Announced old = before.announced();
-        Set<EntryTopic> topics = EnumSet.noneOf(EntryTopic.class);
-        List<String> news = new ArrayList<>();
-
-        if (!old.name().equals(now.name())) {
-            topics.addAll(List.of(EntryTopic.MACHINES, EntryTopic.NAMES));
-            news.add("changed its name from " + old.name() + " to " + now.name());
+    private static Happening changed(List<AnnouncedChange> changes) {
+        List<AnnouncedChange> notable = changes.stream().filter(change -> !topics(change).isEmpty()).toList();
+        if (!notable.isEmpty()) {
+            Set<EntryTopic> topics = EnumSet.noneOf(EntryTopic.class);
+            notable.forEach(change -> topics.addAll(topics(change)));
+            return new Happening(topics, false, names -> AnnouncedChange.sentence(notable));
         }
-        if (!old.wireguardKey().equals(now.wireguardKey())) {
-            topics.add(EntryTopic.MACHINES);
-            news.add("changed its WireGuard key");
-        }
-        if (version(now).isPresent() && !version(now).equals(version(old))) {
-            topics.add(EntryTopic.MACHINES);
-            news.add("began to run Weft " + version(now).get());
-        }
-        if (!offered(old).equals(offered(now))) {
-            topics.add(EntryTopic.SERVICES);
-            onlyIn(now, old).ifPresent(begun -> news.add("began to offer " + begun));
-            onlyIn(old, now).ifPresent(ended -> news.add("stopped offering " + ended));
-        }
-        return news.isEmpty() ? routine(before, now) : new Happening(topics, false, names -> Phrases.list(news));
+        boolean hasMoved = changes.stream().anyMatch(change -> change.kind() != AnnouncedChange.Kind.OFFER_DETAILS);
+        return Happening.routine(hasMoved ? EntryTopic.AVAILABILITY : EntryTopic.BOOKKEEPING,
+                names -> changes.isEmpty() ? "reported its state to the other members" : AnnouncedChange.sentence(changes));
     }
 
-    private Happening routine(Life before, Announced now) {
-        Announced old = before.announced();
-
-        if (!old.endpoints().equals(now.endpoints()) || !old.controlEndpoints().equals(now.controlEndpoints())) {
-            return Happening.routine(
-                    EntryTopic.AVAILABILITY,
-                    names -> "changed its addresses"
-                            + (now.endpoints().isEmpty()
-                                    ? ""
-                                    : "; the first is " + now.endpoints().get(0)));
-        }
-        return Happening.routine(EntryTopic.BOOKKEEPING, names -> "reported its state to the other members");
-    }
-
-    private static Optional<String> version(Announced announced) {
-        return Service.meshAttribute(announced.services(), Service.MESH_VERSION).filter(VERSION.asMatchPredicate());
-    }
-
-    private static Optional<String> onlyIn(Announced one, Announced other) {
-        List<String> services = new ArrayList<>(offered(one));
-        services.removeAll(offered(other));
-        return services.isEmpty() ? Optional.empty() : Optional.of(Phrases.list(services));
-    }
-
-    private static List<String> offered(Announced announced) {
-        return Service.offered(announced.services()).stream()
-                .map(service -> service.name() + " on port " + service.port())
-                .sorted()
-                .toList();
+    /** None for what is routine. */
+    private static List<EntryTopic> topics(AnnouncedChange change) {
+        return switch (change.kind()) {
+            case NAME -> List.of(EntryTopic.MACHINES, EntryTopic.NAMES);
+            case KEY, VERSION -> List.of(EntryTopic.MACHINES);
+            case OFFER -> List.of(EntryTopic.SERVICES);
+            case OFFER_DETAILS, ADDRESSES, CONTROL_ADDRESSES -> List.of();
+        };
     }
 }

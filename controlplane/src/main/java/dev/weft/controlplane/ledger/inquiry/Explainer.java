@@ -176,21 +176,8 @@ final class Explainer {
         if (!(before.event() instanceof Announced last)) {
             return " (called " + announced.name() + ")";
         }
-        List<String> changed = new ArrayList<>();
-        if (!last.name().equals(announced.name())) {
-            changed.add("now called " + announced.name());
-        }
-        if (!last.wireguardKey().equals(announced.wireguardKey())) {
-            changed.add("new WireGuard key");
-        }
-        if (!last.endpoints().equals(announced.endpoints())
-                || !last.controlEndpoints().equals(announced.controlEndpoints())) {
-            changed.add("addresses changed");
-        }
-        if (!Service.offered(last.services()).equals(Service.offered(announced.services()))) {
-            changed.add("services changed");
-        }
-        return changed.isEmpty() ? "" : " (" + String.join(", ", changed) + ")";
+        List<AnnouncedChange> changed = AnnouncedChange.between(last, announced);
+        return changed.isEmpty() ? "" : " (" + AnnouncedChange.sentence(changed) + ")";
     }
 
     /** Reports the earliest unanswered ping that the accusers mention. */

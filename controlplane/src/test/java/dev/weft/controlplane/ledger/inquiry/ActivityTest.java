@@ -190,7 +190,7 @@ class ActivityTest extends LedgerStory {
                         "anya answered, after boris had lost contact with it, and began to run Weft 0.9.1 and stopped offering web on port 80");
         assertThat(story())
                 .contains(
-                        "anya changed its addresses; the first is 192.0.2.9:51820",
+                        "anya changed its addresses to 192.0.2.9:51820",
                         "anya answered, which cleared the suspicion",
                         "founder marked anya as offline too");
         assertThat(items(null, Set.of(EntryTopic.SERVICES), true, true)).hasSize(2);
