@@ -103,7 +103,8 @@ class DeadMembersTest {
     @Test
     void machineThatHadGivenThisOneUpBeforeItsAgentEndedIsNeverUp() {
         world.lose(100);
-        assertThat(world.within(ofSeconds(60), () -> !there.ping(here, () -> {}))).isTrue();
+        assertThat(world.within(ofSeconds(60), () -> !there.ping(here, () -> {})))
+                .isTrue();
         there.killAgent();
         await(MemberStatus.DEAD);
         world.run(ofSeconds(10));

@@ -110,6 +110,21 @@ class PathScenariosTest extends PathScenario {
     }
 
     @Test
+    void othersAreToldOfARelayOnlyIfItCarries() {
+        add("hub", Kind.PUBLIC, RELAY).dropForwarded();
+        Node one = add("one", Kind.SYMMETRIC);
+        Node two = add("two", Kind.SYMMETRIC);
+        two.killAgent();
+        two.startAgent();
+        assertThat(world.within(ofSeconds(60), () -> two.tellsOfARelayTo(one))).isFalse();
+        assertThat(world.reaches(two, one, ofSeconds(5))).isFalse();
+
+        add("second", Kind.PUBLIC, RELAY);
+        assertThat(world.within(ofSeconds(60), () -> two.tellsOfARelayTo(one))).isTrue();
+        assertThat(world.lostPings(two, one, ofSeconds(3))).isZero();
+    }
+
+    @Test
     void relayCarriesOnWhileAgentsAreDownAndStartAgain() {
         Node hub = add("hub", Kind.PUBLIC, RELAY);
         Node one = add("one", Kind.SYMMETRIC);

@@ -11,6 +11,7 @@ import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.TrustChange;
+import dev.weft.controlplane.TunnelReport;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.IpPrefix;
@@ -269,6 +270,12 @@ public final class Node {
 
     public TunnelState tunnelTo(Node other) {
         return agent.reconciler.tunnels().getOrDefault(other.wireguardKey, TunnelState.unknown());
+    }
+
+    /** In its row of the other members' maps. */
+    public boolean tellsOfARelayTo(Node other) {
+        TunnelReport own = agent.core.reachability().survey(id(), agent.now()).get(id());
+        return own != null && own.relays().containsKey(other.id());
     }
 
     public boolean shows(Node other, MemberStatus status) {

@@ -129,13 +129,19 @@ public final class TunnelSurvey {
         for (NodeId peer : members.present()) {
             NodeId relay = relays.chosen().get(peer);
             boolean isSilent = probes.unanswered(peer) >= TunnelProbe.SILENT_PROBES;
-            if (relay != null && !isSilent) {
+            // A session, and the choice of a relay, outlast a dead machine by minutes.
+            boolean isDead = path.dead().contains(peer);
+            boolean isUp = path.sessions().containsKey(peer) && !isDead;
+            if (relay != null
+                    && !isUp
+                    && !isDead
+                    && !isSilent
+                    && probes.roundTripMillis(peer).isPresent()) {
                 relayed.put(peer, relay);
                 continue;
             }
-            boolean isDown = isSilent || path.unreached().contains(peer);
-            // A session outlasts a dead machine by minutes.
-            boolean isUp = path.sessions().containsKey(peer) && !path.dead().contains(peer);
+            // A relayed member is unreached even while its tunnel works.
+            boolean isDown = isSilent || (relay == null && path.unreached().contains(peer));
             State state = isDown ? State.DOWN : isUp ? State.UP : State.UNKNOWN;
             states.put(peer, state);
             counts.merge(state, 1, Integer::sum);
