@@ -81,8 +81,7 @@ final class AgentFindings {
         InterfaceStatus status = parts.reconciler().status();
         diagnosis
                 .add(CloneWatch.findings(links.snapshot(), parts.facts().runsTwice()))
-                .add(Code.ROUTE_CONFLICT, parts.routes().last().warning())
-                .tunnels(links, parts.facts().listenPort());
+                .tunnels(links, parts.facts().listenPort(), parts.routes().last());
         diagnosis.members(status.skipped(), controlPlane.closedPorts());
         FactsSource facts = parts.facts();
         // Members see a cloned machine at the address of its copy, which looks like a NAT.

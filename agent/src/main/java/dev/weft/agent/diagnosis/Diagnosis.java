@@ -116,9 +116,9 @@ public final class Diagnosis {
         return add(PortFindings.of(snapshot, closedPorts)).add(MemberFindings.of(snapshot, skipped));
     }
 
-    /** Reports the links that need attention. */
-    public Diagnosis tunnels(Links links, int listenPort) {
-        return add(TunnelFindings.of(links, listenPort));
+    /** Reports the links that need attention, and a route in their way. */
+    public Diagnosis tunnels(Links links, int listenPort, RouteWatch.Result routes) {
+        return add(Code.ROUTE_CONFLICT, routes.warning()).add(TunnelFindings.of(links, listenPort));
     }
 
     /** @param problem why the names could not be written, and the remedy; empty on success */

@@ -62,7 +62,9 @@ final class TunnelFindings {
             findings.add(Code.MEMBER_UNREPORTED.found(member, member.name() + ": " + link.detail()));
         } else if (link.lacksAgent()) {
             String evidence = member.name() + ": " + link.cause().summary()
-                    + (link.state().works() ? ", tunnel up: programs reach it as before, but" : ": its WireGuard answers, but programs may not reach it, and")
+                    + (link.state().works()
+                            ? ", tunnel up: programs reach it as before, but"
+                            : ": its WireGuard answers, but programs may not reach it, and")
                     + " it learns of no change of the network until its agent runs again"
                     + (link.cause() == Cause.AGENT_DOWN ? ", or can be reached" : "");
             findings.add(Code.AGENT_DOWN.found(member, evidence).mendedBy(link.remedy()));

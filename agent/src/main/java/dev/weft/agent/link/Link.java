@@ -52,7 +52,8 @@ public record Link(
 
     /** Whether the machine is there, and has been without its agent for longer than planned. */
     public boolean lacksAgent() {
-        return cause == Cause.AGENT_DOWN || (cause == Cause.STAYS_STOPPED && (state.works() || path.status() == TunnelState.Status.UNCONFIRMED));
+        return cause == Cause.AGENT_DOWN
+                || (cause == Cause.STAYS_STOPPED && (state.works() || path.status() == TunnelState.Status.UNCONFIRMED));
     }
 
     /** The commands that end the cause, where any do. */

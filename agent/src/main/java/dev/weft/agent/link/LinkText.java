@@ -24,7 +24,11 @@ final class LinkText {
             case CONNECTING -> "a handshake with it has just begun";
             case RESTARTING -> "its agent is restarting, and " + of(state);
             case STOPPED, STAYS_STOPPED -> "its agent was shut down, and " + of(state);
-            case AGENT_DOWN -> "its agent does not answer, and " + (state.works() ? of(state) : "although its WireGuard does, no packet comes back through the tunnel");
+            case AGENT_DOWN ->
+                "its agent does not answer, and "
+                        + (state.works()
+                                ? of(state)
+                                : "although its WireGuard does, no packet comes back through the tunnel");
             case UNTESTED -> "its agent does not answer, and " + of(state);
             case COORDINATOR_LOST ->
                 "its agent answers through the tunnel, but its reports do not reach the coordinator";

@@ -61,7 +61,8 @@ final class Detours {
             knocks = Math.min(FIRST_KNOCKS, knocks + 1);
             knockAt(millis + (knocks < FIRST_KNOCKS ? FIRST_KNOCKS_MILLIS : KNOCK_MILLIS));
             List<Endpoint> routed = peer.directEndpoints().stream()
-                    .filter(at -> peer.now().uplinks().isRouted(at.address()) && !peer.now().isInSideVpn(at))
+                    .filter(at -> peer.now().uplinks().isRouted(at.address())
+                            && !peer.now().isInSideVpn(at))
                     .toList();
             orders.knocks().put(peer.key(), routed);
             return routed;
@@ -79,16 +80,21 @@ final class Detours {
      * must not be stalled, so that takes a sign of one.
      */
     private Optional<Trial> leaveRelay(Peer peer, Traffic traffic) {
-        DirectSign sign = peer.now().snapshot().reach().directSigns().get(peer.member().id());
+        DirectSign sign =
+                peer.now().snapshot().reach().directSigns().get(peer.member().id());
         if (sign == null) {
             outOfRelay = new WayOut();
             return Optional.empty();
         }
         List<Endpoint> targets = peer.directEndpoints().stream()
-                .filter(at -> sign.addresses().contains(at.address()) && !peer.now().isInSideVpn(at))
+                .filter(at ->
+                        sign.addresses().contains(at.address()) && !peer.now().isInSideVpn(at))
                 .toList();
-        boolean undoesKnocks = traffic.bytesPerSecond() >= BUSY_BYTES_PER_SECOND || sign.relayedMillis() >= LONG_ROUND_TRIP_MILLIS;
-        return peer.isAt(peer.now()::isNested) && undoesKnocks ? trial(peer, outOfRelay, targets, sign.relayedMillis()) : Optional.empty();
+        boolean undoesKnocks =
+                traffic.bytesPerSecond() >= BUSY_BYTES_PER_SECOND || sign.relayedMillis() >= LONG_ROUND_TRIP_MILLIS;
+        return peer.isAt(peer.now()::isNested) && undoesKnocks
+                ? trial(peer, outOfRelay, targets, sign.relayedMillis())
+                : Optional.empty();
     }
 
     /** For the relay or, while there is none, for a public endpoint. */
@@ -98,7 +104,9 @@ final class Detours {
         }
         List<Endpoint> targets = isUnreached
                 ? peer.detour().stream().toList()
-                : peer.outsideSideVpns().stream().filter(at -> !Contact.isPrivate(at)).toList();
+                : peer.outsideSideVpns().stream()
+                        .filter(at -> !Contact.isPrivate(at))
+                        .toList();
         // A relay is known to lead there, so a long wait for its answer stalls nothing.
         return trial(peer, outOfVpn, targets, isUnreached ? Trial.MAX_ROUND_TRIP_MILLIS : 0);
     }
@@ -106,7 +114,9 @@ final class Detours {
     private static Optional<Trial> trial(Peer peer, WayOut way, List<Endpoint> targets, long roundTripMillis) {
         Endpoint from = peer.present().endpoint().orElseThrow();
         return way.take(targets, peer.now().millis())
-                .flatMap(to -> peer.now().uplinks().anySourceTo(to.address())
+                .flatMap(to -> peer.now()
+                        .uplinks()
+                        .anySourceTo(to.address())
                         .map(own -> new Trial(new BetterPath.Move(from, to, own, true), roundTripMillis)));
     }
 }

@@ -1,10 +1,8 @@
 package dev.weft.agent.path;
 
 import dev.weft.agent.wireguard.PeerState;
-import dev.weft.controlplane.DirectSign;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Metered;
-import dev.weft.controlplane.invite.Contact;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -87,7 +85,9 @@ final class PeerPath {
     /** How long a packet from that machine confirms its tunnel: until the next probe has had its time. */
     private static final long CARRIED_MILLIS = PROBE_EVERY_MILLIS + WANTED_MILLIS;
 
-    /** A new session first brings the packets that have waited for it. They confirm nothing, so the probe is repeated. */
+    /**
+     * A new session first brings the packets that have waited for it. They confirm nothing, so the probe is repeated.
+     */
     private static final long BACKLOG_SECONDS = 2;
 
     /** WireGuard renews a session with the first packet after 120 s, which a metered member may not send by itself. */
@@ -132,7 +132,6 @@ final class PeerPath {
     private int interrupted;
 
     private long interruptedMillis = LONG_AGO;
-
 
     /** When the member last died or came back. */
     private long verdictMillis;
@@ -631,7 +630,9 @@ final class PeerPath {
             case IDLE, SILENT -> Long.MAX_VALUE;
             case SEARCHING -> tries.ageMillis(millis()) < EXPECTED_MILLIS ? soon : Long.MAX_VALUE;
             case UP ->
-                traffic.mayCross() && millis() - sinceMillis < ROUND_TRIP_MILLIS ? soon : Math.max(soon, detours.knockMillis());
+                traffic.mayCross() && millis() - sinceMillis < ROUND_TRIP_MILLIS
+                        ? soon
+                        : Math.max(soon, detours.knockMillis());
             case MOVING -> Objects.requireNonNull(trial).endMillis();
             case DORMANT -> peer.isDead() ? Long.MAX_VALUE : Math.max(soon, verdictMillis + ROUND_TRIP_MILLIS);
         };

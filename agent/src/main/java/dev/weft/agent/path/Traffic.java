@@ -44,7 +44,8 @@ final class Traffic {
      *     drops every packet
      * @param hasSentData whether more was sent than WireGuard sends by itself
      */
-    record Change(boolean hasReceived, boolean isHeard, boolean hasReceivedData, boolean hasSent, boolean hasSentData) {}
+    record Change(
+            boolean hasReceived, boolean isHeard, boolean hasReceivedData, boolean hasSent, boolean hasSentData) {}
 
     Traffic(long receivedBytes, long sentBytes, long nowMillis) {
         this.receivedBytes = receivedBytes;

@@ -3,6 +3,7 @@ package dev.weft.agent.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.diagnosis.Diagnosis;
+import dev.weft.agent.diagnosis.RouteWatch;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.link.Cause;
@@ -43,7 +44,7 @@ class TunnelFindingsTest {
             UNKNOWN  | NONE        | IDLE     | -                    | IDLE    | UNCHECKED        |
             ALIVE    | NONE        | DOWN     | -                    | DOWN    | CONNECTING       |
             ALIVE    | NONE        | DOWN     | unreached            | DOWN    | NO_HANDSHAKE     | TUNNEL_UNANSWERED
-            ALIVE    | NONE        | DOWN     | unreached route      | DOWN    | ROUTE_CONFLICT   |
+            ALIVE    | NONE        | DOWN     | unreached route      | DOWN    | ROUTE_CONFLICT   | ROUTE_CONFLICT
             SUSPECT  | SILENT      | DOWN     | unreached            | DOWN    | NO_ANSWER        |
             ALIVE    | NONE        | UNKNOWN  | -                    | UNKNOWN | UNUSED           |
             ALIVE    | NONE        | UNKNOWN  | unreached            | DOWN    | NO_HANDSHAKE     | TUNNEL_UNANSWERED
@@ -146,6 +147,8 @@ class TunnelFindingsTest {
     }
 
     private static List<Finding> findings(Links links) {
-        return new Diagnosis(links.snapshot()).tunnels(links, 51820).findings();
+        Set<NodeId> cutOff = links.obstacles().keySet();
+        RouteWatch.Result routes = new RouteWatch.Result(cutOff.isEmpty() ? "" : "a route takes it", cutOff);
+        return new Diagnosis(links.snapshot()).tunnels(links, 51820, routes).findings();
     }
 }

@@ -1,8 +1,6 @@
 package dev.weft.controlplane.account;
 
-import dev.weft.controlplane.ledger.inquiry.AnnouncedChange;
 import dev.weft.controlplane.Account;
-import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MembershipEvent;
 import dev.weft.controlplane.MembershipEvent.Kind;
@@ -11,7 +9,7 @@ import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.ledger.event.Phrases;
+import dev.weft.controlplane.ledger.inquiry.AnnouncedChange;
 import dev.weft.controlplane.nodeplane.ViewDiff;
 import java.net.InetAddress;
 import java.util.List;
@@ -20,7 +18,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The events between two snapshots with accounts, each with what has changed. */
@@ -96,7 +93,8 @@ public final class AccountEvents {
         Map<String, String> changes = described(now);
         changes.entrySet().removeAll(old.entrySet());
         for (AnnouncedChange change : AnnouncedChange.between(was, now)) {
-            field(change.kind()).ifPresent(field -> changes.merge(field, change.words(), (one, other) -> one + " and " + other));
+            field(change.kind())
+                    .ifPresent(field -> changes.merge(field, change.words(), (one, other) -> one + " and " + other));
         }
         return changes;
     }
@@ -122,15 +120,13 @@ public final class AccountEvents {
         words.put(
                 "forked",
                 member.forked() ? "has signed entries that contradict each other" : "no longer contradicts itself");
-        words.put(
-                "plane",
-                "now follows the control plane "
-                        + plane(member).orElse("gossip"));
+        words.put("plane", "now follows the control plane " + plane(member).orElse("gossip"));
         return words;
     }
 
     /** Any member can sign any text. */
     private static Optional<String> plane(Member member) {
-        return Service.meshAttribute(member.services(), Service.MESH_PLANE).map(value -> value.replaceAll("[^\\w.+~-]", "?"));
+        return Service.meshAttribute(member.services(), Service.MESH_PLANE)
+                .map(value -> value.replaceAll("[^\\w.+~-]", "?"));
     }
 }

@@ -247,7 +247,9 @@ class ExplanationTest extends LedgerStory {
         assertThat(member(anna).forked()).isTrue();
         String mark = " (one of 2 entries that it signed as number 3: it was cloned or rolled back)";
         assertThat(texts(anna))
-                .contains("it announced itself" + mark, "it announced itself (changed its name from anna to anna-clone)" + mark)
+                .contains(
+                        "it announced itself" + mark,
+                        "it announced itself (changed its name from anna to anna-clone)" + mark)
                 .filteredOn(text -> text.equals("boris could not reach it (no answer)"))
                 .hasSize(2);
     }

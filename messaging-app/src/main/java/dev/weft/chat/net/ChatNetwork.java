@@ -172,7 +172,10 @@ public final class ChatNetwork implements AutoCloseable {
                 welcome(channel);
             } catch (IOException e) {
                 MeshListeners.closeQuietly(channel);
-                LOG.atWarn().setMessage("accept.failed").addKeyValue("reason", e.getMessage()).log();
+                LOG.atWarn()
+                        .setMessage("accept.failed")
+                        .addKeyValue("reason", e.getMessage())
+                        .log();
             }
         }
     }

@@ -1,23 +1,23 @@
 package dev.weft.chat.net;
 
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Stream;
-import java.nio.channels.SocketChannel;
-import java.nio.channels.Channel;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
+import java.nio.channels.Channel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -69,7 +69,8 @@ final class MeshListeners {
     }
 
     /** The next connection, if one waits and can be taken. */
-    @Nullable SocketChannel accept(ServerSocketChannel server, long now) {
+    @Nullable
+    SocketChannel accept(ServerSocketChannel server, long now) {
         try {
             SocketChannel channel = server.accept();
             acceptProblem = "";
@@ -77,7 +78,10 @@ final class MeshListeners {
         } catch (IOException e) {
             String text = "cannot accept connections: " + e.getMessage();
             if (!text.equals(acceptProblem)) {
-                LOG.atWarn().setMessage("listen.failed").addKeyValue("reason", text).log();
+                LOG.atWarn()
+                        .setMessage("listen.failed")
+                        .addKeyValue("reason", text)
+                        .log();
             }
             acceptProblem = text;
             // Without a free descriptor the connection goes on waiting, and the selector would spin.
@@ -142,7 +146,10 @@ final class MeshListeners {
 
     /** Why others cannot connect at some address; empty if they can at all of them. */
     String problem() {
-        return Stream.concat(problems.values().stream(), Stream.of(acceptProblem)).filter(text -> !text.isEmpty()).sorted().collect(Collectors.joining("; "));
+        return Stream.concat(problems.values().stream(), Stream.of(acceptProblem))
+                .filter(text -> !text.isEmpty())
+                .sorted()
+                .collect(Collectors.joining("; "));
     }
 
     void close() {

@@ -18,11 +18,14 @@ class MeshListenersTest {
         try (Selector selector = Selector.open()) {
             MeshListeners listeners = new MeshListeners(selector, 0);
             listeners.addresses(List.of(InetAddress.getLoopbackAddress()), 0);
-            try (ServerSocketChannel server = (ServerSocketChannel) selector.keys().iterator().next().channel()) {
+            try (ServerSocketChannel server =
+                    (ServerSocketChannel) selector.keys().iterator().next().channel()) {
                 SocketChannel.open(server.getLocalAddress()).close();
 
                 assertThat(listeners.accept(broken, 0)).isNull();
-                assertThat(selector.selectNow()).as("the waiting connection wakes nobody").isZero();
+                assertThat(selector.selectNow())
+                        .as("the waiting connection wakes nobody")
+                        .isZero();
                 listeners.tick(MeshListeners.RETRY_MILLIS);
                 assertThat(selector.select(10_000)).isOne();
                 assertThat(listeners.problem()).startsWith("cannot accept connections");

@@ -1,8 +1,8 @@
 package dev.weft.agent.http.connection;
 
-import dev.weft.controlplane.time.Loops;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.controlplane.time.Loops;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
@@ -87,7 +87,7 @@ class SocketActivationTest {
                 assertThat(client.isConnected()).isTrue();
                 assertThat(taken).isNotNull();
                 assertThat(starts).hasValue(2);
- assertThat(Loops.PROCESS.failedTurns()).containsEntry("http-start", 1L);
+                assertThat(Loops.PROCESS.failedTurns()).containsEntry("http-start", 1L);
             }
         }
     }

@@ -1,6 +1,5 @@
 package dev.weft.controlplane.ledger.inquiry;
 
-import java.util.function.BiConsumer;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Service;
@@ -10,6 +9,7 @@ import dev.weft.controlplane.ledger.event.Phrases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
 /**
@@ -32,7 +32,8 @@ public record AnnouncedChange(Kind kind, String words) {
         CONTROL_ADDRESSES
     }
 
-    private record Said(String name, PublicKey32 key, List<Endpoint> endpoints, List<Endpoint> control, List<Service> services) {
+    private record Said(
+            String name, PublicKey32 key, List<Endpoint> endpoints, List<Endpoint> control, List<Service> services) {
         static Said of(Announced it) {
             return new Said(it.name(), it.wireguardKey(), it.endpoints(), it.controlEndpoints(), it.services());
         }
@@ -99,6 +100,8 @@ public record AnnouncedChange(Kind kind, String words) {
     }
 
     private static String listed(List<Endpoint> endpoints) {
-        return endpoints.isEmpty() ? "none" : Phrases.list(endpoints.stream().map(Endpoint::toString).toList());
+        return endpoints.isEmpty()
+                ? "none"
+                : Phrases.list(endpoints.stream().map(Endpoint::toString).toList());
     }
 }

@@ -1,6 +1,5 @@
 package dev.weft.controlplane.ledger.inquiry;
 
-import dev.weft.controlplane.Service;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.EntryText;
@@ -8,14 +7,11 @@ import dev.weft.controlplane.ledger.event.EntryTopic;
 import dev.weft.controlplane.ledger.event.Event.Announced;
 import dev.weft.controlplane.ledger.event.Event.Incarnation;
 import dev.weft.controlplane.ledger.event.Phrases;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /** Follows announcements in time order, to tell what is new in each. */
 final class Announcements {
@@ -63,15 +59,19 @@ final class Announcements {
     }
 
     private static Happening changed(List<AnnouncedChange> changes) {
-        List<AnnouncedChange> notable = changes.stream().filter(change -> !topics(change).isEmpty()).toList();
+        List<AnnouncedChange> notable =
+                changes.stream().filter(change -> !topics(change).isEmpty()).toList();
         if (!notable.isEmpty()) {
             Set<EntryTopic> topics = EnumSet.noneOf(EntryTopic.class);
             notable.forEach(change -> topics.addAll(topics(change)));
             return new Happening(topics, false, names -> AnnouncedChange.sentence(notable));
         }
         boolean hasMoved = changes.stream().anyMatch(change -> change.kind() != AnnouncedChange.Kind.OFFER_DETAILS);
-        return Happening.routine(hasMoved ? EntryTopic.AVAILABILITY : EntryTopic.BOOKKEEPING,
-                names -> changes.isEmpty() ? "reported its state to the other members" : AnnouncedChange.sentence(changes));
+        return Happening.routine(
+                hasMoved ? EntryTopic.AVAILABILITY : EntryTopic.BOOKKEEPING,
+                names -> changes.isEmpty()
+                        ? "reported its state to the other members"
+                        : AnnouncedChange.sentence(changes));
     }
 
     /** None for what is routine. */

@@ -4,7 +4,6 @@ import dev.weft.controlplane.Account;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
-import dev.weft.controlplane.Service;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.identity.Invite;
