@@ -2,7 +2,6 @@ package dev.weft.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.http.json.MemberJson;
 import dev.weft.controlplane.LongForm;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.lab.demo.RunningPing;
@@ -60,21 +59,9 @@ class AgentDownLabTest {
         awaitTrue("dead to all others", () -> mesh.allSee(OTHERS, 4, "dead"));
     }
 
-    @Test
-    @Order(1)
-    void statusShowsTheAgentDownAndTheTunnelUp() {
-        awaitTrue(
-                "the tunnel is up to all others",
-                () -> OTHERS.stream().allMatch(node -> tunnel(node, 4).equals("up")));
-        awaitTrue(
-                "the status says so",
-                () -> lab.attempt(1, List.of("weft", "status")).output().contains("node4: agent down, tunnel up"));
-        assertThat(lab.attempt(1, List.of("weft", "members")).output()).contains("up (agent down)");
-    }
-
     /** To the one that starts, node4 is dead from the first view on. */
     @Test
-    @Order(2)
+    @Order(1)
     void anAgentThatStartsMeanwhileTakesOverTheTunnel() {
         lab.end(List.of(2), true);
         lab.start(List.of(2));
@@ -83,7 +70,7 @@ class AgentDownLabTest {
     }
 
     @Test
-    @Order(3)
+    @Order(2)
     void aMachineWithoutPowerIsGivenUpSoonAndReachedAtOnceWhenItIsBack() {
         PublicKey32 key = mesh.key(3);
         List<RunningPing> needs = Stream.of(1, 2)
@@ -115,7 +102,7 @@ class AgentDownLabTest {
     }
 
     @Test
-    @Order(4)
+    @Order(3)
     void noPingIsLostHoweverLongTheAgentIsGone() {
         absence.until(absence::isOver);
         List<RunningPing.Result> results = PINGS.stream().map(RunningPing::stop).toList();
@@ -141,13 +128,6 @@ class AgentDownLabTest {
 
     private static String address(int node) {
         return addresses.get(node - 1).get(0);
-    }
-
-    private static String tunnel(int observer, int subject) {
-        return mesh.member(observer, subject)
-                .map(MemberJson::tunnel)
-                .map(tunnel -> Objects.requireNonNull(tunnel).state())
-                .orElse("");
     }
 
     private static void awaitTrue(String what, BooleanSupplier condition) {

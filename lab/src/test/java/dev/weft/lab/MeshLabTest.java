@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.PlanJson;
 import dev.weft.agent.wireguard.PeerState;
+import dev.weft.controlplane.Repeats;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.lab.demo.RunningPing;
 import dev.weft.lab.process.Deadline;
@@ -35,7 +36,7 @@ class MeshLabTest {
     private static final Duration SETTLED_LIMIT = Duration.ofSeconds(30);
     private static final Duration PING_LIMIT = Duration.ofSeconds(10);
 
-    private static final int KILLS = 6;
+    private static final int KILLS = Repeats.of(3, 6);
 
     @FromLab
     private static Lab lab;
@@ -167,7 +168,7 @@ class MeshLabTest {
             awaitTrue("alive to all again", SETTLED_LIMIT, () -> mesh.allAlive(ALL));
         }
         List<Long> sorted = millis.stream().sorted().toList();
-        long median = (sorted.get(KILLS / 2 - 1) + sorted.get(KILLS / 2)) / 2;
+        long median = (sorted.get((KILLS - 1) / 2) + sorted.get(KILLS / 2)) / 2;
         Figures.report("kill to dead on all others: median %d ms, all %s".formatted(median, sorted));
         assertThat(median).isLessThanOrEqualTo(3000);
     }

@@ -2,6 +2,7 @@ package dev.weft.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.controlplane.LongForm;
 import dev.weft.lab.command.NodeNames;
 import dev.weft.lab.network.Faults;
 import dev.weft.lab.process.Deadline;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
  * -Dlab.partitionRounds=5}.
  */
 @WithLab(nodes = 10)
+@LongForm
 @Tag("timing")
 @Timeout(480)
 class PartitionLabTest {

@@ -3,6 +3,7 @@ package dev.weft.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.Prerequisite;
+import dev.weft.controlplane.Repeats;
 import dev.weft.lab.process.Deadline;
 import dev.weft.lab.process.LabException;
 import dev.weft.lab.process.LabTool;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.Test;
 class SessionLabTest {
     private static final List<Integer> ALL = List.of(1, 2, 3, 4);
     private static final Duration SETTLED_LIMIT = Duration.ofSeconds(30);
-    private static final int TRANSIENT_MEMBERS = Boolean.getBoolean("lab.long") ? 100 : 30;
+    private static final int TRANSIENT_MEMBERS = Repeats.of(15, 100);
     private static final Duration TRANSIENT_MEMBERS_LIMIT = Duration.ofMinutes(2);
     /** What a busy machine may add. */
     private static final long SLACK_MILLIS = 600;

@@ -2,6 +2,7 @@ package dev.weft.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.controlplane.Repeats;
 import dev.weft.lab.process.Deadline;
 import dev.weft.lab.process.LabTool;
 import dev.weft.lab.process.ProcessMark;
@@ -26,7 +27,7 @@ class StandstillLabTest {
     private static final List<Integer> ALL = IntStream.rangeClosed(1, 5).boxed().toList();
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    private static final int PAUSES = 5;
+    private static final int PAUSES = Repeats.of(3, 5);
     private static final Duration PAUSE = Duration.ofSeconds(2);
     private static final long MAX_MEDIAN_BACK_MILLIS = 1_000;
 

@@ -8,6 +8,7 @@ import dev.weft.agent.truth.Story;
 import dev.weft.controlplane.LongForm;
 import dev.weft.controlplane.planes.PlaneKind;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,7 @@ class TruthLabTest {
         try (LabSite site = new LabSite("truth", 5, scratch);
                 Story story = site.begin()) {
             underGossip(story);
+            throughAnOutage(site, story);
             underTheCoordinator(story);
             withAMembersFile(story);
         }
@@ -44,6 +46,24 @@ class TruthLabTest {
         story.look(1);
         story.look(5);
         assertThat(String.join(", ", story.pages(1))).isEqualTo(DEAD + ", " + BACK);
+    }
+
+    private static void throughAnOutage(LabSite site, Story story) {
+        List<Integer> all = List.of(1, 2, 3, 4, 5);
+        Set<Integer> side = Set.of(1, 2);
+        AgentLogs logs = AgentLogs.from(site.folder, all);
+        story.split(side);
+        story.awaitNotice();
+        story.split(Set.of());
+        story.awaitNotice();
+        story.await("all have one view", () -> site.mesh.sameView(all));
+        story.await("packets cross the split", () -> site.pings(1, 4));
+        story.look(1);
+        for (int node : all) {
+            assertThat(logs.shown(node, "dead"))
+                    .as("whom node%d showed as dead", node)
+                    .isEqualTo(side.contains(node) ? Set.of(3, 4, 5) : side);
+        }
     }
 
     private static void underTheCoordinator(Story story) {
@@ -66,6 +86,9 @@ class TruthLabTest {
         story.look(1);
         story.use(PlaneKind.GOSSIP);
         story.awaitNotice();
+        story.await(
+                "the tunnel outlives its agent",
+                () -> story.get(1, "/v1/status").toString().contains("node5: agent down, tunnel up"));
         story.look(1);
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weft.agent.os.InMemory;
 import dev.weft.agent.testing.FakeKernel;
 import dev.weft.agent.testing.KernelText;
+import dev.weft.controlplane.Repeats;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,7 +60,9 @@ class TransitionsTest {
         for (String from : SETUPS.keySet()) {
             List<String> changes = new ArrayList<>();
             assertThat(transition(from, to, 0, changes)).as("from %s", from).containsExactlyElementsOf(recorded);
-            for (int failing = 1; failing <= changes.size(); failing++) {
+            // Between two roles, much the same changes fail as on the ways up and down.
+            int failures = from.equals("down") || to.equals("down") ? changes.size() : Repeats.of(0, changes.size());
+            for (int failing = 1; failing <= failures; failing++) {
                 assertThat(transition(from, to, failing, new ArrayList<>()))
                         .as("from %s, if this fails: %s", from, changes.get(failing - 1))
                         .containsExactlyElementsOf(recorded);

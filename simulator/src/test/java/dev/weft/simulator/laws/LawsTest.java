@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The {@link Walk}. {@code -Dlaws.seed} repeats a seed, and {@code -Dlaws.seeds} tries more. */
@@ -16,6 +17,7 @@ public class LawsTest {
     private static final int SEEDS = 12;
 
     @Test
+    @Tag("slow")
     void lawsHoldOnHistoriesThatReachEveryLimit() {
         Long only = Long.getLong("laws.seed");
         int seeds = only != null ? 1 : Integer.getInteger("laws.seeds", SEEDS);

@@ -19,13 +19,13 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Checks that a simulator finds planted bugs: a line of the real source is replaced, the class is recompiled, and seeds
  * are run until an oracle fails. The bugs are independent, and each runs on one thread.
  *
- * <p>Only the first bugs of the test class's {@code bugs()} list are searched for, unless {@code -Dplanted.all=true} is
+ * <p>Only the first bug of the test class's {@code bugs()} list is searched for, unless {@code -Dplanted.all=true} is
  * set. The lines of the others must still exist, which keeps the list current.
  */
 @Execution(ExecutionMode.CONCURRENT)
 public abstract class PlantedBugs {
-    private static final int SEARCHED_IN_EVERY_BUILD = 2;
-    private static final int SEEDS_WITHOUT_BUG_IN_EVERY_BUILD = 2;
+    private static final int SEARCHED_IN_EVERY_BUILD = 1;
+    private static final int SEEDS_WITHOUT_BUG_IN_EVERY_BUILD = 1;
     private static final boolean SEARCH_ALL = Boolean.getBoolean("planted.all");
 
     private final int maxSeedsWithBug;

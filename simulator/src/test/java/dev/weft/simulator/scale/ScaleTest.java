@@ -2,6 +2,7 @@ package dev.weft.simulator.scale;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.controlplane.Repeats;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -46,7 +47,7 @@ class ScaleTest {
     @Test
     void trafficAtRestDoesNotGrowWithTheMesh() {
         double small = run(RuleSet.WEFT, 100, 0, 20, 1).bytesPerNodeSecond();
-        double large = run(RuleSet.WEFT, 1_000, 0, 20, 1).bytesPerNodeSecond();
+        double large = run(RuleSet.WEFT, Repeats.of(400, 1_000), 0, 20, 1).bytesPerNodeSecond();
         assertThat(large).isBetween(0.9 * small, 1.1 * small);
     }
 

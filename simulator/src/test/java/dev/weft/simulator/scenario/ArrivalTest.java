@@ -3,13 +3,16 @@ package dev.weft.simulator.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Repeats;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.simulator.mesh.SimulatedNode;
 import java.time.Duration;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a newcomer detects, and how soon it becomes known, when some members cannot answer it. */
@@ -91,7 +94,7 @@ class ArrivalTest {
 
     /** A member's agent adds peers, so it must know every rule by then. */
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @MethodSource("seeds")
     @Tag("slow")
     void aNewcomerIsAMemberOnlyOnceItHoldsTheRules(long seed) {
         VirtualMesh mesh = new VirtualMesh(seed, 4, 0.3);
@@ -130,5 +133,9 @@ class ArrivalTest {
         mesh.boot(member);
 
         assertThat(member.core().ledgerView().rules()).hasSize(1);
+    }
+
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Repeats.of(1, 4));
     }
 }

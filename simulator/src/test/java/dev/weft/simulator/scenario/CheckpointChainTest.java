@@ -152,6 +152,7 @@ class CheckpointChainTest {
 
     @Test
     @Tag("slow")
+    @LongForm
     void chainStaysShortWhileLittleIsAdded() {
         for (int i = 0; i < 300; i++) {
             name("host" + i, "value");
@@ -165,6 +166,7 @@ class CheckpointChainTest {
     }
 
     @Test
+    @Tag("slow")
     void removedFactDoesNotReturnOnceItsRemovalIsOld() {
         for (int i = 0; i < 500; i++) {
             name("host" + i, "value");

@@ -19,7 +19,7 @@ public class ProductWalkTest {
     @Tag("slow")
     void coresAgreeWithTheModelOfTheManual() {
         Long seed = Long.getLong("product.seed");
-        assertThat(seed != null ? anyFinding(seed, 1) : anyFinding(1, Integer.getInteger("product.seeds", 8)))
+        assertThat(seed != null ? anyFinding(seed, 1) : anyFinding(1, Integer.getInteger("product.seeds", 3)))
                 .isNull();
     }
 

@@ -2,13 +2,15 @@ package dev.weft.simulator.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.controlplane.Repeats;
 import dev.weft.controlplane.Snapshot.Standing;
 import dev.weft.simulator.mesh.SimulatedNode;
 import java.time.Duration;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The founder was restored from backups while it reached nobody, so its long feed has forks far from its end. */
 class RestoredFounderTest {
@@ -16,7 +18,7 @@ class RestoredFounderTest {
     private static final int NEWCOMERS = 10;
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5})
+    @MethodSource("seeds")
     @Tag("slow")
     void everyLaterNewcomerCompletesItsFirstSync(long seed) {
         Random random = new Random(seed);
@@ -55,5 +57,9 @@ class RestoredFounderTest {
             mesh.announce(node, node.facts());
             mesh.run(2_000);
         }
+    }
+
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Repeats.of(2, 5));
     }
 }

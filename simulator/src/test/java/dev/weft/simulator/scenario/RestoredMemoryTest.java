@@ -3,6 +3,7 @@ package dev.weft.simulator.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Repeats;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.identity.StandInCrypto;
@@ -25,6 +26,7 @@ class RestoredMemoryTest {
     private static final int NODES = 5;
     private static final int RESTORED = 2;
     private static final long TWO_HOURS_MILLIS = 7_200_000;
+    private static final long AGE_MILLIS = Repeats.of(30, 120) * 60_000L;
     private static final long BACK_MILLIS = 5_000;
     private static final String RENEWED = "sessions.renewed";
 
@@ -43,7 +45,7 @@ class RestoredMemoryTest {
     @ParameterizedTest
     @EnumSource(Jump.class)
     void restoredMemberIsBackWithinSeconds(Jump jump) {
-        mesh.run(TWO_HOURS_MILLIS);
+        mesh.run(AGE_MILLIS);
         switchOff();
 
         SimulatedNode restored = restore(jump);
@@ -64,7 +66,7 @@ class RestoredMemoryTest {
     @ParameterizedTest
     @EnumSource(Jump.class)
     void memberThatIsRestoredWhileItRunsIsNeverShownDead(Jump jump) {
-        mesh.run(TWO_HOURS_MILLIS);
+        mesh.run(AGE_MILLIS);
 
         restore(jump);
         mesh.run(60_000);

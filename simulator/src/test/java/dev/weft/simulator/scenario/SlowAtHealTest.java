@@ -3,6 +3,7 @@ package dev.weft.simulator.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Repeats;
 import dev.weft.simulator.mesh.SimulatedNode;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -27,7 +28,7 @@ class SlowAtHealTest {
         List<SimulatedNode> left = mesh.nodes.subList(0, NODES / 2);
         List<SimulatedNode> right = mesh.nodes.subList(NODES / 2, NODES);
         SimulatedNode still = left.get(3);
-        for (int round = 0; round < 10; round++) {
+        for (int round = 0; round < Repeats.of(3, 10); round++) {
             mesh.run(5_000 + 37L * round);
             left.forEach(one -> right.forEach(other -> mesh.breakLink(one, other)));
             mesh.runUntil(() -> left.stream().allMatch(node -> shows(node, right, MemberStatus.DEAD)), 20_000);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weft.controlplane.Member;
+import dev.weft.controlplane.Repeats;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.rules.Incoming;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RulesMergeTest {
-    private static final int SEEDS = Integer.getInteger("merge.seeds", 150);
+    private static final int SEEDS = Integer.getInteger("merge.seeds", Repeats.of(30, 150));
     private static final List<String> MEMBERS = List.of("node1", "node2", "laptop", "server", "nas");
 
     private final Team team = new Team();
