@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +52,15 @@ public interface Governance {
         return unsupported();
     }
 
+    /**
+     * Rehearses these changes, and signs all their entries in one step, in this order.
+     *
+     * @param check sees the rehearsal first, on any thread; if it throws, nothing is signed
+     */
+    default CompletableFuture<Decided> decide(List<TrustChange> changes, Consumer<Preview> check) {
+        return unsupported();
+    }
+
     /** Like {@link ControlPlane#revoke}, but can also restore what an owner has removed after the cut. */
     default CompletableFuture<View> revoke(TrustChange.Revoke revocation) {
         return unsupported();
@@ -69,6 +79,13 @@ public interface Governance {
     private static <T> CompletableFuture<T> unsupported() {
         return CompletableFuture.failedFuture(new ControlPlaneException("this control plane cannot do that"));
     }
+
+    /**
+     * What {@link #decide} has signed: this node's entries from {@code first} to {@code last}, if there are any.
+     *
+     * @param token that of its invite; empty if it has none
+     */
+    record Decided(View before, View after, long first, long last, String token) {}
 
     /** A ledger before and after a change. */
     record Preview(LedgerCopy before, LedgerCopy after) {}

@@ -1,6 +1,7 @@
 package dev.weft.controlplane;
 
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.identity.RecoveryPhrase;
 import java.util.List;
 import java.util.OptionalLong;
@@ -54,6 +55,29 @@ public sealed interface TrustChange {
 
     /** Shuts out the newcomers that owners give this tag without knowing that its holders were removed. */
     record BanTag(String tag) implements TrustChange {}
+
+    /**
+     * Issues an invite, as the last change of a {@link Governance#decide decision}. A preview does not hold it, because
+     * its key is made when it is signed.
+     *
+     * @param owner whether the machine that joins becomes an owner
+     * @param replaces the member whose place it takes, after a {@link Replace}
+     */
+    record Issue(
+            InviteRequest request, boolean owner, @Nullable NodeId replaces) implements TrustChange {
+        /** The role of those who join with it. */
+        public Role role() {
+            return owner ? Role.OWNER : request.admin() ? Role.ADMIN : Role.MEMBER;
+        }
+
+        /** Whether it makes neither an owner nor a successor. */
+        public boolean isPlain() {
+            return !owner && replaces == null;
+        }
+    }
+
+    /** See {@link Governance#setRecoveryKey}. */
+    record SetRecoveryKey(PublicKey32 key) implements TrustChange {}
 
     /** This machine leaves. */
     record Leave() implements TrustChange {}

@@ -70,6 +70,11 @@ class HouseRulesTest {
     }
 
     @Test
+    void onlyTheServiceSignsDecisions() {
+        SigningRule.below(ROOT).check(CLASSES);
+    }
+
+    @Test
     void packagesAreNullMarked() {
         TypeRules.packagesAreNullMarked(ROOT).check(CLASSES);
     }

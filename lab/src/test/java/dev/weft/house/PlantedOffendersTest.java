@@ -85,6 +85,13 @@ class PlantedOffendersTest {
     }
 
     @Test
+    void signatureOutsideTheServiceIsFound() {
+        assertThat(violations(SigningRule.below(ROOT)))
+                .extracting(violation -> violation.replaceFirst(".*?SecondSigner\\.(\\w+).*", "$1"))
+                .containsExactlyInAnyOrder("throughPlane", "throughReference");
+    }
+
+    @Test
     void packageMissingFromTheOrderIsDetected() {
         assertThat(violations(PackageOrder.below("dev.weft.house")))
                 .anyMatch(violation -> violation.contains("has no place in PackageOrder"));

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.weft.agent.http.client.AgentClient;
+import dev.weft.agent.http.client.Api;
+import dev.weft.agent.http.client.Call;
 import dev.weft.agent.http.client.RefusedException;
 import dev.weft.agent.http.json.GuestJson;
 import dev.weft.agent.http.json.GuestsJson;
@@ -12,8 +14,6 @@ import dev.weft.agent.http.json.InviteRequestJson;
 import dev.weft.agent.http.json.LedgerJson;
 import dev.weft.agent.http.json.MembersJson;
 import dev.weft.agent.http.json.NamesJson;
-import dev.weft.agent.http.json.PreviewJson;
-import dev.weft.agent.http.json.PreviewRequestJson;
 import dev.weft.agent.http.json.RecoveryJson;
 import dev.weft.agent.http.json.RecoveryRequestJson;
 import dev.weft.agent.http.json.RevocationJson;
@@ -246,8 +246,8 @@ final class LabProduct implements Product, AutoCloseable {
                 .orElseThrow();
     }
 
-    private List<Previewed> preview(int machine, PreviewRequestJson request) {
-        return agent(machine).post("/v1/previews", request, PreviewJson.class).changes().stream()
+    private List<Previewed> preview(int machine, Call<?> request) {
+        return agent(machine).ask(request.preview()).changes().stream()
                 .map(change -> numbering.previewed(change.kind(), change.id(), change.subject()))
                 .toList();
     }
@@ -259,7 +259,7 @@ final class LabProduct implements Product, AutoCloseable {
     @Override
     public List<Previewed> revoke(int owner, int target, OptionalLong cut, List<String> restore) {
         RevocationRequestJson request = new RevocationRequestJson(word(target), boxed(cut), null, restore);
-        List<Previewed> preview = preview(owner, PreviewRequestJson.of(List.of(request)));
+        List<Previewed> preview = preview(owner, Api.revoke(request));
         agent(owner).post("/v1/revocations", request, RevocationJson.class);
         return preview;
     }
@@ -268,7 +268,7 @@ final class LabProduct implements Product, AutoCloseable {
     public Replacement replace(int owner, int target, OptionalLong cut) {
         InviteRequestJson request = new InviteRequestJson(
                 600L, 1, false, null, null, word(target), null, null, null, boxed(cut), null, null);
-        List<Previewed> preview = preview(owner, PreviewRequestJson.of(request));
+        List<Previewed> preview = preview(owner, Api.invite(request));
         return new Replacement(
                 agent(owner).post("/v1/invites", request, InviteJson.class).token(), preview);
     }
@@ -276,14 +276,14 @@ final class LabProduct implements Product, AutoCloseable {
     @Override
     public List<Previewed> setRole(int owner, int target, Role role) {
         RoleRequestJson request = new RoleRequestJson(word(target), role.word(), null);
-        List<Previewed> preview = preview(owner, PreviewRequestJson.of(request));
+        List<Previewed> preview = preview(owner, Api.setRole(request));
         agent(owner).post("/v1/roles", request, RolesJson.class);
         return preview;
     }
 
     @Override
     public List<Previewed> leave(int machine) {
-        List<Previewed> preview = preview(machine, PreviewRequestJson.LEAVE);
+        List<Previewed> preview = preview(machine, Api.leave());
         agent(machine).post("/v1/leave", Map.of(), StatusJson.class);
         network.await(host(machine), "its agent ends", () -> !network.runs(host(machine)));
         return preview;
@@ -293,7 +293,7 @@ final class LabProduct implements Product, AutoCloseable {
     public List<Previewed> recover(int heir, int stolen, long cut) {
         RecoveryRequestJson request =
                 new RecoveryRequestJson(phrase.reveal(), List.of(word(stolen)), cut, null, null, null);
-        List<Previewed> preview = preview(heir, PreviewRequestJson.of(request));
+        List<Previewed> preview = preview(heir, Api.recover(request));
         agent(heir).post("/v1/recovery", request, RecoveryJson.class);
         return preview;
     }

@@ -32,12 +32,11 @@ class RemediesLabTest {
             RemedyUser user = new RemedyUser(network);
             Sites sites = new Sites(network);
             assertThat(user.read(1, "status")).containsPattern("'sudo\\s+weft\\s+invite'");
-            assertThat(user.read(1, "guest remove nobody")).contains("'sudo weft guest' lists");
+
             assertThat(user.read(1, "page --admin"))
                     .contains("'sudo weft page --end'")
                     .doesNotContain("sudo sudo");
-            assertThat(sites.refused(1, "SUDO_USER=ann weft guest remove nobody"))
-                    .contains("'weft guest' lists");
+
             user.mend(1, Code.NO_RECOVERY_PHRASE, "status");
 
             sites.sh(

@@ -5,6 +5,7 @@ import dev.weft.agent.cli.text.DurationConverter;
 import dev.weft.agent.cli.text.Screen;
 import dev.weft.agent.cli.text.Table;
 import dev.weft.agent.cli.text.TimeText;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.client.NoPermissionException;
 import dev.weft.agent.http.console.ConsoleJson;
 import dev.weft.agent.http.json.PageJson;
@@ -44,7 +45,6 @@ import picocli.CommandLine.ParameterException;
         })
 final class BrowserCommand extends WeftCommand {
     private static final String OPENER = "xdg-open";
-    private static final String SESSIONS = "/v1/console/sessions";
     private static final String ALL = "all";
 
     @Option(names = "--open", description = "Open it in this user's browser, by " + OPENER + ".")
@@ -122,7 +122,7 @@ final class BrowserCommand extends WeftCommand {
     private void printLink() {
         ConsoleJson.LinkRequest request = new ConsoleJson.LinkRequest(
                 valid == null ? null : valid.toSeconds(), device, admin ? null : true, trust);
-        ConsoleJson.NewLink link = ask(agent -> agent.post("/v1/console/links", request, ConsoleJson.NewLink.class));
+        ConsoleJson.NewLink link = ask(Api.link(request));
         LinkAdvice advice = new LinkAdvice(this, link);
         if (json) {
             printJson(link);
@@ -139,7 +139,7 @@ final class BrowserCommand extends WeftCommand {
     }
 
     private void listSessions() {
-        ConsoleJson.Listing listing = ask(agent -> agent.get(SESSIONS, ConsoleJson.Listing.class));
+        ConsoleJson.Listing listing = ask(Api.sessions());
         if (json) {
             printJson(listing);
             return;
@@ -160,8 +160,7 @@ final class BrowserCommand extends WeftCommand {
     }
 
     private void endSessions(String id) {
-        String path = id.equals(ALL) ? "/v1/console" : SESSIONS + "/" + piece(id, "session");
-        ConsoleJson.Ended answer = ask(agent -> agent.delete(path, ConsoleJson.Ended.class));
+        ConsoleJson.Ended answer = ask(id.equals(ALL) ? Api.endSessions() : Api.endSession(named(id, "session")));
         if (json) {
             printJson(answer);
         } else if (id.equals(ALL)) {
@@ -185,7 +184,7 @@ final class BrowserCommand extends WeftCommand {
     /** Users without access to the agent's socket may still read the page; for them the URL comes from the settings. */
     private String url() {
         try {
-            return ask(agent -> agent.get("/v1/page", PageJson.class)).url();
+            return ask(Api.page()).url();
         } catch (NoPermissionException e) {
             Endpoint local = config().httpListen();
             if (local == null) {

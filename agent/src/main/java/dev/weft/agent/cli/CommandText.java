@@ -1,7 +1,6 @@
 package dev.weft.agent.cli;
 
 import dev.weft.agent.cli.text.Screen;
-import dev.weft.agent.cli.text.SudoWriter;
 import dev.weft.agent.http.json.MembersJson;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.http.view.AnswerText;
@@ -14,10 +13,8 @@ import org.jspecify.annotations.Nullable;
 public final class CommandText implements AnswerText {
     @Override
     public String of(StatusJson status, @Nullable MembersJson members, boolean withSudo, int width, boolean colour) {
-        // Only a terminal asks for the summary, or has a width.
-        boolean isTerminal = members != null || width != Screen.UNBOUNDED;
-        return text(width, colour, plain -> {
-            Screen screen = withSudo && isTerminal ? plain.into(new SudoWriter(plain.out())) : plain;
+
+        return text(width, colour, screen -> {
             if (members == null) {
                 new StatusDetails(screen, withSudo).print(status);
             } else {

@@ -1,11 +1,13 @@
 package dev.weft.agent.cli;
 
+import dev.weft.agent.cli.command.DecidingCommand;
 import dev.weft.agent.cli.command.OutputOptions;
+import dev.weft.agent.cli.command.ScreenOptions;
 import dev.weft.agent.cli.command.Slip;
 import dev.weft.agent.cli.command.WeftCommand;
-import dev.weft.agent.cli.text.Query;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.Table;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.DnsJson;
 import dev.weft.agent.http.json.NamedNodeJson;
 import java.util.ArrayList;
@@ -39,7 +41,6 @@ import picocli.CommandLine.Parameters;
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 final class DnsCommand extends WeftCommand {
-    private static final String PATH = "/v1/dns";
     private static final Set<String> EVERYTHING = Set.of("all", "any", "everything", "default", "global");
 
     @Mixin
@@ -47,13 +48,16 @@ final class DnsCommand extends WeftCommand {
 
     @Override
     protected void run() {
-        print(ask(agent -> agent.get(PATH, DnsJson.class)), output, this);
+        DnsJson state = ask(Api.dns());
+        if (output.isJson()) {
+            printJson(state);
+        } else {
+            print(state, output, this);
+        }
     }
 
-    private static void print(DnsJson state, OutputOptions output, WeftCommand command) {
-        if (output.isJson()) {
-            command.printJson(state);
-        } else if (state.domains().isEmpty()) {
+    private static void print(DnsJson state, ScreenOptions output, WeftCommand command) {
+        if (state.domains().isEmpty()) {
             command.out().println("The network has no DNS servers: " + command.command() + " dns add DOMAIN SERVER");
         } else {
             Table table = new Table("DOMAIN", "SERVERS", "ON THIS MACHINE", "ACCEPTED BY").leavingOut("ACCEPTED BY");
@@ -73,7 +77,11 @@ final class DnsCommand extends WeftCommand {
                     .ifPresent(obstacle -> command.out()
                             .println("Note: " + obstacle
                                     + ", so this machine's programs do not use these servers [dns-servers-unused]."));
-            FactChange.printNotes(state.notes(), command);
+            // Otherwise the line below says how to agree.
+            boolean hasAgreed = state.domains().stream().allMatch(DnsJson.ZoneJson::accepted);
+            command.printNotes(state.notes().stream()
+                    .filter(note -> hasAgreed || !state.remarks().contains(note))
+                    .toList());
             ConsentCommand.printHow(
                     state.domains().stream()
                             .filter(zone -> !zone.accepted())
@@ -110,7 +118,10 @@ final class DnsCommand extends WeftCommand {
                 "  weft dns add office.internal 192.168.1.1",
                 "  weft dns add . node2",
             })
-    static final class Add extends FactChange {
+    static final class Add extends DecidingCommand {
+        @Mixin
+        private ScreenOptions output;
+
         @Parameters(index = "0", paramLabel = "DOMAIN", description = "With all names below it; '.' is everything.")
         private String domain;
 
@@ -128,11 +139,11 @@ final class DnsCommand extends WeftCommand {
                 domain = Slip.settle(this, domain, "is a domain of that name, and not every domain", ".");
             }
             DnsJson.Request request = new DnsJson.Request(domain, new ArrayList<>(servers));
-            decide("Set the DNS servers for '" + domain + "'?", PATH, request, DnsJson.class)
-                    .ifPresent(state -> {
-                        print(state, output, this);
-                        DnsTrial.report(this, domain, output.isJson());
-                    });
+            propose("Set the DNS servers for '" + domain + "'.", Api.addDns(request))
+                    .then(state -> print(state, output, this));
+            if (!dryRun) {
+                DnsTrial.report(this, domain, json);
+            }
         }
     }
 
@@ -141,15 +152,22 @@ final class DnsCommand extends WeftCommand {
             name = "remove",
             description = "Remove the servers of a domain.",
             footer = {"", "Only an owner can do that.", "", "Example:", "  weft dns remove office.internal"})
-    static final class Remove extends FactChange {
+    static final class Remove extends DecidingCommand {
+        @Mixin
+        private ScreenOptions output;
+
         @Parameters(paramLabel = "DOMAIN", description = "As 'weft dns' lists it.")
         private String domain;
 
         @Override
         protected void run() {
-            String path = new Query(PATH).with("domain", domain).toString();
-            decide("Remove the DNS servers for '" + domain + "'?", path, null, DnsJson.class)
-                    .ifPresent(state -> print(state, output, this));
+            propose("Remove the DNS servers for '" + domain + "'.", Api.removeDns(domain))
+                    .then(state -> {
+                        if (!state.domains().isEmpty()) {
+                            print(state, output, this);
+                        }
+                        out().println("Removed the DNS servers for '" + domain + "'.");
+                    });
         }
     }
 }

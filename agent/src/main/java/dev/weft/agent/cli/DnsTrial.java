@@ -1,6 +1,7 @@
 package dev.weft.agent.cli;
 
 import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.client.RefusedException;
 import dev.weft.agent.http.json.DnsTrialJson;
 import java.io.PrintWriter;
@@ -17,7 +18,7 @@ final class DnsTrial {
     static void report(WeftCommand command, String domain, boolean isJson) {
         PrintWriter out = isJson ? command.err() : command.out();
         try {
-            command.ask(agent -> agent.post("/v1/dns/trial", new DnsTrialJson.Request(domain), DnsTrialJson.class))
+            command.ask(Api.tryDns(new DnsTrialJson.Request(domain)))
                     .servers()
                     .forEach(server -> out.println(sentence(server)));
         } catch (RefusedException e) {

@@ -24,13 +24,11 @@ import dev.weft.agent.firewall.Duties;
 import dev.weft.agent.http.ManualFiles;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.client.AgentNotRunningException;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.client.RefusedException;
 import dev.weft.agent.http.connection.SocketException;
 import dev.weft.agent.http.json.FindingJson;
 import dev.weft.agent.http.json.MemberJson;
-import dev.weft.agent.http.json.MembersJson;
-import dev.weft.agent.http.json.RendezvousJson;
-import dev.weft.agent.http.json.RisksJson;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.ProcessRunner;
@@ -204,9 +202,8 @@ final class DoctorCommand extends WeftCommand {
                 Instant.ofEpochSecond(Clock.system().epochSeconds()));
         try {
             AgentClient agent = new AgentClient(paths().clientSocket());
-            StatusJson status = agent.get("/v1/status", StatusJson.class);
-            List<MemberJson> members =
-                    agent.get("/v1/members", MembersJson.class).members();
+            StatusJson status = agent.ask(Api.status());
+            List<MemberJson> members = agent.ask(Api.members()).members();
             Duties duties = members.stream()
                     .filter(MemberJson::self)
                     .findFirst()
@@ -230,7 +227,7 @@ final class DoctorCommand extends WeftCommand {
 
     private static List<FindingJson> risks(AgentClient agent) {
         try {
-            return agent.get("/v1/risks", RisksJson.class).risks();
+            return agent.ask(Api.risks()).risks();
         } catch (RefusedException e) {
             // The running agent is of an earlier version.
             return List.of();
@@ -239,7 +236,7 @@ final class DoctorCommand extends WeftCommand {
 
     private Optional<Check> suggestRendezvous(AgentClient agent) {
         try {
-            return agent.get("/v1/rendezvous", RendezvousJson.class).suggested()
+            return agent.ask(Api.rendezvous()).suggested()
                     ? Optional.of(
                             Check.found(
                                     "internet",

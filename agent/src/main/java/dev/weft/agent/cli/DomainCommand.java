@@ -1,7 +1,11 @@
 package dev.weft.agent.cli;
 
+import dev.weft.agent.cli.command.DecidingCommand;
 import dev.weft.agent.cli.command.OutputOptions;
+import dev.weft.agent.cli.command.Proposal;
+import dev.weft.agent.cli.command.ScreenOptions;
 import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.DomainJson;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -16,23 +20,25 @@ import picocli.CommandLine.Parameters;
         footer = {"", "Examples:", "  weft domain", "  weft domain set home.example.org"})
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 final class DomainCommand extends WeftCommand {
-    private static final String PATH = "/v1/domain";
 
     @Mixin
     private OutputOptions output;
 
     @Override
     protected void run() {
-        print(ask(agent -> agent.get(PATH, DomainJson.class)), output, this);
+        DomainJson state = ask(Api.domain());
+        if (output.isJson()) {
+            printJson(state);
+        } else {
+            print(state, this);
+        }
     }
 
-    private static void print(DomainJson state, OutputOptions output, WeftCommand command) {
-        if (output.isJson()) {
-            command.printJson(state);
-        } else if (state.domain() == null) {
+    private static void print(DomainJson state, WeftCommand command) {
+        if (state.domain() == null) {
             command.out()
                     .println("The network has no domain beside .weft: " + command.command() + " domain set DOMAIN");
-            FactChange.printNotes(state.notes(), command);
+            command.printNotes(state.notes());
         } else {
             command.out()
                     .println("The network's domain is " + state.domain() + ", beside .weft. This machine "
@@ -40,7 +46,9 @@ final class DomainCommand extends WeftCommand {
             if (state.acceptedBy() != null) {
                 command.out().println("Accepted by " + ConsentCommand.acceptedBy(state.acceptedBy()) + ".");
             }
-            FactChange.printNotes(state.notes(), command);
+            command.printNotes(state.notes().stream()
+                    .filter(note -> state.accepted() || !state.remarks().contains(note))
+                    .toList());
             ConsentCommand.printHow(state.accepted() ? List.of() : List.of(state.domain()), command);
         }
     }
@@ -57,14 +65,17 @@ final class DomainCommand extends WeftCommand {
                 "  weft domain set home.example.org",
                 "  weft domain set home.internal --dry-run",
             })
-    static final class SetDomain extends FactChange {
+    static final class SetDomain extends DecidingCommand {
+        @Mixin
+        ScreenOptions output;
+
         @Parameters(paramLabel = "DOMAIN", description = "A subdomain that nothing else uses.")
         private String domain;
 
         @Override
         protected void run() {
-            decide("Set the domain " + domain + "?", PATH, new DomainJson.Request(domain), DomainJson.class)
-                    .ifPresent(state -> print(state, output, this));
+            propose("Set the domain " + domain + ".", Api.setDomain(new DomainJson.Request(domain)))
+                    .then(state -> print(state, this));
         }
     }
 
@@ -73,10 +84,17 @@ final class DomainCommand extends WeftCommand {
             name = "remove",
             description = "Remove the network's domain; the names in .weft stay.",
             footer = {"", "Only an owner can do that.", "", "Example:", "  weft domain remove"})
-    static final class Remove extends FactChange {
+    static final class Remove extends DecidingCommand {
+        @Mixin
+        ScreenOptions output;
+
         @Override
         protected void run() {
-            decide("Remove the domain?", PATH, null, DomainJson.class).ifPresent(state -> print(state, output, this));
+            Proposal<DomainJson> proposal = propose("Remove the network's domain.", Api.removeDomain());
+            proposal.then(state -> out().println(
+                            proposal.hasChanged()
+                                    ? "Removed the domain. The names in .weft stay."
+                                    : "The network has no domain beside .weft."));
         }
     }
 }

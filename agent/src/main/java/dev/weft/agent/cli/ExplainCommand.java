@@ -9,6 +9,7 @@ import dev.weft.agent.cli.text.ShortRef;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.Table;
 import dev.weft.agent.cli.text.TimeText;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.ExplanationJson;
 import dev.weft.agent.http.json.LookupJson;
 import dev.weft.agent.rules.AccessJson;
@@ -68,7 +69,7 @@ final class ExplainCommand extends WeftCommand {
     protected void run() {
         if (to != null) {
             AccessQuestion question = new AccessQuestion(node, to);
-            AccessJson access = ask(agent -> agent.get(question.path(), AccessJson.class));
+            AccessJson access = ask(question.call());
             if (output.isJson()) {
                 printJson(access);
             } else {
@@ -97,8 +98,8 @@ final class ExplainCommand extends WeftCommand {
     }
 
     private void explainMember(String idOrName) {
-        String path = "/v1/members/" + piece(idOrName, "member") + "/explain";
-        ExplanationJson explanation = ask(agent -> agent.get(path, ExplanationJson.class));
+
+        ExplanationJson explanation = ask(Api.explain(named(idOrName, "member")));
         if (output.isJson()) {
             printJson(explanation);
             return;

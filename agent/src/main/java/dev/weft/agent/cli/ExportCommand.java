@@ -1,6 +1,7 @@
 package dev.weft.agent.cli;
 
 import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.os.SecurityLabel;
 import dev.weft.program.command.CliException;
 import java.io.IOException;
@@ -32,7 +33,7 @@ final class ExportCommand extends WeftCommand {
 
     @Override
     protected void run() {
-        String text = ask(agent -> agent.text("/v1/export"));
+        String text = ask(Api.export());
         Path file = output;
         if (file == null) {
             out().print(text);

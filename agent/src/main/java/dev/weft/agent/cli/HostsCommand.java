@@ -6,7 +6,7 @@ import dev.weft.agent.hosts.HostsException;
 import dev.weft.agent.hosts.MachineNames;
 import dev.weft.agent.hosts.ShortNames;
 import dev.weft.agent.hosts.WantedNames;
-import dev.weft.agent.http.json.StatusJson;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.os.ProcessRunner;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.program.command.CliException;
@@ -51,9 +51,7 @@ final class HostsCommand extends WeftCommand {
         if (hosts == null) {
             throw new CliException("names are switched off (hostsFile in " + paths().configFile() + ")");
         }
-        NetworkId network = NetworkId.parse(ask(agent -> agent.get("/v1/status", StatusJson.class))
-                .network()
-                .id());
+        NetworkId network = NetworkId.parse(ask(Api.status()).network().id());
         List<String> lines = WantedNames.inFile(hosts, network);
         if (json) {
             printJson(new Page(hosts.toString(), lines));

@@ -2,6 +2,7 @@ package dev.weft.agent.cli;
 
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.finding.Code;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.LookupJson;
 import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.StatusJson;
@@ -53,7 +54,7 @@ final class IpCommand extends WeftCommand {
                     this::printMember);
             return;
         }
-        StatusJson status = ask(agent -> agent.get("/v1/status", StatusJson.class));
+        StatusJson status = ask(Api.status());
         if (!status.node().standing().equals("member")) {
             throw new CliException(
                     "this machine has no mesh address: " + status.controlPlane().note(),
@@ -63,7 +64,7 @@ final class IpCommand extends WeftCommand {
     }
 
     private void printMember(String id) {
-        MemberJson member = ask(agent -> agent.get("/v1/members/" + piece(id, "member"), MemberJson.class));
+        MemberJson member = ask(Api.member(named(id, "member")));
         if (member.status().equals("left") || member.status().equals("revoked")) {
             throw new CliException(member.name() + " is no longer a member");
         }

@@ -4,14 +4,14 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.weft.agent.cli.command.OutputOptions;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.NaturalOrder;
-import dev.weft.agent.cli.text.Query;
 import dev.weft.agent.cli.text.Screen;
 import dev.weft.agent.cli.text.ShortRef;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.Table;
 import dev.weft.agent.cli.text.TimeConverter;
 import dev.weft.agent.cli.text.TimeText;
-import dev.weft.agent.http.client.AgentClient;
+import dev.weft.agent.http.client.Api;
+import dev.weft.agent.http.client.Call;
 import dev.weft.agent.http.client.RefusedException;
 import dev.weft.agent.http.json.LedgerJson;
 import dev.weft.agent.http.json.LedgerJson.DisputeJson;
@@ -134,7 +134,7 @@ final class LedgerCommand extends WeftCommand {
     }
 
     private void list() {
-        Query query = new Query("/v1/ledger")
+        Call<LedgerJson> query = Api.ledger()
                 .with("author", author)
                 .with("kind", kind)
                 .with("about", about)
@@ -146,7 +146,7 @@ final class LedgerCommand extends WeftCommand {
                 .with("before", before)
                 .with("newest", after == null)
                 .with("limit", limit == null ? DEFAULT_LIMIT : limit);
-        LedgerJson ledger = ask(agent -> entries(agent, query));
+        LedgerJson ledger = entries(query);
         if (output.isJson()) {
             printJson(ledger);
             return;
@@ -196,15 +196,14 @@ final class LedgerCommand extends WeftCommand {
     }
 
     /** An agent that has not been restarted since an upgrade refuses the parameter for entries that are cut off. */
-    private static LedgerJson entries(AgentClient agent, Query query) {
-        String path = query.toString();
+    private LedgerJson entries(Call<LedgerJson> query) {
         try {
-            return agent.get(path + "&cutOff=true", LedgerJson.class);
+            return ask(query.with("cutOff", true));
         } catch (RefusedException e) {
-            if (!"unknown parameters: cutOff".equals(e.getMessage())) {
+            if (!e.isAbout("cutOff")) {
                 throw e;
             }
-            return agent.get(path, LedgerJson.class);
+            return ask(query);
         }
     }
 
@@ -220,9 +219,7 @@ final class LedgerCommand extends WeftCommand {
     private void showPast(TimeConverter.Moment moment) {
         Instant time = moment.time();
         String shown = moment.shown();
-        String path =
-                new Query("/v1/ledger").with("at", end(moment)).with("limit", 1).toString();
-        LedgerJson ledger = ask(agent -> agent.get(path, LedgerJson.class));
+        LedgerJson ledger = ask(Api.ledger().with("at", end(moment)).with("limit", 1));
         List<MemberJson> members = ledger.members() == null ? List.of() : ledger.members();
         List<NamedNodeJson> unknown = ledger.unknown() == null ? List.of() : ledger.unknown();
         List<DisputeJson> disputes = ledger.disputes() == null ? List.of() : ledger.disputes();

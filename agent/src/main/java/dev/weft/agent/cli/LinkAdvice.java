@@ -5,6 +5,7 @@ import dev.weft.agent.cli.text.DurationConverter;
 import dev.weft.agent.firewall.Firewalls;
 import dev.weft.agent.firewall.Needs;
 import dev.weft.agent.hosts.HostNames;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.console.ConsoleJson;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.os.ProcessRunner;
@@ -31,8 +32,7 @@ record LinkAdvice(WeftCommand command, ConsoleJson.NewLink link) {
             return List.of("Open this link on " + device.name() + ", with its tunnel on," + terms);
         }
         String page = URI.create(link.url()).getAuthority();
-        StatusJson.NodeJson self =
-                command.ask(agent -> agent.get("/v1/status", StatusJson.class)).node();
+        StatusJson.NodeJson self = command.ask(Api.status()).node();
         String user = command.weft().environment().getOrDefault("SUDO_USER", "");
         return List.of(
                 "Open this link" + terms,

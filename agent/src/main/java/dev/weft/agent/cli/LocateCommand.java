@@ -4,6 +4,7 @@ import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.membership.EndpointConverter;
 import dev.weft.agent.config.PublicEndpoint;
 import dev.weft.agent.endpoint.ManualSource;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.LocateRequestJson;
 import dev.weft.agent.http.json.LocationJson;
 import dev.weft.program.command.CliException;
@@ -50,8 +51,7 @@ final class LocateCommand extends WeftCommand {
 
     @Override
     protected void run() {
-        LocationJson result = ask(
-                agent -> agent.post("/v1/locate", new LocateRequestJson(node, where.toString()), LocationJson.class));
+        LocationJson result = ask(Api.locate(new LocateRequestJson(node, where.toString())));
         String name = result.member().name();
         if (json) {
             printJson(result);

@@ -6,7 +6,8 @@ import dev.weft.agent.cli.text.NaturalOrder;
 import dev.weft.agent.cli.text.Screen;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.Table;
-import dev.weft.agent.http.client.AgentClient;
+import dev.weft.agent.http.client.Api;
+import dev.weft.agent.http.client.Call;
 import dev.weft.agent.http.json.GuestJson;
 import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.MembersJson;
@@ -46,8 +47,8 @@ final class MembersCommand extends PageCommand<MembersJson> {
             Comparator.comparing(MemberJson::name, NaturalOrder.INSTANCE).thenComparing(MemberJson::id);
 
     @Override
-    protected MembersJson fetch(AgentClient agent) {
-        return agent.get("/v1/members", MembersJson.class);
+    protected Call<MembersJson> source() {
+        return Api.members();
     }
 
     @Override

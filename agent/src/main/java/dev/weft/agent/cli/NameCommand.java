@@ -1,10 +1,13 @@
 package dev.weft.agent.cli;
 
+import dev.weft.agent.cli.command.DecidingCommand;
 import dev.weft.agent.cli.command.OutputOptions;
+import dev.weft.agent.cli.command.ScreenOptions;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.Table;
 import dev.weft.agent.hosts.HostNames;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.NamesJson;
 import dev.weft.controlplane.identity.NodeName;
@@ -32,21 +35,21 @@ import picocli.CommandLine.Parameters;
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 final class NameCommand extends WeftCommand {
-    private static final String PATH = "/v1/names";
 
     @Mixin
     private OutputOptions output;
 
     @Override
     protected void run() {
-        print(ask(agent -> agent.get(PATH, NamesJson.class)), output, this);
+        NamesJson state = ask(Api.names());
+        if (output.isJson()) {
+            printJson(state);
+        } else {
+            print(state, output, this);
+        }
     }
 
-    private static void print(NamesJson names, OutputOptions output, WeftCommand command) {
-        if (output.isJson()) {
-            command.printJson(names);
-            return;
-        }
+    private static void print(NamesJson names, ScreenOptions output, WeftCommand command) {
         if (names.names().isEmpty()) {
             command.out().println("No host has been given a name: " + command.command() + " name add NAME ADDRESS");
             return;
@@ -72,7 +75,7 @@ final class NameCommand extends WeftCommand {
         if (names.tooOld() != null) {
             command.out().println("These members are too old to know these names: " + names.tooOld());
         }
-        FactChange.printNotes(names.notes(), command);
+        command.printNotes(names.notes());
     }
 
     /** Gives a name. */
@@ -88,7 +91,10 @@ final class NameCommand extends WeftCommand {
                 "  weft name add printer 192.168.1.30 fd00:1::30",
                 "  weft name add photos --to node2",
             })
-    static final class Add extends FactChange {
+    static final class Add extends DecidingCommand {
+        @Mixin
+        private ScreenOptions output;
+
         @Parameters(index = "0", paramLabel = "NAME", description = "Letters, digits and '-'.")
         private String name;
 
@@ -111,8 +117,7 @@ final class NameCommand extends WeftCommand {
                 throw new ParameterException(commandLine(), "give either the IP ADDRESS of a host, or --to MEMBER");
             }
             NamesJson.Request request = new NamesJson.Request(name, new ArrayList<>(addresses), member);
-            decide("Give the name " + name + "?", PATH, request, NamesJson.class)
-                    .ifPresent(names -> print(names, output, this));
+            propose("Give the name " + name + ".", Api.addName(request)).then(names -> print(names, output, this));
         }
     }
 
@@ -121,14 +126,22 @@ final class NameCommand extends WeftCommand {
             name = "remove",
             description = "Remove a name that an owner has given.",
             footer = {"", "Only an owner can do that.", "", "Example:", "  weft name remove nas"})
-    static final class Remove extends FactChange {
+    static final class Remove extends DecidingCommand {
+        @Mixin
+        private ScreenOptions output;
+
         @Parameters(paramLabel = "NAME", description = "As 'weft name' lists it.")
         private String name;
 
         @Override
         protected void run() {
-            decide("Remove the name " + name + "?", PATH + "/" + piece(name, "name"), null, NamesJson.class)
-                    .ifPresent(names -> print(names, output, this));
+            propose("Remove the name " + name + ".", Api.removeName(named(name, "name")))
+                    .then(names -> {
+                        if (!names.names().isEmpty()) {
+                            print(names, output, this);
+                        }
+                        out().println("Removed the name " + name + ".");
+                    });
         }
     }
 }

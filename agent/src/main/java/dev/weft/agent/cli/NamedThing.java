@@ -4,6 +4,7 @@ import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.FieldPrinter;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.TimeText;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.client.RefusedException;
 import dev.weft.agent.http.json.GuestJson;
 import dev.weft.agent.http.json.LookupJson;
@@ -32,9 +33,9 @@ final class NamedThing {
 
     /** Empty for an unknown name and an older agent. */
     static Optional<LookupJson> find(WeftCommand command, String typed) {
-        String path = "/v1/lookup/" + command.piece(typed, "member");
+
         try {
-            return Optional.of(command.ask(agent -> agent.get(path, LookupJson.class)));
+            return Optional.of(command.ask(Api.lookup(command.named(typed, "member"))));
         } catch (RefusedException e) {
             if (e.status() != NOT_FOUND) {
                 throw e;

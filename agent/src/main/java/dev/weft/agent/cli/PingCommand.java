@@ -5,6 +5,7 @@ import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.FieldPrinter;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.Table;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.LookupJson;
 import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.NamedNodeJson;
@@ -111,7 +112,7 @@ final class PingCommand extends WeftCommand {
     }
 
     private void pingMember(String idOrName) {
-        MemberJson member = member(piece(idOrName, "member"));
+        MemberJson member = member(named(idOrName, "member"));
         if (member.self()) {
             throw new CliException(member.name() + " is this machine; name another member");
         }
@@ -147,8 +148,8 @@ final class PingCommand extends WeftCommand {
         }
     }
 
-    private MemberJson member(String piece) {
-        return ask(agent -> agent.get("/v1/members/" + piece, MemberJson.class));
+    private MemberJson member(String name) {
+        return ask(Api.member(name));
     }
 
     private static TunnelJson tunnelOf(MemberJson member) {

@@ -1,6 +1,7 @@
 package dev.weft.agent.cli;
 
 import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.PlanJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -16,7 +17,7 @@ final class PlanCommand extends WeftCommand {
 
     @Override
     protected void run() {
-        PlanJson plan = ask(agent -> agent.get("/v1/plan", PlanJson.class));
+        PlanJson plan = ask(Api.plan());
         if (json) {
             printJson(plan);
             return;

@@ -1,8 +1,8 @@
 package dev.weft.agent.cli;
 
 import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.RotationJson;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -25,7 +25,7 @@ final class RotateKeyCommand extends WeftCommand {
 
     @Override
     protected void run() {
-        RotationJson done = ask(agent -> agent.post("/v1/rotate-key", Map.of(), RotationJson.class));
+        RotationJson done = ask(Api.rotateKey());
         if (json) {
             printJson(done);
             return;

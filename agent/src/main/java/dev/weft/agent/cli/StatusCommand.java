@@ -2,8 +2,8 @@ package dev.weft.agent.cli;
 
 import dev.weft.agent.cli.command.PageCommand;
 import dev.weft.agent.cli.text.Screen;
-import dev.weft.agent.http.client.AgentClient;
-import dev.weft.agent.http.json.MembersJson;
+import dev.weft.agent.http.client.Api;
+import dev.weft.agent.http.client.Call;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.program.command.Terminal;
 import picocli.CommandLine.Command;
@@ -23,15 +23,14 @@ import picocli.CommandLine.Command;
         })
 final class StatusCommand extends PageCommand<StatusJson> {
     @Override
-    protected StatusJson fetch(AgentClient agent) {
-        return agent.get("/v1/status", StatusJson.class);
+    protected Call<StatusJson> source() {
+        return Api.status();
     }
 
     @Override
     protected void show(StatusJson status, Screen screen) {
         if (Terminal.is(Terminal.OUTPUT) && !isWide()) {
-            new StatusSummary(status, ask(agent -> agent.get("/v1/members", MembersJson.class)), screen, needsSudo())
-                    .print();
+            new StatusSummary(status, ask(Api.members()), screen, needsSudo()).print();
         } else {
             new StatusDetails(screen, needsSudo()).print(status);
         }

@@ -100,7 +100,8 @@ final class StatusSummary {
             facts.print(
                     Cause.WORKS.summary(),
                     Style.PLAIN,
-                    "to nobody, since it is the only member; 'weft invite' lets another in");
+                    "to nobody, since it is the only member; '" + (withSudo ? "sudo " : "")
+                            + "weft invite' lets another in");
         } else if (others.stream()
                 .noneMatch(member -> tunnel(member).works() || cause(member).level() == Cause.Level.FINE)) {
             facts.print(Cause.WORKS.summary(), Style.RED, "to nobody");

@@ -18,6 +18,7 @@ import dev.weft.agent.cli.membership.RendezvousCommand;
 import dev.weft.agent.cli.membership.RevokeCommand;
 import dev.weft.agent.cli.membership.RoleCommand;
 import dev.weft.agent.cli.membership.TagCommand;
+import dev.weft.agent.cli.membership.TakeBackCommand;
 import dev.weft.agent.cli.membership.WhoamiCommand;
 import dev.weft.agent.cli.plane.CoordinatorCommand;
 import dev.weft.agent.cli.plane.PlaneCommand;
@@ -71,6 +72,7 @@ record Subcommands(List<Subcommand> list) {
                     new Subcommand(Task.MEMBERSHIP, "invite", InviteCommand.class),
                     new Subcommand(Task.MEMBERSHIP, "join", JoinCommand.class),
                     new Subcommand(Task.MEMBERSHIP, "revoke", RevokeCommand.class),
+                    new Subcommand(Task.MEMBERSHIP, "take-back", TakeBackCommand.class),
                     new Subcommand(Task.MEMBERSHIP, "leave", LeaveCommand.class),
                     new Subcommand(Task.MEMBERSHIP, "rendezvous", RendezvousCommand.class),
                     new Subcommand(Task.ACCESS, "role", RoleCommand.class),

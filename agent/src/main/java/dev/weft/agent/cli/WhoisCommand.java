@@ -1,7 +1,7 @@
 package dev.weft.agent.cli;
 
 import dev.weft.agent.cli.command.WeftCommand;
-import dev.weft.agent.cli.text.Query;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.CallerJson;
 import dev.weft.agent.http.json.NamedNodeJson;
 import picocli.CommandLine.Command;
@@ -31,8 +31,8 @@ final class WhoisCommand extends WeftCommand {
 
     @Override
     protected void run() {
-        String path = new Query("/v1/whois").with("address", address).toString();
-        CallerJson caller = ask(agent -> agent.get(path, CallerJson.class));
+
+        CallerJson caller = ask(Api.whois(address));
         if (json) {
             printJson(caller);
             return;

@@ -15,8 +15,11 @@ import dev.weft.agent.os.network.ContainerNetworks;
 import dev.weft.agent.os.network.Link;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.ledger.plan.DomainPlan;
 import dev.weft.controlplane.naming.DnsServers;
 import dev.weft.controlplane.naming.DomainName;
+import dev.weft.controlplane.rules.Rulebook;
+import dev.weft.controlplane.rules.RulesInForce;
 import dev.weft.program.command.Remedy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -156,12 +159,26 @@ public final class NameService implements AutoCloseable {
         }
         aboutServers = List.of(
                 Code.DNS_SERVER_REFUSING.found(failover.refusals(choice)),
-                Code.DNS_SERVER_FAILING
-                        .found(failover.review(choice))
-                        .mendedBy(failover.hasSilent() ? Code.DNS_SERVER_FAILING.remedy() : Remedy.PERSON),
+                failing(snapshot, choice),
                 Code.DNS_SERVERS_UNUSED
                         .found(whyUnused(choice.forwardedDomains()))
                         .mendedBy(DomainConsent.declining(choice.forwardedDomains())));
+    }
+
+    /** The settings of a server are not blamed while the rules or a missing route keep this machine from it. */
+    private Finding failing(Snapshot snapshot, ServerChoice choice) {
+        String problem = failover.review(choice);
+        Finding failing = Code.DNS_SERVER_FAILING
+                .found(problem)
+                .mendedBy(failover.hasSilent() ? Code.DNS_SERVER_FAILING.remedy() : Remedy.PERSON);
+        if (problem.isEmpty()) {
+            return failing;
+        }
+        Rulebook rules = new RulesInForce().at(snapshot.view(), Clock.system().epochSeconds() * 1_000, 0);
+        return new DomainPlan(snapshot.view())
+                .obstacleFor(snapshot.self(), choice.factsInUse(), rules)
+                .map(Code.DNS_SERVER_CLOSED::found)
+                .orElse(failing);
     }
 
     private String whyUnused(List<DomainName> domains) {

@@ -2,8 +2,8 @@ package dev.weft.agent.doctor;
 
 import dev.weft.agent.firewall.Duties;
 import dev.weft.agent.http.client.AgentClient;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.client.RefusedException;
-import dev.weft.agent.http.json.GuestsJson;
 import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.RoutesJson;
 import dev.weft.controlplane.Service;
@@ -29,11 +29,11 @@ public final class OwnDuties {
                 self.services().stream().anyMatch(service -> service.name().equals(Service.RELAY));
         try {
             return of(
-                    agent.get("/v1/routes", RoutesJson.class).routes().stream()
+                    agent.ask(Api.routes()).routes().stream()
                             .filter(route -> route.router().id().equals(self.id()))
                             .map(OwnDuties::offer)
                             .toList(),
-                    agent.get("/v1/guests", GuestsJson.class).guests().stream()
+                    agent.ask(Api.guests()).guests().stream()
                             .anyMatch(guest -> guest.gateway().id().equals(self.id())),
                     isRelay);
         } catch (RefusedException e) {

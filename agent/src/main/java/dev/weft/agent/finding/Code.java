@@ -401,6 +401,12 @@ public enum Code {
                     "that server",
                     "Check that it runs and can be reached. If it is a Pi-hole that the internet cannot reach",
                     "pihole-FTL --config dns.listeningMode ALL")),
+    DNS_SERVER_CLOSED(
+            Symptom.NAMES,
+            Severity.WARNING,
+            "A decision of the owners keeps this machine from one of the network's DNS servers: the rules, a removed route, or a revocation. The server's own settings are not at fault.",
+            "An owner opens the way again as the message says, or names another server with 'weft dns add'.",
+            Remedy.PERSON),
     DNS_SERVER_REFUSING(
             Symptom.NAMES,
             Severity.WARNING,

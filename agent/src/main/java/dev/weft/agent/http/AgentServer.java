@@ -1,5 +1,7 @@
 package dev.weft.agent.http;
 
+import dev.weft.agent.decision.Decisions;
+import dev.weft.agent.decision.Origins;
 import dev.weft.agent.http.connection.ListenAddresses;
 import dev.weft.agent.http.connection.SlowClients;
 import dev.weft.agent.http.connection.SocketActivation;
@@ -58,6 +60,7 @@ public final class AgentServer implements AutoCloseable {
     private final SocketActivation activation = new SocketActivation(this::serve);
     private final TcpListeners ports;
     private final Doorkeeper keeper;
+    private final Decisions decisions;
     private final ControlPlane.Subscription timesSubscription;
     /** Null until the first connection. */
     private volatile @Nullable HttpServer server;
@@ -70,6 +73,8 @@ public final class AgentServer implements AutoCloseable {
         this.ports = new TcpListeners(listen, activation);
         this.keeper =
                 new Doorkeeper(agent.controlPlane()::snapshot, agent.routing()::epochSeconds, ports, agent::stateFile);
+        this.decisions = new Decisions(
+                agent.controlPlane(), agent.routing()::epochSeconds, new Origins(agent::stateFile), keeper::working);
         this.hub = new EventHub(
                 Long.toString(CLOCK.epochSeconds(), Character.MAX_RADIX),
                 agent.controlPlane().snapshot(),
@@ -115,7 +120,8 @@ public final class AgentServer implements AutoCloseable {
     }
 
     private HttpServer httpServer() {
-        return new HttpServer(agent, socket, listen.socket(), ports, keeper, hub, times, requestWithinMillis);
+        return new HttpServer(
+                agent, socket, listen.socket(), ports, keeper, decisions, hub, times, requestWithinMillis);
     }
 
     /**
@@ -132,7 +138,8 @@ public final class AgentServer implements AutoCloseable {
         }
     }
 
-    private void maintain() {
+    /** Does now what is otherwise due within a second of a change. */
+    public synchronized void maintain() {
         maintenanceDue.set(false);
         if (!maintenance.run(this::maintainPorts)) {
             scheduleMaintenance();
@@ -145,6 +152,7 @@ public final class AgentServer implements AutoCloseable {
         if (serving != null) {
             serving.closeSlow();
         }
+        decisions.closeInvitesOfFormerDevices();
         if (!isWhole || (serving != null && serving.connections() > 0)) {
             scheduleMaintenance();
         }

@@ -1,5 +1,6 @@
 package dev.weft.agent.http;
 
+import dev.weft.agent.decision.Decision;
 import dev.weft.agent.hosts.AcceptedDomains;
 import dev.weft.agent.hosts.DomainConsent;
 import dev.weft.agent.http.connection.Answers;
@@ -8,8 +9,10 @@ import dev.weft.agent.http.json.DnsTrialJson;
 import dev.weft.agent.http.json.DomainJson;
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.view.AgentNode;
+import dev.weft.controlplane.Member;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.plan.DomainPlan;
 import dev.weft.controlplane.ledger.plan.OldMembers;
 import dev.weft.controlplane.ledger.plan.RequestException;
@@ -30,23 +33,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Shows and changes the network's own domain and its DNS servers. */
-final class DomainRoutes {
-    private final AgentNode agent;
-
-    DomainRoutes(AgentNode agent) {
-        this.agent = agent;
-    }
+record DomainRoutes(AgentNode agent) {
 
     void register(RoutesConfig routes) {
-        new FactRoutes(agent, routes, this::showDomain)
-                .get("/domain")
-                .post("/domain", this::setDomain)
-                .delete("/domain", context -> DomainPlan.NO_DOMAIN);
-        // The domain is a parameter, because clients drop the segment "." from a path.
-        new FactRoutes(agent, routes, this::showServers)
-                .get("/dns")
-                .post("/dns", this::addServers)
-                .delete("/dns", this::removeServers);
+        Answers.read(routes, "/v1/domain", context -> Answers.json(context, showDomain(plan().view())));
+        Answers.read(routes, "/v1/dns", context -> Answers.json(context, showServers(plan().view())));
         routes.post("/v1/dns/trial", this::tryServers);
     }
 
@@ -58,18 +49,24 @@ final class DomainRoutes {
         return RequestException.checked("domain", () -> DomainName.parse(RequestException.required("domain", typed)));
     }
 
-    private FactRoutes.Decision setDomain(Context context) throws IOException {
-        DomainName domain = domain(RequestBody.read(context, DomainJson.Request.class, AgentServer.MAX_BODY_BYTES)
-                .domain());
-        return new FactRoutes.Decision(plan().own(domain), notes(List.of(domain)));
+    Decision setDomain(DecisionRequest asked) {
+        DomainName domain = domain(asked.body(DomainJson.Request.class).domain());
+        return Decision.of(plan().own(domain), this::showDomain).noting(preview -> notes(List.of(domain)));
     }
 
-    private FactRoutes.Decision addServers(Context context) throws IOException {
-        DnsJson.Request request = RequestBody.read(context, DnsJson.Request.class, AgentServer.MAX_BODY_BYTES);
-        DnsServers servers = plan().servers(domain(request.domain()), FactRoutes.texts("servers", request.servers()));
-        return new FactRoutes.Decision(
-                new TrustChange.State<>(DnsServers.TOPIC, servers.domain().text(), servers),
-                serverNotes(List.of(servers)));
+    Decision removeDomain() {
+        return Decision.of(DomainPlan.NO_DOMAIN, this::showDomain);
+    }
+
+    Decision addServers(DecisionRequest asked) {
+        DnsJson.Request request = asked.body(DnsJson.Request.class);
+        DnsServers servers =
+                plan().servers(domain(request.domain()), DecisionRequest.texts("servers", request.servers()));
+        return Decision.of(
+                        new TrustChange.State<>(
+                                DnsServers.TOPIC, servers.domain().text(), servers),
+                        this::showServers)
+                .noting(preview -> serverNotes(List.of(servers)));
     }
 
     private void tryServers(Context context) throws IOException {
@@ -90,9 +87,10 @@ final class DomainRoutes {
         return new Problem(404, "'" + domain + "' has no DNS servers; 'weft dns' lists those that have");
     }
 
-    private TrustChange removeServers(Context context) {
-        DomainName domain = domain(context.queryParam("domain"));
-        return plan().removal(domain).orElseThrow(() -> noServers(domain));
+    /** The domain is a parameter, because clients drop the segment "." from a path. */
+    Decision removeServers(DecisionRequest asked) {
+        DomainName domain = domain(asked.context().queryParam("domain"));
+        return Decision.of(plan().removal(domain).orElseThrow(() -> noServers(domain)), this::showServers);
     }
 
     private DomainJson showDomain(View view) {
@@ -132,11 +130,17 @@ final class DomainRoutes {
                 consentNote(all.stream().map(DnsServers::domain).toList()));
     }
 
-    private static @Nullable List<NamedNodeJson> acceptedBy(DomainName domain, View view) {
+    /** This machine goes by its settings, since it tells the others a moment later. */
+    private @Nullable List<NamedNodeJson> acceptedBy(DomainName domain, View view) {
+        NodeId self = agent.controlPlane().snapshot().self();
+        Stream<NodeId> others =
+                AcceptedDomains.by(domain, view).stream().map(Member::id).filter(id -> !id.equals(self));
         return domain.isPrivate()
                 ? null
-                : AcceptedDomains.by(domain, view).stream()
-                        .map(member -> NamedNodeJson.of(member.id(), view))
+                : Stream.concat(
+                                others,
+                                Stream.of(self).filter(id -> agent.consent().accepts(domain)))
+                        .map(id -> NamedNodeJson.of(id, view))
                         .sorted(Comparator.comparing(NamedNodeJson::name))
                         .toList();
     }

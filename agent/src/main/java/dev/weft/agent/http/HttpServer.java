@@ -1,5 +1,6 @@
 package dev.weft.agent.http;
 
+import dev.weft.agent.decision.Decisions;
 import dev.weft.agent.http.connection.Connectors;
 import dev.weft.agent.http.connection.SlowClients;
 import dev.weft.agent.http.connection.TcpListeners;
@@ -61,6 +62,7 @@ final class HttpServer {
             Path socket,
             TcpListeners ports,
             Doorkeeper keeper,
+            Decisions decisions,
             EventHub hub,
             MembershipTimes times,
             long requestWithinMillis) {
@@ -75,14 +77,18 @@ final class HttpServer {
                 connector.addEventListener(slowClients.connections());
                 return connector;
             });
-            Console console =
-                    new Console(keeper, agent.controlPlane(), agent.routing(), agent::rules, agent::stateFile);
+            Console console = new Console(keeper, agent.controlPlane(), agent.routing(), agent::rules);
             // Longer responses are compressed for clients that support it.
             config.routes.before(context -> context.header("Vary", "Accept-Encoding"));
 
             console.register(config.routes);
             Metrics metrics = new Metrics(agent, hub, slowClients, times, clock);
-            new Routes(agent, new EventRoutes(hub, slowClients), new OperationsRoutes(agent, metrics), console)
+            new Routes(
+                            agent,
+                            new EventRoutes(hub, slowClients),
+                            new OperationsRoutes(agent, metrics),
+                            console,
+                            decisions)
                     .register(config.routes);
             new PageRoutes(ports::local).register(config.routes);
         });

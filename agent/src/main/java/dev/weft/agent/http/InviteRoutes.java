@@ -1,14 +1,16 @@
 package dev.weft.agent.http;
 
+import dev.weft.agent.decision.Decision;
+import dev.weft.agent.decision.Origins;
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.json.InviteJson;
 import dev.weft.agent.http.json.InviteRequestJson;
 import dev.weft.agent.http.json.InvitesJson;
 import dev.weft.agent.http.json.NamedNodeJson;
+import dev.weft.agent.http.json.RevocationRequestJson;
 import dev.weft.agent.http.json.WithdrawalJson;
 import dev.weft.agent.http.view.AgentNode;
-import dev.weft.agent.os.Clock;
-import dev.weft.controlplane.ControlPlane;
+import dev.weft.agent.routing.Statements;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.TrustChange;
@@ -20,10 +22,11 @@ import dev.weft.controlplane.invite.InviteToken;
 import dev.weft.controlplane.invite.Rendezvous;
 import dev.weft.controlplane.ledger.inquiry.Invites;
 import dev.weft.controlplane.ledger.plan.InvitePlan;
+import dev.weft.controlplane.ledger.plan.OldMembers;
 import dev.weft.controlplane.ledger.plan.RequestException;
+import dev.weft.controlplane.ledger.plan.Revoking;
 import dev.weft.controlplane.rules.Tags;
 import dev.weft.program.http.Problem;
-import dev.weft.program.http.RequestBody;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
@@ -32,66 +35,63 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Issues, lists and withdraws invites. */
-final class InviteRoutes {
-    private final AgentNode agent;
-    private final Clock clock;
-
-    InviteRoutes(AgentNode agent, Clock clock) {
-        this.agent = agent;
-        this.clock = clock;
-    }
+record InviteRoutes(AgentNode agent, Origins origins) {
 
     void register(RoutesConfig routes) {
         Answers.read(routes, "/v1/invites", this::list);
-        routes.post("/v1/invites", this::issue);
-        routes.delete("/v1/invites/{name}", this::withdraw);
     }
 
     private void list(Context context) throws IOException {
-        LedgerCopy ledger = Routes.await(agent.controlPlane().ledger());
+        LedgerCopy ledger = Statements.await(agent.controlPlane().ledger());
         Answers.json(
                 context,
                 new InvitesJson(invites(ledger).stream()
-                        .map(item -> InvitesJson.ItemJson.of(item, ledger))
+                        .map(item -> InvitesJson.ItemJson.of(
+                                item,
+                                ledger,
+                                origins.deviceOf(item.entry(), ledger.self()).orElse(null)))
                         .toList()));
     }
 
     private List<Invites.Item> invites(LedgerCopy ledger) {
-        return Invites.of(ledger, Instant.ofEpochSecond(clock.epochSeconds()));
+        return Invites.of(ledger, Instant.ofEpochSecond(agent.routing().epochSeconds()));
     }
 
-    private void issue(Context context) throws IOException {
-        InviteRequestJson body = RequestBody.read(context, InviteRequestJson.class, AgentServer.MAX_BODY_BYTES);
-        InvitePlan plan = plan(body, agent.controlPlane().snapshot().view());
-        InviteRequest request = plan.request();
+    Decision issue(InviteRequestJson body) {
+        View view = agent.controlPlane().snapshot().view();
+        InvitePlan plan = new InvitePlan(request(body, view), orElse(body.owner(), false), body.replace() != null);
+        plan.requireUpgraded(view, body.force());
+        Function<Decision.Signed, Object> answer =
+                signed -> json(withTicket(read(signed.token())), plan.request(), body);
         if (!plan.replaces()) {
-            new Guard(agent, context).passInvite(request.terms().tags());
+            if (body.cut() != null || body.since() != null || body.restore() != null) {
+                throw Problem.ofField("replace", "cut, since and restore are for the member that is replaced");
+            }
+            return new Decision(List.of(new TrustChange.Issue(plan.request(), plan.owner(), null)), answer);
         }
-        InviteToken token = withTicket(read(Routes.await(invite(plan, body))));
-        Answers.json(
-                context,
-                new InviteJson(
-                        (orElse(body.coordinator(), true) ? token : token.with(null)).toText(),
-                        token.invite().name(),
-                        request.validity().toSeconds(),
-                        request.uses(),
-                        token.invite().admin()));
+        Revoking old = new Removals(agent)
+                .revoking(new RevocationRequestJson(
+                        RequestException.required("replace", body.replace()),
+                        body.cut(),
+                        body.since(),
+                        body.restore()));
+        OldMembers.requireNone(view, old.target().id(), body.force());
+        TrustChange invite =
+                new TrustChange.Issue(plan.request(), plan.owner(), old.target().id());
+        return new Decision(List.of(new TrustChange.Replace(old.change()), invite), answer).revoking(List.of(old));
     }
 
-    private CompletableFuture<String> invite(InvitePlan plan, InviteRequestJson body) {
-        ControlPlane plane = agent.controlPlane();
-        plan.requireUpgraded(plane.snapshot().view(), body.force());
-        Duration validity = plan.request().validity();
-        if (plan.replaces()) {
-            TrustChange.Revoke revocation =
-                    new TrustRequests(plane).replacement(body).change();
-            return plane.governance().replace(new TrustChange.Replace(revocation), validity, plan.role());
-        }
-        return plan.owner() ? plane.governance().invite(validity, plan.role(), null) : plane.invite(plan.request());
+    private static InviteJson json(InviteToken token, InviteRequest request, InviteRequestJson body) {
+        return new InviteJson(
+                (orElse(body.coordinator(), true) ? token : token.with(null)).toText(),
+                token.invite().name(),
+                request.validity().toSeconds(),
+                request.uses(),
+                token.invite().admin());
     }
 
     private InviteToken withTicket(InviteToken token) {
@@ -107,15 +107,6 @@ final class InviteRoutes {
         } catch (MalformedException e) {
             throw new IllegalStateException("the control plane issued an invalid token", e);
         }
-    }
-
-    /** Refuses terms that do not go together; a replacement's preview does so too. */
-    static InvitePlan plan(InviteRequestJson body, View view) {
-        InvitePlan plan = new InvitePlan(request(body, view), orElse(body.owner(), false), body.replace() != null);
-        if (body.replace() == null && (body.cut() != null || body.since() != null || body.restore() != null)) {
-            throw Problem.ofField("replace", "cut, since and restore are for the member that is replaced");
-        }
-        return plan;
     }
 
     private static InviteRequest request(InviteRequestJson body, View view) {
@@ -147,9 +138,9 @@ final class InviteRoutes {
     }
 
     /** The full name of the one invite whose name begins so. */
-    static String find(String typed, LedgerCopy ledger, Clock clock) {
+    private String find(String typed, LedgerCopy ledger) {
         String wanted = typed.toLowerCase(Locale.ROOT);
-        List<String> names = Invites.of(ledger, Instant.ofEpochSecond(clock.epochSeconds())).stream()
+        List<String> names = invites(ledger).stream()
                 .map(item -> item.invite().name())
                 .filter(name -> name.startsWith(wanted))
                 .distinct()
@@ -163,12 +154,16 @@ final class InviteRoutes {
         return names.get(0);
     }
 
-    private void withdraw(Context context) throws IOException {
-        String name = find(
-                context.pathParam("name"), Routes.await(agent.controlPlane().ledger()), clock);
-        Routes.await(agent.controlPlane().withdrawInvite(name));
-        LedgerCopy after = Routes.await(agent.controlPlane().ledger());
-        Answers.json(context, new WithdrawalJson(name, joined(name, after)));
+    Decision withdraw(String typed) {
+        String name = find(typed, Statements.await(agent.controlPlane().ledger()));
+        return Decision.of(
+                        new TrustChange.Withdraw(name),
+                        view -> new WithdrawalJson(
+                                name,
+                                joined(
+                                        name,
+                                        Statements.await(agent.controlPlane().ledger()))))
+                .despiteExpectations();
     }
 
     private List<NamedNodeJson> joined(String name, LedgerCopy ledger) {

@@ -1,8 +1,8 @@
 package dev.weft.agent.http;
 
+import dev.weft.agent.decision.Origins;
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.connection.Times;
-import dev.weft.agent.http.console.Console;
 import dev.weft.agent.http.json.ExplanationJson;
 import dev.weft.agent.http.json.LedgerJson;
 import dev.weft.agent.http.json.MemberJson;
@@ -10,6 +10,7 @@ import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.http.view.Views;
+import dev.weft.agent.routing.Statements;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
@@ -45,10 +46,10 @@ final class LedgerRoutes {
             "cutOff");
 
     private final AgentNode agent;
-    private final Console console;
+    private final Origins origins;
 
-    LedgerRoutes(AgentNode agent, Console console) {
-        this.console = console;
+    LedgerRoutes(AgentNode agent, Origins origins) {
+        this.origins = origins;
         this.agent = agent;
     }
 
@@ -58,7 +59,7 @@ final class LedgerRoutes {
     }
 
     private void explain(Context context) throws IOException {
-        LedgerCopy ledger = Routes.await(agent.controlPlane().ledger());
+        LedgerCopy ledger = Statements.await(agent.controlPlane().ledger());
         Member member = member(context.pathParam("idOrName"), ledger);
         Explanation explanation = Explanation.of(
                         ledger, member.id(), agent.controlPlane().snapshot().accounts())
@@ -100,7 +101,7 @@ final class LedgerRoutes {
         int limit = limit(context.queryParam("limit"));
         LedgerPage.Query query =
                 RequestException.checked("limit", () -> new LedgerPage.Query(filter, after, before, newest, limit));
-        LedgerCopy copy = Routes.await(agent.controlPlane().ledger());
+        LedgerCopy copy = Statements.await(agent.controlPlane().ledger());
         try {
             Answers.json(
                     context,
@@ -150,7 +151,7 @@ final class LedgerRoutes {
         EntryRef first = page.earlier();
         String earlier = first == null ? null : first.toString();
         List<LedgerJson.EntryJson> entries = page.items().stream()
-                .map(item -> LedgerJson.EntryJson.of(item, console.originOf(item.entry())))
+                .map(item -> LedgerJson.EntryJson.of(item, origins.deviceOf(item.entry(), copy.self())))
                 .toList();
         List<LedgerJson.ReportJson> reports = page.reports().stream()
                 .map(report -> LedgerJson.ReportJson.of(report, copy))

@@ -1,5 +1,6 @@
 package dev.weft.agent.http;
 
+import dev.weft.agent.decision.Decision;
 import dev.weft.agent.diagnosis.BackupMark;
 import dev.weft.agent.diagnosis.Risks;
 import dev.weft.agent.http.connection.Answers;
@@ -15,18 +16,12 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.ledger.event.AcceptedForks;
 import io.javalin.config.RoutesConfig;
-import io.javalin.http.Context;
 import java.util.List;
 
 /** What an owner asks before a machine is lost, and confirms after it was restored. */
 record LossRoutes(AgentNode agent) {
     void register(RoutesConfig routes) {
         Answers.read(routes, "/v1/risks", context -> Answers.json(context, risks()));
-        new FactRoutes(
-                        agent,
-                        routes,
-                        view -> Views.status(agent, agent.controlPlane().snapshot()))
-                .post("/members/{idOrName}/accept-fork", this::acceptFork);
     }
 
     private RisksJson risks() {
@@ -39,9 +34,9 @@ record LossRoutes(AgentNode agent) {
                 .toList());
     }
 
-    private FactRoutes.Decision acceptFork(Context context) {
+    Decision acceptFork(DecisionRequest asked) {
         Snapshot snapshot = agent.controlPlane().snapshot();
-        Member member = Views.find(snapshot, context.pathParam("idOrName"));
+        Member member = Views.find(snapshot, asked.name());
         List<Fork> forks = agent.controlPlane().status().forks().stream()
                 .filter(fork -> fork.member().equals(member.id()))
                 .toList();
@@ -52,8 +47,9 @@ record LossRoutes(AgentNode agent) {
             throw new ControlPlaneException(
                     "a machine cannot vouch for itself: run this on an owner other than " + member.name());
         }
-        return new FactRoutes.Decision(
-                new TrustChange.State<>(AcceptedForks.TOPIC, member.id().toString(), AcceptedForks.of(forks)),
-                List.of("the members stop reporting the present forks of " + member.name()));
+        return Decision.of(
+                        new TrustChange.State<>(AcceptedForks.TOPIC, member.id().toString(), AcceptedForks.of(forks)),
+                        view -> Views.status(agent, agent.controlPlane().snapshot()))
+                .noting(preview -> List.of("the members stop reporting the present forks of " + member.name()));
     }
 }

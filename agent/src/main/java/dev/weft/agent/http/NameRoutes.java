@@ -1,22 +1,19 @@
 package dev.weft.agent.http;
 
+import dev.weft.agent.decision.Decision;
 import dev.weft.agent.hosts.GivenNames;
 import dev.weft.agent.hosts.NamePlan;
-import dev.weft.agent.hosts.NamedHost;
+import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.NamesJson;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.controlplane.Fact;
-import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.ledger.plan.OldMembers;
 import dev.weft.controlplane.ledger.plan.RequestException;
 import dev.weft.controlplane.naming.Alias;
 import dev.weft.program.http.Problem;
-import dev.weft.program.http.RequestBody;
 import io.javalin.config.RoutesConfig;
-import io.javalin.http.Context;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.util.Comparator;
 import java.util.List;
@@ -25,45 +22,38 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists, gives and removes the names of hosts that run no agent, and the aliases of members. */
-final class NameRoutes {
-    private final AgentNode agent;
-
-    NameRoutes(AgentNode agent) {
-        this.agent = agent;
-    }
+record NameRoutes(AgentNode agent) {
 
     void register(RoutesConfig routes) {
-        new FactRoutes(agent, routes, NameRoutes::list)
-                .get("/names")
-                .post("/names", this::add)
-                .delete("/names/{name}", this::remove);
+        Answers.read(routes, "/v1/names", context -> Answers.json(context, list(view())));
     }
 
     private View view() {
         return agent.controlPlane().snapshot().view();
     }
 
-    private FactRoutes.Decision add(Context context) throws IOException {
-        NamesJson.Request request = RequestBody.read(context, NamesJson.Request.class, AgentServer.MAX_BODY_BYTES);
+    Decision add(DecisionRequest asked) {
+        NamesJson.Request request = asked.body(NamesJson.Request.class);
         NamePlan plan = new NamePlan(view());
         String name =
                 RequestException.checked("name", () -> plan.label(Objects.requireNonNullElse(request.name(), "")));
-        List<String> texts = FactRoutes.texts("addresses", request.addresses());
+        List<String> texts = DecisionRequest.texts("addresses", request.addresses());
         String member = request.to();
         if (member != null) {
             if (!texts.isEmpty()) {
                 throw new Problem(400, "a name stands either for addresses or for a member");
             }
-            return new FactRoutes.Decision(plan.alias(name, member), aliasNotes(plan.view()));
+            return Decision.of(plan.alias(name, member), NameRoutes::list).noting(preview -> aliasNotes(plan.view()));
         }
         List<InetAddress> addresses = RequestException.checked("addresses", () -> GivenNames.addresses(texts));
-        return new FactRoutes.Decision(plan.give(name, addresses), List.of());
+        return Decision.of(plan.give(name, addresses), NameRoutes::list);
     }
 
-    private TrustChange.State<NamedHost> remove(Context context) {
-        String name = RequestException.checked("name", () -> new NamePlan(view()).label(context.pathParam("name")));
+    Decision remove(DecisionRequest asked) {
+        String name = RequestException.checked("name", () -> new NamePlan(view()).label(asked.name()));
         return new NamePlan(view())
                 .remove(name)
+                .map(change -> Decision.of(change, NameRoutes::list))
                 .orElseThrow(() -> new Problem(
                         404, "no owner has given the name '" + name + "'; 'weft name' lists those that were given"));
     }

@@ -1,5 +1,7 @@
 package dev.weft.agent.http;
 
+import dev.weft.agent.decision.Decision;
+import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.RendezvousJson;
 import dev.weft.agent.http.view.AgentNode;
@@ -16,26 +18,19 @@ import dev.weft.controlplane.invite.Rendezvous;
 import dev.weft.controlplane.invite.TcpUrl;
 import dev.weft.controlplane.ledger.plan.RendezvousPlan;
 import dev.weft.controlplane.rules.MemberNames;
-import dev.weft.program.http.RequestBody;
 import io.javalin.config.RoutesConfig;
-import io.javalin.http.Context;
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
 /** Shows the rendezvous, and switches it on and off. */
-final class RendezvousRoutes {
-    private final AgentNode agent;
-
-    RendezvousRoutes(AgentNode agent) {
-        this.agent = agent;
-    }
+record RendezvousRoutes(AgentNode agent) {
 
     void register(RoutesConfig routes) {
-        new FactRoutes(agent, routes, this::show)
-                .get("/rendezvous")
-                .post("/rendezvous", context -> new FactRoutes.Decision(on(context), plan().notes()))
-                .delete("/rendezvous", context -> RendezvousPlan.OFF);
+        Answers.read(
+                routes,
+                "/v1/rendezvous",
+                context -> Answers.json(
+                        context, show(agent.controlPlane().snapshot().view())));
     }
 
     private RendezvousPlan plan() {
@@ -43,15 +38,19 @@ final class RendezvousRoutes {
         return new RendezvousPlan(snapshot.view(), snapshot.self());
     }
 
-    private TrustChange on(Context context) throws IOException {
-        RendezvousJson.Request request =
-                RequestBody.read(context, RendezvousJson.Request.class, AgentServer.MAX_BODY_BYTES);
-        List<String> anchors = FactRoutes.texts("anchors", request.anchors());
-        return plan().on(
+    Decision off() {
+        return Decision.of(RendezvousPlan.OFF, this::show);
+    }
+
+    Decision on(DecisionRequest asked) {
+        RendezvousJson.Request request = asked.body(RendezvousJson.Request.class);
+        List<String> anchors = DecisionRequest.texts("anchors", request.anchors());
+        TrustChange change = plan().on(
                         anchors.stream()
                                 .map(name -> Views.find(agent.controlPlane().snapshot(), name))
                                 .toList(),
-                        request.bootstrap() == null ? null : FactRoutes.texts("bootstrap", request.bootstrap()));
+                        request.bootstrap() == null ? null : DecisionRequest.texts("bootstrap", request.bootstrap()));
+        return Decision.of(change, this::show).noting(preview -> plan().notes());
     }
 
     private RendezvousJson show(View view) {

@@ -1,23 +1,21 @@
 package dev.weft.agent.http;
 
 import dev.weft.agent.config.ConfigException;
+import dev.weft.agent.decision.Decisions;
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.console.Console;
 import dev.weft.agent.http.event.EventRoutes;
 import dev.weft.agent.http.json.EmptyBodyJson;
-import dev.weft.agent.http.json.LeaveJson;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.http.json.TunnelReportsJson;
 import dev.weft.agent.http.monitoring.OperationsRoutes;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.http.view.Views;
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.MachineException;
-import dev.weft.agent.rules.EnforcementJson;
+import dev.weft.agent.routing.Statements;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.KeyFileException;
-import dev.weft.controlplane.ledger.inquiry.ExpectationGuard;
 import dev.weft.controlplane.ledger.plan.RequestException;
 import dev.weft.controlplane.rules.NameException;
 import dev.weft.program.http.Problem;
@@ -28,24 +26,22 @@ import dev.weft.program.json.Json;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Maps paths to handlers. */
 final class Routes {
-    private static final int CONTROL_PLANE_TIMEOUT_SECONDS = 15;
     private static final Logger LOG = LoggerFactory.getLogger(Routes.class);
 
     private final AgentNode agent;
     private final EventRoutes events;
     private final OperationsRoutes operations;
     private final Console console;
+    private final Decisions decisions;
 
-    Routes(AgentNode agent, EventRoutes events, OperationsRoutes operations, Console console) {
+    Routes(AgentNode agent, EventRoutes events, OperationsRoutes operations, Console console, Decisions decisions) {
+        this.decisions = decisions;
         this.console = console;
         this.agent = agent;
         this.events = events;
@@ -61,30 +57,32 @@ final class Routes {
                 routes,
                 "/v1/tunnels",
                 context -> Answers.json(
-                        context, TunnelReportsJson.of(await(agent.controlPlane().surveyTunnels()))));
+                        context,
+                        TunnelReportsJson.of(
+                                Statements.await(agent.controlPlane().surveyTunnels()))));
         new TextRoutes(agent).register(routes);
-        new LedgerRoutes(agent, console).register(routes);
+        new LedgerRoutes(agent, decisions.origins()).register(routes);
         Answers.read(routes, "/v1/plan", context -> Answers.json(context, agent.plan()));
         new PlaneRoutes(agent).register(routes);
         new RulesRoutes(agent).register(routes);
-        new RulesPreviewRoutes(agent).register(routes);
-        new RulesHistoryRoutes(agent).register(routes);
+
+        new RulesHistoryRoutes(agent, decisions.origins()).register(routes);
         new RoutingRoutes(agent).register(routes);
         events.register(routes);
         new ServiceRoutes(agent).register(routes);
         new LocateRoutes(agent).register(routes);
         new NameRoutes(agent).register(routes);
         new DomainRoutes(agent).register(routes);
-        new InviteRoutes(agent, Clock.system()).register(routes);
-        new RevocationRoutes(agent, Clock.system()).register(routes);
+        new InviteRoutes(agent, decisions.origins()).register(routes);
+
         new OwnerRoutes(agent).register(routes);
         new TagRoutes(agent).register(routes);
         new CallerRoutes(agent).register(routes);
         new RendezvousRoutes(agent).register(routes);
         new LossRoutes(agent).register(routes);
-        new PreviewRoutes(agent, Clock.system()).register(routes);
+        new DecisionRoutes(agent, decisions, console, routes).register();
         routes.post("/v1/rotate-key", this::rotateKey);
-        routes.post("/v1/leave", this::leave);
+
         routes.post("/v1/down", this::down);
         Answers.read(
                 routes,
@@ -92,13 +90,9 @@ final class Routes {
                 context -> Answers.json(context, agent.settings().state()));
         routes.post("/v1/restart", this::restart);
         operations.register(routes);
-        // A mistyped value is refused even where no expectation is at stake.
-        routes.before(Guard::isOverridden);
+
         ProblemAnswers.register(routes);
-        routes.exception(
-                ExpectationGuard.OverridableException.class,
-                (e, context) -> ProblemAnswers.answer(
-                        context, ProblemJson.of(409, String.valueOf(e.getMessage()), Guard.OVERRIDE)));
+
         routes.exception(
                 RequestException.class,
                 (e, context) ->
@@ -130,29 +124,15 @@ final class Routes {
 
     private void rotateKey(Context context) throws IOException {
         RequestBody.read(context, EmptyBodyJson.class, AgentServer.MAX_BODY_BYTES);
-        Answers.json(context, await(agent.rotateKey()));
-    }
-
-    private void leave(Context context) throws IOException {
-        RequestBody.read(context, EmptyBodyJson.class, AgentServer.MAX_BODY_BYTES);
-        boolean confirm = flag(context, "confirm");
-        Snapshot left = await(agent.controlPlane().leave());
-        StatusJson last = Views.status(agent, left);
-        end(
-                context,
-                confirm
-                        ? new LeaveJson(
-                                last,
-                                EnforcementJson.ofLeave(
-                                        left.view(),
-                                        agent.controlPlane().governance().awareOfLeave()))
-                        : last);
+        Answers.json(context, Statements.await(agent.rotateKey()));
     }
 
     private void down(Context context) throws IOException {
         RequestBody.read(context, EmptyBodyJson.class, AgentServer.MAX_BODY_BYTES);
         boolean unusedLeft = EphemeralLeave.run(agent);
-        end(context, Views.status(agent, snapshot()));
+        StatusJson last = Views.status(agent, snapshot());
+        agent.down();
+        stop(agent, context, last);
     }
 
     private void restart(Context context) throws IOException {
@@ -165,16 +145,11 @@ final class Routes {
         } catch (ConfigException e) {
             throw new Problem(409, String.valueOf(e.getMessage()));
         }
-        stop(context, agent.settings().state());
-    }
-
-    private void end(Context context, Object last) throws IOException {
-        agent.down();
-        stop(context, last);
+        stop(agent, context, agent.settings().state());
     }
 
     /** Sends the whole response before asking the agent to stop. */
-    private void stop(Context context, Object last) throws IOException {
+    static void stop(AgentNode agent, Context context, Object last) throws IOException {
         context.res().setStatus(200);
         context.res().setContentType(Answers.JSON);
         context.res().getOutputStream().write(Json.bytes(last));
@@ -191,20 +166,14 @@ final class Routes {
         return Boolean.parseBoolean(text);
     }
 
-    static <T> T await(CompletableFuture<T> future) {
-        try {
-            return future.get(CONTROL_PLANE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
-        } catch (TimeoutException e) {
-            throw new Problem(504, "the control plane did not answer within " + CONTROL_PLANE_TIMEOUT_SECONDS + " s");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Problem(503, "the agent is shutting down");
-        }
-    }
-
     private static void unexpected(Exception e, Context context) {
+        if (e.getCause() instanceof TimeoutException) {
+            ProblemAnswers.answer(
+                    context,
+                    ProblemJson.of(
+                            504, "the control plane did not answer within " + Statements.ANSWER_WITHIN_SECONDS + " s"));
+            return;
+        }
         LOG.atError()
                 .setCause(e)
                 .addKeyValue("method", context.method())

@@ -1,5 +1,6 @@
 package dev.weft.agent.http;
 
+import dev.weft.agent.decision.Origins;
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.rules.RulesDiffJson;
@@ -13,10 +14,18 @@ import io.javalin.http.Context;
 import org.jspecify.annotations.Nullable;
 
 /** Shows the versions of the rules, and prepares the texts for an edit, a merge or an undo. Signs nothing. */
-record RulesHistoryRoutes(AgentNode agent) {
+record RulesHistoryRoutes(AgentNode agent, Origins origins) {
     void register(RoutesConfig routes) {
         Answers.read(routes, "/v1/rules/draft", context -> Answers.json(context, draft(context)));
-        Answers.read(routes, "/v1/rules/log", context -> Answers.json(context, RulesLogJson.of(versions(context))));
+        Answers.read(
+                routes,
+                "/v1/rules/log",
+                context -> Answers.json(
+                        context,
+                        RulesLogJson.of(
+                                versions(context),
+                                entry -> origins.deviceOf(
+                                        entry, agent.controlPlane().snapshot().self()))));
         Answers.read(
                 routes,
                 "/v1/rules/diff",

@@ -5,6 +5,7 @@ import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.json.ServiceJson;
 import dev.weft.agent.http.json.ServiceRequestJson;
 import dev.weft.agent.http.view.AgentNode;
+import dev.weft.agent.routing.Statements;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.invite.NamedEndpoint;
 import dev.weft.controlplane.ledger.plan.RequestException;
@@ -48,7 +49,7 @@ final class ServiceRoutes {
                                     ", ", services.stream().map(Service::name).toList()));
         }
         services.add(service);
-        Routes.await(agent.announceServices(services));
+        Statements.await(agent.announceServices(services));
         Answers.json(context, ServiceJson.of(service));
     }
 
@@ -58,7 +59,7 @@ final class ServiceRoutes {
         if (!services.removeIf(other -> other.name().equals(name))) {
             throw new Problem(404, "this machine announces no service '" + name + "'");
         }
-        Routes.await(agent.announceServices(services));
+        Statements.await(agent.announceServices(services));
         context.status(204);
     }
 

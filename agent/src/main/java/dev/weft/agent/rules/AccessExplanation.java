@@ -124,7 +124,7 @@ final class AccessExplanation {
         SignedRules signed = reason.ruleSet().signed();
         Rule rule = reason.rule();
         return new ReasonJson(
-                names.of(reason.ruleSet().signer()),
+                names.label(reason.ruleSet().signer()),
                 SignedRulesControl.entry(signed),
                 SignedRulesControl.since(signed),
                 reason.allows(),
@@ -138,7 +138,11 @@ final class AccessExplanation {
         if (refusal == null) {
             return "sign: deny " + names.of(sender) + " to " + destination.name();
         }
-        String author = names.of(refusal.ruleSet().signer());
+        NodeId signer = refusal.ruleSet().signer();
+        // A replaced founder edits nothing any more.
+        String author = rulebook.isOfNetwork(refusal.ruleSet()) && !rulebook.isMember(signer)
+                ? "the network"
+                : names.label(signer);
         Rule rule = refusal.rule();
         if (refusal.ruleSet().isSettings()) {
             return "change [rules] in weft.toml of " + author;

@@ -2,6 +2,7 @@ package dev.weft.agent.rules;
 
 import dev.weft.controlplane.rules.AccessChange;
 import dev.weft.controlplane.rules.RuleException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
@@ -52,6 +53,15 @@ public record RulesCheckJson(
                 .filter(change -> change.kind().equals("gains"))
                 .map(ChangeJson::text)
                 .toList();
+    }
+
+    /** What a preview notes beside the changes. */
+    public List<String> remarks() {
+        List<String> all = new ArrayList<>(warnings);
+        all.addAll(notes);
+        open.forEach(member -> all.add(member + " stays open, as its agent is older"));
+        cut.forEach(connection -> all.add("an open connection would end: " + connection));
+        return all;
     }
 
     /** The answer for invalid rules. */

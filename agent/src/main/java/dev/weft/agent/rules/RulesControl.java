@@ -9,7 +9,7 @@ import dev.weft.controlplane.rules.Rulebook;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows and signs access rules for the HTTP interface. Methods may be called from any thread and may take seconds.
+ * Shows and checks access rules for the HTTP interface. Methods may be called from any thread and may take seconds.
  * Invalid input causes an {@link IllegalArgumentException} that explains the fix.
  */
 public interface RulesControl {
@@ -30,16 +30,6 @@ public interface RulesControl {
                 () -> Statements.await(controlPlane.ledger()),
                 Boolean.TRUE.equals(onlyOwn));
     }
-
-    /**
-     * Signs the rules, replacing those that this machine signed earlier.
-     *
-     * @param override whether they may break expectations
-     */
-    RulesJson apply(RulesRequestJson request, boolean override);
-
-    /** Makes the trial rules permanent by signing them again. */
-    RulesJson keep();
 
     /**
      * Whether one member may reach a port of another, and why.

@@ -1,11 +1,15 @@
 package dev.weft.agent.rules;
 
 import dev.weft.agent.rules.edit.Versions;
+import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.ledger.event.Phrases;
 import dev.weft.controlplane.ledger.inquiry.RulesLog;
 import dev.weft.controlplane.ledger.inquiry.RulesLog.Item;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The history of the rules, the newest first. */
 public record RulesLogJson(List<VersionJson> versions) {
@@ -17,11 +21,18 @@ public record RulesLogJson(List<VersionJson> versions) {
      * @param since when it was signed, by its author's clock (RFC 3339)
      * @param trialSeconds the length of its trial; 0 for a permanent one
      * @param summary what it has changed, for people
+     * @param device from whose console session it was signed; only the signer knows
      */
     public record VersionJson(
-            String version, String author, String since, long trialSeconds, boolean inForce, String summary) {}
+            String version,
+            String author,
+            String since,
+            long trialSeconds,
+            boolean inForce,
+            String summary,
+            @Nullable String device) {}
 
-    public static RulesLogJson of(Versions versions) {
+    public static RulesLogJson of(Versions versions, Function<EntryRef, Optional<String>> devices) {
         return new RulesLogJson(versions.log().items().stream()
                 .limit(MAX_LISTED)
                 .map(item -> new VersionJson(
@@ -30,7 +41,8 @@ public record RulesLogJson(List<VersionJson> versions) {
                         item.since().truncatedTo(ChronoUnit.SECONDS).toString(),
                         item.version().trialMillis() / 1_000,
                         versions.name().contains(item.name()),
-                        summary(versions, item)))
+                        summary(versions, item),
+                        devices.apply(item.version().last().ref()).orElse(null)))
                 .toList());
     }
 

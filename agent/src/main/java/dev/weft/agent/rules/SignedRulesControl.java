@@ -7,22 +7,17 @@ import dev.weft.agent.reconcile.AccessControl;
 import dev.weft.agent.reconcile.InterfaceStatus;
 import dev.weft.agent.reconcile.Reconciler;
 import dev.weft.agent.routing.RoutingStatus;
-import dev.weft.agent.routing.Statements;
-import dev.weft.agent.rules.edit.Remarks;
 import dev.weft.agent.rules.edit.RulesEdit;
 import dev.weft.agent.rules.edit.Versions;
 import dev.weft.controlplane.ControlPlane;
-import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.Snapshot;
-import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.ledger.inquiry.ExpectationGuard;
 import dev.weft.controlplane.ledger.inquiry.RulesLog;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.rules.AccessDifference;
@@ -33,7 +28,6 @@ import dev.weft.controlplane.rules.Incoming;
 import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.rules.Protocol;
 import dev.weft.controlplane.rules.Rulebook;
-import dev.weft.controlplane.rules.SignedText;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -45,7 +39,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Answers queries about the access rules that members have signed, and signs this machine's rules. */
+/** Answers queries about the access rules that members have signed. */
 public final class SignedRulesControl implements RulesControl {
 
     private final ControlPlane controlPlane;
@@ -241,46 +235,6 @@ public final class SignedRulesControl implements RulesControl {
                                 breach.line(), "'" + breach.text() + "' fails: " + breach.example()))
                         .toList(),
                 edit.refusal().orElse(""));
-    }
-
-    @Override
-    public RulesJson apply(RulesRequestJson request, boolean override) {
-        Snapshot snapshot = controlPlane.snapshot();
-        RulesEdit edit = request.edit(versions(controlPlane, snapshot, request.own()));
-        boolean ifNobodyGains = Boolean.TRUE.equals(request.ifNobodyGains());
-        if (edit.needsSigning()) {
-            Instant now = Instant.ofEpochSecond(access.epochSeconds());
-            edit.require(request.ifVersion(), ifNobodyGains, now);
-            ExpectationGuard.require(edit.breaches(now), snapshot, override);
-            Statements.sign(controlPlane, List.of(edit.toSign(request.ifVersion() != null || ifNobodyGains)));
-        }
-        return state();
-    }
-
-    @Override
-    public RulesJson keep() {
-        Snapshot snapshot = controlPlane.snapshot();
-        AuthorRules trial = Stream.of(snapshot.self(), Versions.author(snapshot, false))
-                .distinct()
-                .flatMap(author -> access.rulebook(snapshot).of(author).stream())
-                .filter(ruleSet -> ruleSet.signer().equals(snapshot.self()))
-                .filter(ruleSet -> ruleSet.signed() != null && ruleSet.signed().isTrial())
-                .reduce((older, newer) -> newer)
-                .orElseThrow(
-                        () -> new ControlPlaneException("no rules of this machine are on trial now; a trial that is"
-                                + " over leaves nothing: apply them again"));
-        if (access.rulebook(snapshot).of(trial.author()).stream().anyMatch(other -> !other.equals(trial))) {
-            throw new ControlPlaneException(
-                    "other rules have been signed beside this trial, and keeping it would undo that: merge both with 'weft rules edit --trial 5m'");
-        }
-        Statements.sign(
-                controlPlane,
-                List.of(new TrustChange.SignRules(
-                        SignedText.write(Remarks.strip(trial.file()), snapshot.view()),
-                        0,
-                        !trial.author().equals(Versions.author(snapshot, false)),
-                        snapshot.view().rules())));
-        return state();
     }
 
     @Override

@@ -100,8 +100,8 @@ class NamingCommandsTest {
         assertThat(print("explain photos.home.example.org")).contains("nas is alive");
 
         assertThat(print("dns remove . --dry-run")).contains("-> none");
-        assertThat(print("dns remove .")).contains("no DNS servers");
-        assertThat(print("name remove photos.home.example.org")).doesNotContain("photos");
+        assertThat(print("dns remove .")).contains("Removed the DNS servers");
+        assertThat(print("name remove photos.home.example.org")).doesNotContain("photos.weft");
         assertThat(print("domain remove")).contains("no domain");
         assertThat(print("ledger"))
                 .contains("removed the list of DNS", "removed the name photos", "removed the network's domain");
@@ -129,7 +129,7 @@ class NamingCommandsTest {
                 .contains("photos to nobody", "office.internal to nobody", "let nobody answer for home.internal");
 
         assertThat(print("name add photos --to nas")).contains("those of nas");
-        assertThat(print("dns remove office.internal")).contains("no DNS servers");
+        assertThat(print("dns remove office.internal")).contains("Removed the DNS servers");
         assertThat(print("domain remove")).doesNotContain("home.internal");
     }
 

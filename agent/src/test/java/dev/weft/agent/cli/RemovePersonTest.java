@@ -114,7 +114,7 @@ class RemovePersonTest {
         assertThatThrownBy(() -> new AgentClient(folder.resolve("run/weft.sock"))
                         .post(
                                 "/v1/removals",
-                                new RemovalJson.Request(List.of("runner", "laptop"), null),
+                                new RemovalJson.Request(List.of("runner", "laptop"), null, null),
                                 RemovalJson.class))
                 .hasMessageContaining("laptop can only be revoked by");
         assertThat(mesh.copy().entries()).hasSize(entries);

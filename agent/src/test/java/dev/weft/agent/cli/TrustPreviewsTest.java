@@ -5,8 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weft.agent.http.AgentServer;
-import dev.weft.agent.http.json.PreviewRequestJson;
-import dev.weft.agent.http.json.RevocationRequestJson;
+import dev.weft.agent.http.json.RemovalJson;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.FakeControlPlane;
 import dev.weft.agent.testing.MadeUpMesh;
@@ -76,10 +75,9 @@ class TrustPreviewsTest {
 
     @Test
     void mostRevocationsThatAPreviewTakesFitIntoOneRequest() {
-        RevocationRequestJson one = new RevocationRequestJson(mesh.id(second).toString(), null, null, null);
+        List<String> most = Collections.nCopies(1_000, mesh.id(second).toString());
 
-        assertThat(Json.bytes(PreviewRequestJson.of(Collections.nCopies(1_000, one))))
-                .hasSizeLessThan(65_536);
+        assertThat(Json.bytes(new RemovalJson.Request(most, null, true))).hasSizeLessThan(65_536);
     }
 
     @Test
@@ -177,7 +175,7 @@ class TrustPreviewsTest {
                 .contains("Nothing was signed.")
                 .doesNotContain(FakeControlPlane.TOKEN, "--via");
         assertThat(agent.controlPlane.revoked).isEmpty();
-        assertThat(runOn(1, "invite", "--dry-run").exitCode()).isEqualTo(ExitCode.WRONG_USAGE);
+        assertThat(runOn(1, "invite", "--cut", "2").exitCode()).isEqualTo(ExitCode.WRONG_USAGE);
     }
 
     @Test

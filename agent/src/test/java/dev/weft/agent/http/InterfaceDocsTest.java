@@ -72,7 +72,7 @@ class InterfaceDocsTest {
     void thePageHasEveryRoute() throws IOException {
         assertThat(server.routes())
                 .isNotEmpty()
-                .allSatisfy(route -> assertThat(page()).contains("`" + route + "`"));
+                .allSatisfy(route -> assertThat(page()).contains("`" + route.replace("/v1/previews/", "/v1/") + "`"));
     }
 
     /** The page leaves the fields to the description, so that has to explain each of them. */

@@ -34,6 +34,7 @@ import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.RecoveryPhrase;
+import dev.weft.controlplane.identity.SecretFiles;
 import dev.weft.controlplane.routing.Gateway;
 import dev.weft.program.client.HttpReply;
 import dev.weft.program.json.Json;
@@ -78,6 +79,11 @@ class OpenApiTest {
         try (ServerSocket probe = new ServerSocket(0, 1, loopback)) {
             local = new InetSocketAddress(loopback, probe.getLocalPort());
         }
+        // Everything counts as decided from node2.
+        agent.stateFolder = folder;
+        SecretFiles.write(
+                folder.resolve("console-changes"),
+                "weft console changes 1\n2 999 node2\nend\n".getBytes(StandardCharsets.UTF_8));
         server = AgentServer.start(agent, new ListenAddresses(http.socket(), local, 0));
         document = Json.tree(http.get("/openapi.json").body());
         schema = new Schema(document);
@@ -248,6 +254,17 @@ class OpenApiTest {
                         "GET|/v1/invites|/v1/invites|",
                         "GET|/v1/enforcement/all|/v1/enforcement/all|",
                         "POST|/v1/previews|/v1/previews|{}",
+                        "POST|/v1/previews/invites|/v1/previews/invites|{}",
+                        "DELETE|/v1/previews/invites/{name}|/v1/previews/invites/nothing|",
+                        "POST|/v1/previews/revocations|/v1/previews/revocations|{\"node\":\"node2\"}",
+                        "POST|/v1/previews/take-backs|/v1/previews/take-backs|{\"device\":\"node2\"}",
+                        "POST|/v1/take-backs|/v1/take-backs|{\"device\":\"node2\",\"since\":\"2099-01-01T00:00:00Z\"}",
+                        "POST|/v1/previews/leave|/v1/previews/leave|",
+                        "POST|/v1/previews/roles|/v1/previews/roles|{}",
+                        "POST|/v1/previews/recovery|/v1/previews/recovery|{}",
+                        "POST|/v1/previews/recovery/key|/v1/previews/recovery/key|{}",
+                        "PUT|/v1/previews/members/{idOrName}/tags|/v1/previews/members/node2/tags|{\"tags\":[]}",
+                        "POST|/v1/previews/rules|/v1/previews/rules|{\"text\":\"allow all to all\"}",
                         "POST|/v1/previews|/v1/previews|{\"leave\":true}",
                         "POST|/v1/previews|/v1/previews|{\"revocations\":[{\"node\":\"node2\"}]}",
                         "POST|/v1/previews/removals|/v1/previews/removals|{\"names\":[\"tag:web\"]}",
@@ -482,6 +499,7 @@ class OpenApiTest {
                 "InviteRequest",
                 "RevocationRequest",
                 "RemovalRequest",
+                "TakeBackRequest",
                 "PlaneRequest",
                 "RulesRequest",
                 "NameRequest",

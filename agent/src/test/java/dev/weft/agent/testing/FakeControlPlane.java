@@ -47,6 +47,7 @@ public final class FakeControlPlane implements ControlPlane {
     public volatile String digest = "00ff";
     public volatile @Nullable RuntimeException announceFailure;
     public volatile Consumer<FakeControlPlane> afterRevoke = plane -> {};
+    public volatile Runnable beforeDecision = () -> {};
     public volatile String note = "";
     public volatile Map<String, Long> counters = Map.of("dropped.malformed", 2L);
     public volatile List<Fork> forks = List.of();
@@ -114,7 +115,7 @@ public final class FakeControlPlane implements ControlPlane {
     }
 
     /** Without a mesh to follow, every decision is accepted and changes nothing. */
-    private CompletableFuture<View> decide(Consumer<MadeUpMesh> decision) {
+    private CompletableFuture<View> onMesh(Consumer<MadeUpMesh> decision) {
         MadeUpMesh followed = mesh;
         if (followed != null) {
             decision.accept(followed);
@@ -125,7 +126,7 @@ public final class FakeControlPlane implements ControlPlane {
 
     @Override
     public CompletableFuture<Snapshot> signRules(String text, long trialMillis) {
-        return decide(followed -> followed.signRules(text)).thenApply(view -> snapshot);
+        return onMesh(followed -> followed.signRules(text)).thenApply(view -> snapshot);
     }
 
     @Override
@@ -145,10 +146,41 @@ public final class FakeControlPlane implements ControlPlane {
         @Override
         public CompletableFuture<View> sign(TrustChange change) {
             return change instanceof TrustChange.SignRules rules
-                    ? decide(followed -> followed.sign(number, rules))
+                    ? onMesh(followed -> followed.sign(number, rules))
                     : change instanceof TrustChange.State<?> fact
                             ? state(fact)
-                            : decide(followed -> followed.sign(change));
+                            : onMesh(followed -> followed.sign(change));
+        }
+
+        @Override
+        public CompletableFuture<Decided> decide(List<TrustChange> changes, Consumer<Preview> check) {
+            beforeDecision.run();
+            return preview(changes).thenApply(preview -> {
+                check.accept(preview);
+                View before = snapshot.view();
+                long first = lastEntry() + 1;
+                changes.forEach(change -> carryOut(change).join());
+                return new Decided(before, snapshot.view(), first, lastEntry(), TOKEN);
+            });
+        }
+
+        private long lastEntry() {
+            return ledger.entries().stream()
+                    .filter(entry -> entry.author().equals(snapshot.self()))
+                    .mapToLong(entry -> entry.sequence())
+                    .max()
+                    .orElse(0);
+        }
+
+        private CompletableFuture<?> carryOut(TrustChange change) {
+            if (change instanceof TrustChange.Issue issue) {
+                return FakeControlPlane.this.invite(issue.request());
+            } else if (change instanceof TrustChange.Replace replacement) {
+                return revoke(replacement.revocation());
+            } else if (change instanceof TrustChange.Recover recovery) {
+                return recover(recovery.phrase(), recovery.losses(), false);
+            }
+            return change instanceof TrustChange.Revoke revocation ? revoke(revocation) : sign(change);
         }
 
         private <T> CompletableFuture<View> state(TrustChange.State<T> fact) {
@@ -164,7 +196,7 @@ public final class FakeControlPlane implements ControlPlane {
                             revocation.cut(),
                             some.members().keySet(),
                             some.invites())
-                    .thenCompose(before -> decide(followed -> followed.sign(revocation)));
+                    .thenCompose(before -> onMesh(followed -> followed.sign(revocation)));
         }
 
         @Override
@@ -179,12 +211,12 @@ public final class FakeControlPlane implements ControlPlane {
 
         @Override
         public CompletableFuture<View> setRole(NodeId member, Role role) {
-            return decide(followed -> followed.setRole(member, role));
+            return onMesh(followed -> followed.setRole(member, role));
         }
 
         @Override
         public <T> CompletableFuture<View> state(Topic<T> topic, String key, @Nullable T value) {
-            return decide(followed -> followed.state(number, topic, key, value));
+            return onMesh(followed -> followed.state(number, topic, key, value));
         }
 
         @Override
@@ -253,7 +285,7 @@ public final class FakeControlPlane implements ControlPlane {
     @Override
     public CompletableFuture<Snapshot> leave() {
         left = true;
-        decide(followed -> followed.leave(number)).join();
+        onMesh(followed -> followed.leave(number)).join();
         snapshot = new Snapshot(snapshot.version() + 1, snapshot.self(), Snapshot.Standing.LEFT, snapshot.view());
         return CompletableFuture.completedFuture(snapshot);
     }

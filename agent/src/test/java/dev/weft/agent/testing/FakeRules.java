@@ -70,17 +70,6 @@ public final class FakeRules implements RulesControl {
     }
 
     @Override
-    public RulesJson apply(RulesRequestJson request, boolean override) {
-        check(request);
-        return state();
-    }
-
-    @Override
-    public RulesJson keep() {
-        return state();
-    }
-
-    @Override
     public AccessJson explain(String from, String to, int port, @Nullable Protocol protocol) {
         return new AccessJson(
                 from,

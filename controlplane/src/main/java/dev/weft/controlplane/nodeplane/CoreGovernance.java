@@ -15,12 +15,14 @@ import dev.weft.controlplane.ledger.plan.Plan;
 import dev.weft.controlplane.ledger.plan.Planner;
 import dev.weft.controlplane.ledger.plan.Rehearsal;
 import dev.weft.controlplane.nodeplane.core.NodeCore;
+import dev.weft.controlplane.time.Moment;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -104,10 +106,46 @@ final class CoreGovernance implements Governance {
 
     @Override
     public CompletableFuture<View> sign(TrustChange change) {
-        if (change instanceof TrustChange.Leave) {
-            return CompletableFuture.failedFuture(new ControlPlaneException("a leave also ends the node: use leave()"));
+        if (change instanceof TrustChange.Leave || change instanceof TrustChange.Issue) {
+            return decide(List.of(change), preview -> {}).thenApply(Decided::after);
         }
         return commit(change).thenCompose(plan -> loop.submit(now -> core.get().ledgerView()));
+    }
+
+    @Override
+    public CompletableFuture<Decided> decide(List<TrustChange> changes, Consumer<Preview> check) {
+        if (changes.contains(new TrustChange.Leave())) {
+            return CompletableFuture.failedFuture(new ControlPlaneException("a leave also ends the node: use leave()"));
+        } else if (changes.stream()
+                .limit(Math.max(0, changes.size() - 1))
+                .anyMatch(TrustChange.Issue.class::isInstance)) {
+            return CompletableFuture.failedFuture(
+                    new ControlPlaneException("an invite is the last change of its decision"));
+        }
+        return inTurn(() -> rehearse(changes, rehearsal -> {
+                    Rehearsal.Outcome outcome = rehearsal.play(changes);
+                    check.accept(outcome.preview());
+                    return outcome;
+                })
+                .thenCompose(outcome -> loop.submit(now -> signAll(changes, outcome, now))));
+    }
+
+    private Decided signAll(List<TrustChange> changes, Rehearsal.Outcome outcome, Moment now) {
+        NodeCore node = core.get();
+        long first = node.lastEntry() + 1;
+        TrustChange.Issue issue =
+                !changes.isEmpty() && changes.get(changes.size() - 1) instanceof TrustChange.Issue last ? last : null;
+        String token = "";
+        if (issue != null && !issue.isPlain()) {
+            token = node.invite(issue.request().validity(), issue.role(), issue.replaces(), outcome.plan(), now);
+        } else {
+            node.commit(outcome.plan(), now);
+        }
+        outcome.rest().forEach(change -> node.sign(change, now));
+        if (issue != null && issue.isPlain()) {
+            token = node.invite(issue.request(), now);
+        }
+        return new Decided(outcome.preview().before().view(), node.ledgerView(), first, node.lastEntry(), token);
     }
 
     CompletableFuture<Readmissions> readmissions(NodeId node, OptionalLong cut) {
@@ -152,10 +190,7 @@ final class CoreGovernance implements Governance {
 
     @Override
     public CompletableFuture<View> setRecoveryKey(PublicKey32 key) {
-        return loop.submit(now -> {
-            core.get().commit(core.get().planner(now).recoveryKey(key), now);
-            return core.get().ledgerView();
-        });
+        return sign(new TrustChange.SetRecoveryKey(key));
     }
 
     @Override

@@ -99,6 +99,11 @@ public record Guest(
         return new Guest(name, key, number, gateway, expires, tags, exit, firstKey, address);
     }
 
+    /** The same guest with other tags. */
+    public Guest tagged(List<String> others) {
+        return new Guest(name, key, number, gateway, expires, others, exit, firstKey, dialled);
+    }
+
     /** Where its gateway is now, if its configuration has an address that the gateway has left. */
     public Optional<InetAddress> movedTo(View view) {
         return dialled == null ? Optional.empty() : view.member(gateway).flatMap(dialled::replacementAt);

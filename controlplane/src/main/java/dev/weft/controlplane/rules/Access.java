@@ -123,6 +123,13 @@ public final class Access {
         return open;
     }
 
+    /** Whether it reaches nothing but itself. */
+    public boolean isIsolated(NodeId sender) {
+        return receivers()
+                .allMatch(receiver -> receiver.equals(new Party.One(sender))
+                        || ports(sender, receiver).isEmpty());
+    }
+
     /** The only exit of a guest is its gateway. */
     private boolean mayTake(NodeId sender, @Nullable OfferedRoute route) {
         Guest guest = guests.get(sender);

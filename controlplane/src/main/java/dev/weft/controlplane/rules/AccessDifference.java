@@ -46,11 +46,25 @@ public final class AccessDifference {
      * @param ports the allowed ports in rule syntax, or {@code all} or {@code none}
      * @param before the same before the change
      */
-    public record Row(List<String> to, List<String> from, boolean others, String ports, String before) {}
+    public record Row(
+            List<String> to,
+            List<String> from,
+            boolean others,
+            String ports,
+            String before,
+            boolean gains,
+            boolean loses) {}
 
     private record Ports(PortSet ports, PortSet before) {
         Row row(List<String> to, List<String> from) {
-            return new Row(to, from, from.isEmpty(), text(ports), text(before));
+            return new Row(
+                    to,
+                    from,
+                    from.isEmpty(),
+                    text(ports),
+                    text(before),
+                    !ports.minus(before).isEmpty(),
+                    !before.minus(ports).isEmpty());
         }
     }
 

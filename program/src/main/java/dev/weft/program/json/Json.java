@@ -92,6 +92,11 @@ public final class Json {
         return MAPPER.createObjectNode();
     }
 
+    /** The fields of a record. */
+    public static ObjectNode object(Object value) {
+        return MAPPER.valueToTree(value);
+    }
+
     public static ArrayNode array() {
         return MAPPER.createArrayNode();
     }

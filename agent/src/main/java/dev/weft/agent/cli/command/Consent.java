@@ -2,8 +2,8 @@ package dev.weft.agent.cli.command;
 
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.ConfigKey;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.DnsJson;
-import dev.weft.agent.http.json.DomainJson;
 import dev.weft.agent.os.HostName;
 import dev.weft.controlplane.naming.DomainName;
 import java.util.List;
@@ -16,10 +16,8 @@ public final class Consent {
     private Consent() {}
 
     public static List<DomainName> offered(WeftCommand command) {
-        String own =
-                command.ask(agent -> agent.get("/v1/domain", DomainJson.class)).domain();
-        Stream<String> withServers = command.ask(agent -> agent.get("/v1/dns", DnsJson.class)).domains().stream()
-                .map(DnsJson.ZoneJson::domain);
+        String own = command.ask(Api.domain()).domain();
+        Stream<String> withServers = command.ask(Api.dns()).domains().stream().map(DnsJson.ZoneJson::domain);
         return Stream.concat(Stream.ofNullable(own), withServers)
                 .distinct()
                 .map(DomainName::parse)

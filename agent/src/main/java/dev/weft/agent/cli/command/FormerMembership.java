@@ -5,6 +5,7 @@ import dev.weft.agent.daemon.AgentLauncher;
 import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.daemon.Departure;
 import dev.weft.agent.http.client.AgentClient;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.connection.SocketException;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.instance.FolderOwner;
@@ -25,7 +26,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -118,7 +118,7 @@ public final class FormerMembership {
     }
 
     private static void end(AgentPaths paths, Optional<Service> service) {
-        new AgentClient(paths.clientSocket()).post("/v1/down", Map.of(), StatusJson.class);
+        new AgentClient(paths.clientSocket()).ask(Api.down());
         service.ifPresent(Service::stop);
         Startup.awaitEnd(() -> Enrolment.isInUse(paths.stateFolder()), Clock.system());
     }
@@ -164,7 +164,7 @@ public final class FormerMembership {
     /** The status of the agent; empty if none is running. */
     public static Optional<StatusJson> ask(AgentPaths paths) {
         try {
-            return Optional.of(new AgentClient(paths.clientSocket()).get("/v1/status", StatusJson.class));
+            return Optional.of(new AgentClient(paths.clientSocket()).ask(Api.status()));
         } catch (SocketException e) {
             return Optional.empty();
         }

@@ -1,27 +1,14 @@
 package dev.weft.agent.cli.command;
 
-import dev.weft.agent.cli.text.Screen;
 import picocli.CommandLine.Option;
 
 /** Options for how a command prints the agent's response. */
-public final class OutputOptions {
-    static final String WIDE = "Show everything, even if the terminal is too narrow for it.";
+public final class OutputOptions extends ScreenOptions {
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    @Option(names = "--no-color", description = "No colours, even on a terminal.")
-    private boolean noColour;
-
-    @Option(names = "--wide", description = WIDE)
-    private boolean wide;
-
     public boolean isJson() {
         return json;
-    }
-
-    public Screen screen(WeftCommand command) {
-        Screen screen = Screen.of(command.out(), noColour, command.weft().environment());
-        return wide ? screen.wide() : screen;
     }
 }

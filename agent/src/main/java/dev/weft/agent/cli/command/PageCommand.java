@@ -2,7 +2,7 @@ package dev.weft.agent.cli.command;
 
 import dev.weft.agent.cli.text.DurationConverter;
 import dev.weft.agent.cli.text.Screen;
-import dev.weft.agent.http.client.AgentClient;
+import dev.weft.agent.http.client.Call;
 import dev.weft.program.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -36,7 +36,7 @@ public abstract class PageCommand<T> extends WeftCommand {
         return wide;
     }
 
-    protected abstract T fetch(AgentClient agent);
+    protected abstract Call<T> source();
 
     protected abstract void show(T answer, Screen screen);
 
@@ -61,7 +61,7 @@ public abstract class PageCommand<T> extends WeftCommand {
     }
 
     private void print(Screen screen, boolean compact) {
-        T answer = ask(this::fetch);
+        T answer = ask(source());
         if (!json) {
             show(answer, wide ? screen.wide() : screen);
         } else if (compact) {

@@ -3,6 +3,7 @@ package dev.weft.agent.cli.command;
 import dev.weft.agent.config.SettingValues;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.client.AgentNotRunningException;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.client.RefusedException;
 import dev.weft.agent.http.connection.SocketException;
 import dev.weft.agent.http.json.SettingsJson;
@@ -45,7 +46,7 @@ public final class Restart {
         AgentClient agent = new AgentClient(command.paths().clientSocket());
         SettingsJson running;
         try {
-            running = command.waiting("for the agent to answer", () -> agent.get("/v1/settings", SettingsJson.class));
+            running = command.waiting("for the agent to answer", () -> agent.ask(Api.settings()));
         } catch (AgentNotRunningException e) {
             return Optional.empty();
         } catch (RefusedException e) {
@@ -98,7 +99,7 @@ public final class Restart {
         StatusJson before = status();
         Map<String, Object> formerValues = running.values();
         boolean hadInterface = before.interfaceProblem().isEmpty();
-        int former = agent.post("/v1/restart", Map.of(), SettingsJson.class).start();
+        int former = agent.ask(Api.restart()).start();
         running = command.waiting("for the agent to start again", () -> awaitStart(former));
         FormerNames.remove(
                 command,
@@ -121,7 +122,7 @@ public final class Restart {
     }
 
     public StatusJson status() {
-        return agent.get("/v1/status", StatusJson.class);
+        return agent.ask(Api.status());
     }
 
     private SettingsJson awaitStart(int former) {
@@ -129,7 +130,7 @@ public final class Restart {
         while (clock.monotonicMillis() < end) {
             LockSupport.parkNanos(PAUSE.toNanos());
             try {
-                SettingsJson now = agent.get("/v1/settings", SettingsJson.class);
+                SettingsJson now = agent.ask(Api.settings());
                 if (now.start() != former) {
                     return now;
                 }

@@ -5,6 +5,7 @@ import dev.weft.agent.finding.Remedies;
 import dev.weft.agent.hosts.HostsException;
 import dev.weft.agent.hosts.WantedNames;
 import dev.weft.agent.http.client.AgentClient;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.connection.SocketException;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.http.json.TunnelJson;
@@ -208,7 +209,7 @@ final class Startup {
 
     private Optional<StatusJson> ask() {
         try {
-            return Optional.of(new AgentClient(socket).get("/v1/status", StatusJson.class));
+            return Optional.of(new AgentClient(socket).ask(Api.status()));
         } catch (SocketException e) {
             return Optional.empty();
         }

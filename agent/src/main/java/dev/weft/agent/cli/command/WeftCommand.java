@@ -1,7 +1,5 @@
 package dev.weft.agent.cli.command;
 
-import dev.weft.agent.cli.text.Query;
-import dev.weft.agent.cli.text.SudoWriter;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.AgentConfigReader;
 import dev.weft.agent.config.ConfigException;
@@ -12,6 +10,7 @@ import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Remedies;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.client.AgentNotRunningException;
+import dev.weft.agent.http.client.Call;
 import dev.weft.agent.instance.FolderOwner;
 import dev.weft.agent.instance.Service;
 import dev.weft.agent.os.Clock;
@@ -22,7 +21,6 @@ import dev.weft.program.command.CliException;
 import dev.weft.program.command.ExitCode;
 import dev.weft.program.command.HelpOption;
 import dev.weft.program.command.Remedy;
-import dev.weft.program.command.Terminal;
 import dev.weft.program.json.Json;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -33,7 +31,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -67,15 +64,6 @@ public abstract class WeftCommand implements Callable<Integer> {
 
     @Override
     public final Integer call() {
-        // Scripts keep the lines that they know.
-        if (needsSudo() && !commandLine().getParseResult().hasMatchedOption("--json")) {
-            if (Terminal.is(Terminal.OUTPUT)) {
-                commandLine().setOut(new SudoWriter(out()));
-            }
-            if (Terminal.is(Terminal.ERRORS)) {
-                commandLine().setErr(new SudoWriter(err()));
-            }
-        }
         run();
         return exitCode;
     }
@@ -160,9 +148,9 @@ public abstract class WeftCommand implements Callable<Integer> {
     }
 
     /** Queries the running agent; if there is none, the error says what to do first. */
-    public final <T> T ask(Function<AgentClient, T> question) {
+    public final <T> T ask(Call<T> call) {
         try {
-            return waiting("for the agent to answer", () -> question.apply(new AgentClient(paths().clientSocket())));
+            return waiting("for the agent to answer", () -> new AgentClient(paths().clientSocket()).ask(call));
         } catch (AgentNotRunningException e) {
             requireMembership();
             throw explained(e);
@@ -260,11 +248,15 @@ public abstract class WeftCommand implements Callable<Integer> {
         out().println(Json.pretty(value));
     }
 
-    /** Escapes a name as a path segment. Rejects an empty name, which would select a different route. */
-    public final String piece(String name, String what) {
+    public final void printNotes(List<String> notes) {
+        notes.forEach(note -> out().println("Note: " + note + "."));
+    }
+
+    /** Rejects an empty name, which would select a different route. */
+    public final String named(String name, String what) {
         if (name.isBlank()) {
             throw new ParameterException(commandLine(), "say which " + what + ": the name is empty");
         }
-        return Query.escape(name);
+        return name;
     }
 }

@@ -5,9 +5,8 @@ import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.daemon.AgentLauncher;
 import dev.weft.agent.http.client.AgentNotRunningException;
-import dev.weft.agent.http.json.StatusJson;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.instance.Service;
-import java.util.Map;
 import picocli.CommandLine.Command;
 
 /** Removes the interface. */
@@ -28,8 +27,7 @@ public final class DownCommand extends WeftCommand {
         String name;
         boolean wasThere = true;
         try {
-            name = ask(agent -> agent.post("/v1/down", Map.of(), StatusJson.class))
-                    .interfaceName();
+            name = ask(Api.down()).interfaceName();
         } catch (AgentNotRunningException e) {
             // Otherwise the service would keep retrying.
             NextStep.ownService(paths()).ifPresent(Service::stop);

@@ -4,7 +4,7 @@ import dev.weft.agent.cli.command.FormerMembership;
 import dev.weft.agent.cli.command.NextStep;
 import dev.weft.agent.cli.command.Restart;
 import dev.weft.agent.cli.command.WeftCommand;
-import dev.weft.agent.http.json.MembersJson;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.instance.Service;
 import dev.weft.program.command.CliException;
 import java.util.Optional;
@@ -47,7 +47,7 @@ public final class RestartCommand extends WeftCommand {
 
     private boolean isEphemeral() {
         return FormerMembership.ask(paths()).isPresent()
-                && ask(agent -> agent.get("/v1/members", MembersJson.class)).members().stream()
+                && ask(Api.members()).members().stream()
                         .anyMatch(member -> member.self() && member.ephemeralSeconds() != null);
     }
 

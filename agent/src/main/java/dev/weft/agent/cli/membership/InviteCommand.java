@@ -1,14 +1,13 @@
 package dev.weft.agent.cli.membership;
 
-import dev.weft.agent.cli.command.OverrideOption;
-import dev.weft.agent.cli.command.WeftCommand;
-import dev.weft.agent.cli.rules.EnforcementReport;
+import dev.weft.agent.cli.command.DecidingCommand;
+import dev.weft.agent.cli.command.Proposal;
 import dev.weft.agent.cli.text.DeadlineConverter;
 import dev.weft.agent.cli.text.DurationConverter;
 import dev.weft.agent.config.PublicEndpoint;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.InviteJson;
 import dev.weft.agent.http.json.InviteRequestJson;
-import dev.weft.agent.http.json.PreviewRequestJson;
 import dev.weft.agent.http.json.RevocationRequestJson;
 import java.time.Duration;
 import java.util.List;
@@ -40,7 +39,7 @@ import picocli.CommandLine.ParameterException;
             "  weft invite withdraw 0badcafe",
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
-public final class InviteCommand extends WeftCommand {
+public final class InviteCommand extends DecidingCommand {
     @Option(
             names = "--uses",
             paramLabel = "N",
@@ -72,12 +71,6 @@ public final class InviteCommand extends WeftCommand {
 
     @Mixin
     private CutOptions cut;
-
-    @Mixin
-    private Confirmation confirmation;
-
-    @Mixin
-    private OverrideOption override;
 
     @Option(
             names = "--tag",
@@ -112,14 +105,11 @@ public final class InviteCommand extends WeftCommand {
                     + " WireGuard, the next one to the agent (default: as inside).")
     private @Nullable PublicEndpoint endpoint;
 
-    @Option(names = "--json", description = "Print JSON.")
-    private boolean json;
-
     @Override
     protected void run() {
         String replaced = replace;
-        if (replaced == null && (cut.isGiven() || confirmation.isDryRun())) {
-            throw new ParameterException(commandLine(), "--cut, --since, --restore and --dry-run are for --replace");
+        if (replaced == null && cut.isGiven()) {
+            throw new ParameterException(commandLine(), "--cut, --since and --restore are for --replace");
         }
         RevocationRequestJson revocation = cut.request(String.valueOf(replaced), this);
         InviteRequestJson request = new InviteRequestJson(
@@ -135,36 +125,36 @@ public final class InviteCommand extends WeftCommand {
                 revocation.cut(),
                 revocation.since(),
                 revocation.restore());
-        if (replaced != null
-                && !confirmation.ask(
-                        this,
-                        PreviewRequestJson.of(request),
-                        "Revoke " + replaced + " for good, and invite another machine into its place, as "
-                                + (owner ? "an owner." : admin ? "an admin." : "a plain member.") + cut.text()
-                                + calling(replaced),
-                        json ? preview -> preview : null)) {
+        String machines = uses == 1 ? "one machine" : uses + " machines";
+        Proposal<InviteJson> proposal = replaced == null
+                ? propose("Invite " + machines + ".", Api.invite(request))
+                : propose(
+                                "Revoke " + replaced + " for good, and invite another machine into its place, as "
+                                        + (owner ? "an owner." : admin ? "an admin." : "a plain member.") + cut.text()
+                                        + calling(replaced),
+                                Api.invite(request))
+                        .asking()
+                        .urgent()
+                        .confirmedAt(Api.enforcement());
+        InviteJson invite = proposal.sign().orElse(null);
+        if (invite == null) {
             return;
         }
-        InviteJson invite = ask(agent -> agent.post(override.on("/v1/invites"), request, InviteJson.class));
         if (endpoint != null) {
             invite = invite.withToken(TokenReach.through(invite.token(), endpoint, config().controlPort()));
         }
         if (json) {
-            printJson(
-                    replaced == null
-                            ? invite
-                            : confirmation.addTo(EnforcementReport.await(this).addTo(invite)));
+            proposal.printJson(invite);
             TokenReach.warning(invite.token(), command()).ifPresent(err()::println);
             return;
         }
         out().println(invite.token());
         out().flush();
-        String machines = uses == 1 ? "one machine" : uses + " machines";
         err().println("Invite " + invite.name() + ": valid " + valid.text() + ", for " + machines + ". There, run '"
                 + (needsSudo() ? "sudo " : "") + "weft join' and paste it.");
         if (replaced != null) {
             err().println(replaced + " is revoked, and the machine that joins takes its place. "
-                    + EnforcementReport.await(this).text());
+                    + proposal.report().text());
         }
         if (owner) {
             err().println(

@@ -7,6 +7,7 @@ import dev.weft.agent.cli.text.NodeNamesText;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.Table;
 import dev.weft.agent.cli.text.TimeText;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.InvitesJson;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ final class InviteListCommand extends WeftCommand {
 
     @Override
     protected void run() {
-        InvitesJson invites = ask(agent -> agent.get("/v1/invites", InvitesJson.class));
+        InvitesJson invites = ask(Api.invites());
         if (output.isJson()) {
             printJson(invites);
             return;
@@ -51,7 +52,7 @@ final class InviteListCommand extends WeftCommand {
                         Table.Cell.of(invite.used() + " of " + invite.uses()),
                         Table.Cell.of(terms(invite)),
                         Table.Cell.of(TimeText.local(invite.expiresAt())),
-                        Table.Cell.of(invite.issuerName()),
+                        Table.Cell.of(NodeNamesText.from(invite.issuerName(), invite.device())),
                         Table.Cell.of(NodeNamesText.of(invite.joined()))));
         table.print(output.screen(this));
     }

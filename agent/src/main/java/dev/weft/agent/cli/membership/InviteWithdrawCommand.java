@@ -1,12 +1,10 @@
 package dev.weft.agent.cli.membership;
 
-import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.cli.command.DecidingCommand;
 import dev.weft.agent.cli.text.NodeNamesText;
-import dev.weft.agent.http.json.PreviewRequestJson;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.WithdrawalJson;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Withdraws an invite. */
@@ -23,35 +21,24 @@ import picocli.CommandLine.Parameters;
             "  weft invite withdraw 0bad --dry-run",
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
-final class InviteWithdrawCommand extends WeftCommand {
+final class InviteWithdrawCommand extends DecidingCommand {
     @Parameters(paramLabel = "NAME", description = "Its name as 'weft invite list' shows it, or the beginning of it.")
     private String name;
 
-    @Mixin
-    private Confirmation confirmation;
-
-    @Option(names = "--json", description = "Print JSON.")
-    private boolean json;
-
     @Override
     protected void run() {
-        String path = "/v1/invites/" + piece(name, "invite");
-        if (!confirmation.ask(
-                this,
-                PreviewRequestJson.ofWithdrawal(name),
-                "Withdraw the invite " + name + ". Those who have joined with it stay.",
-                json ? preview -> preview : null)) {
-            return;
-        }
-        WithdrawalJson done = ask(agent -> agent.delete(path, WithdrawalJson.class));
-        if (json) {
-            printJson(confirmation.addTo(done));
-            return;
-        }
+        propose(
+                        "Withdraw the invite " + name + ". Those who have joined with it stay.",
+                        Api.withdraw(named(name, "invite")))
+                .asking()
+                .then(this::print);
+    }
+
+    private void print(WithdrawalJson done) {
         out().println("Withdrew the invite " + done.name() + ": nobody else can join with it.");
         if (!done.joined().isEmpty()) {
-            out().println("Already joined with it and not affected: " + NodeNamesText.of(done.joined())
-                    + ". 'weft revoke' removes a machine.");
+            out().println("Already joined with it and not affected: " + NodeNamesText.of(done.joined()) + ". '"
+                    + command() + " revoke' removes a machine.");
         }
     }
 }

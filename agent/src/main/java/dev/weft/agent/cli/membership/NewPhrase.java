@@ -5,7 +5,9 @@ import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.http.client.AgentNotRunningException;
 import dev.weft.agent.http.client.RefusedException;
 import dev.weft.controlplane.ControlPlaneException;
+import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.Entropy;
+import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.identity.RecoveryPhrase;
 import dev.weft.controlplane.identity.SecretFiles;
 import dev.weft.program.command.CliException;
@@ -75,6 +77,10 @@ final class NewPhrase {
         } catch (IOException e) {
             // The phrase in it belongs to no network.
         }
+    }
+
+    PublicKey32 publicKey() {
+        return new BouncyCastleCrypto().signingPublicKey(phrase.key());
     }
 
     boolean hasFile() {

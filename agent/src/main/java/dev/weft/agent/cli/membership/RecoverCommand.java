@@ -1,18 +1,18 @@
 package dev.weft.agent.cli.membership;
 
-import dev.weft.agent.cli.command.WeftCommand;
-import dev.weft.agent.cli.rules.EnforcementReport;
+import dev.weft.agent.cli.command.DecidingCommand;
+import dev.weft.agent.cli.command.Proposal;
 import dev.weft.agent.cli.text.HiddenInput;
 import dev.weft.agent.cli.text.TimeConverter;
 import dev.weft.agent.cli.text.TimeText;
-import dev.weft.agent.http.json.PreviewRequestJson;
+import dev.weft.agent.http.client.Api;
+import dev.weft.agent.http.client.Call;
 import dev.weft.agent.http.json.RecoveryJson;
 import dev.weft.agent.http.json.RecoveryKeyRequestJson;
 import dev.weft.agent.http.json.RecoveryRequestJson;
 import dev.weft.agent.http.json.RolesJson;
 import dev.weft.agent.os.ProcessRunner;
 import dev.weft.controlplane.encoding.SavedText;
-import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.RecoveryPhrase;
 import dev.weft.program.command.CliException;
 import dev.weft.program.command.Terminal;
@@ -46,7 +46,7 @@ import picocli.CommandLine.Parameters;
             "  weft recover --new-phrase",
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
-public final class RecoverCommand extends WeftCommand {
+public final class RecoverCommand extends DecidingCommand {
     private static final int MAX_PHRASE_BYTES = 4_096;
 
     @Parameters(paramLabel = "NODE", arity = "0..*", description = "A lost or stolen machine: its name or id.")
@@ -66,9 +66,6 @@ public final class RecoverCommand extends WeftCommand {
                     "Its last entry that counts, against a thief who forges times; 'weft ledger --author NODE' lists them.")
     private @Nullable Long cut;
 
-    @Mixin
-    private Confirmation confirmation;
-
     @Option(names = "--force", description = "Go ahead although some members are too old to follow a recovery.")
     private boolean force;
 
@@ -77,9 +74,6 @@ public final class RecoverCommand extends WeftCommand {
 
     @Mixin
     private NewPhrase newPhrase;
-
-    @Option(names = "--json", description = "Print JSON.")
-    private boolean json;
 
     @Override
     protected void run() {
@@ -93,28 +87,21 @@ public final class RecoverCommand extends WeftCommand {
                     "--recovery-file is for --new-phrase; to read the phrase from a file: weft recover NODE < FILE");
         }
         String phrase = readPhrase(Terminal.is(Terminal.INPUT));
-        RecoveryRequestJson trial = request(phrase, true);
+        Call<RecoveryJson> trial = Api.recover(request(phrase, true));
         String question = "Make this machine the most senior owner"
                 + (nodes.isEmpty() ? "" : ", and revoke " + String.join(", ", nodes)) + ". This cannot be undone.";
-        if (!json && (confirmation.isDryRun() || Terminal.is(Terminal.INPUT))) {
+        if (!json && (dryRun || Terminal.is(Terminal.INPUT))) {
             // A revoked machine may not know all that has happened, so the whole list helps to find a stranger.
             question +=
-                    "\nThe members afterwards: " + RoleCommand.names(post(trial).members());
+                    "\nThe members afterwards: " + RoleCommand.names(ask(trial).members());
         }
-        if (!confirmation.ask(
-                this,
-                PreviewRequestJson.of(trial),
-                question,
-                json ? preview -> confirmation.addTo(post(trial)) : null)) {
-            return;
-        }
-        RecoveryJson outcome = post(request(phrase, false));
-        EnforcementReport report = EnforcementReport.awaitAll(this);
-        if (json) {
-            printJson(confirmation.addTo(report.addTo(outcome)));
-        } else {
-            out().println(text(outcome) + "Signed with the recovery key. " + report.text());
-        }
+        Proposal<RecoveryJson> proposal = propose(question, Api.recover(request(phrase, false)))
+                .asking()
+                .urgent()
+                .foreseeing(preview -> ask(trial))
+                .confirmedAt(Api.enforcementOfAll());
+        proposal.then(outcome -> out().println(text(outcome) + "Signed with the recovery key. "
+                + proposal.report().text()));
     }
 
     private String readPhrase(boolean isTerminal) {
@@ -134,10 +121,6 @@ public final class RecoverCommand extends WeftCommand {
                 phrase, nodes, cut, since == null ? null : since.time().toString(), onlyTry, force);
     }
 
-    private RecoveryJson post(RecoveryRequestJson request) {
-        return ask(agent -> agent.post("/v1/recovery", request, RecoveryJson.class));
-    }
-
     private static String text(RecoveryJson outcome) {
         return "out         " + RoleCommand.names(outcome.out()) + "\n"
                 + "restored    " + RoleCommand.names(outcome.restored()) + "\n"
@@ -146,23 +129,22 @@ public final class RecoverCommand extends WeftCommand {
     }
 
     private void createPhrase() {
-        if (!nodes.isEmpty() || since != null || cut != null || confirmation.isDryRun()) {
+        if (!nodes.isEmpty() || since != null || cut != null) {
             throw new ParameterException(commandLine(), "--new-phrase recovers nothing: use it by itself");
         }
-        RolesJson roles = ask(agent -> newPhrase.use(
-                paths(),
-                !json,
-                phrase -> agent.post(
-                        "/v1/recovery/key",
-                        new RecoveryKeyRequestJson(new BouncyCastleCrypto()
-                                .signingPublicKey(phrase.key())
-                                .toString()),
-                        RolesJson.class)));
-        if (json) {
-            printJson(roles);
-        } else {
-            out().println("This network now has a recovery phrase.");
-            newPhrase.print(out());
-        }
+        // Before a file is written for the phrase.
+        ask(Api.roles());
+        Proposal<RolesJson> proposal = propose(
+                "Give this network a recovery phrase.",
+                Api.setRecoveryKey(
+                        new RecoveryKeyRequestJson(newPhrase.publicKey().toString())));
+        (dryRun ? proposal.sign() : newPhrase.use(paths(), !json, phrase -> proposal.sign())).ifPresent(roles -> {
+            if (json) {
+                proposal.printJson(roles);
+            } else {
+                out().println("This network now has a recovery phrase.");
+                newPhrase.print(out());
+            }
+        });
     }
 }

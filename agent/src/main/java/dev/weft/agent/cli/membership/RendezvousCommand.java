@@ -1,16 +1,16 @@
 package dev.weft.agent.cli.membership;
 
+import dev.weft.agent.cli.command.DecidingCommand;
 import dev.weft.agent.cli.command.OutputOptions;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.Table;
-import dev.weft.agent.http.client.AgentClient;
+import dev.weft.agent.http.client.Api;
+import dev.weft.agent.http.client.Call;
 import dev.weft.agent.http.json.NamedNodeJson;
-import dev.weft.agent.http.json.PreviewJson;
 import dev.weft.agent.http.json.RendezvousJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -33,15 +33,13 @@ import picocli.CommandLine.Parameters;
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 public final class RendezvousCommand extends WeftCommand {
-    private static final String PATH = "/v1/rendezvous";
-    private static final String PREVIEW_PATH = "/v1/previews/rendezvous";
 
     @Mixin
     private OutputOptions output;
 
     @Override
     protected void run() {
-        RendezvousJson state = ask(agent -> agent.get(PATH, RendezvousJson.class));
+        RendezvousJson state = ask(Api.rendezvous());
         if (output.isJson()) {
             printJson(state);
             return;
@@ -74,27 +72,13 @@ public final class RendezvousCommand extends WeftCommand {
     }
 
     /** What switching on and off have in common. */
-    abstract static class Switch extends WeftCommand {
-        @Mixin
-        private Confirmation confirmation;
+    abstract static class Switch extends DecidingCommand {
 
-        @Option(names = "--json", description = "Print JSON.")
-        private boolean json;
-
-        final void decide(
-                String question,
-                Function<AgentClient, PreviewJson> preview,
-                Function<AgentClient, RendezvousJson> change) {
-            if (!confirmation.ask(this, preview, question, json ? changes -> changes : null)) {
-                return;
-            }
-            RendezvousJson state = ask(change);
-            if (json) {
-                printJson(confirmation.addTo(state));
-            } else {
+        final void decide(String question, Call<RendezvousJson> call) {
+            propose(question, call).asking().then(state -> {
                 out().println(decision(state));
                 out().println("Members that are out of reach follow once they have been in contact again.");
-            }
+            });
         }
     }
 
@@ -132,10 +116,7 @@ public final class RendezvousCommand extends WeftCommand {
         protected void run() {
             RendezvousJson.Request request = new RendezvousJson.Request(
                     new ArrayList<>(anchors), bootstrap == null ? null : new ArrayList<>(bootstrap));
-            decide(
-                    "Let the members look for each other in BitTorrent's DHT.",
-                    agent -> agent.post(PREVIEW_PATH, request, PreviewJson.class),
-                    agent -> agent.post(PATH, request, RendezvousJson.class));
+            decide("Let the members look for each other in BitTorrent's DHT.", Api.startRendezvous(request));
         }
     }
 
@@ -153,10 +134,7 @@ public final class RendezvousCommand extends WeftCommand {
     static final class Off extends Switch {
         @Override
         protected void run() {
-            decide(
-                    "Stop the members from looking for each other in the DHT.",
-                    agent -> agent.delete(PREVIEW_PATH, PreviewJson.class),
-                    agent -> agent.delete(PATH, RendezvousJson.class));
+            decide("Stop the members from looking for each other in the DHT.", Api.stopRendezvous());
         }
     }
 }

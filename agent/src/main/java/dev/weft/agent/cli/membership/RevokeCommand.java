@@ -1,25 +1,30 @@
 package dev.weft.agent.cli.membership;
 
-import dev.weft.agent.cli.command.WeftCommand;
-import dev.weft.agent.cli.rules.EnforcementReport;
+import dev.weft.agent.cli.command.DecidingCommand;
+import dev.weft.agent.cli.command.EnforcementReport;
+import dev.weft.agent.cli.command.Proposal;
 import dev.weft.agent.cli.text.TimeConverter;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.GuestJson;
+import dev.weft.agent.http.json.GuestsJson;
 import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.MembersJson;
-import dev.weft.agent.http.json.PreviewRequestJson;
 import dev.weft.agent.http.json.ReadmissionsJson;
 import dev.weft.agent.http.json.RevocationJson;
 import dev.weft.agent.http.json.RevocationRequestJson;
-import dev.weft.agent.rules.RulesJson;
+import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.ledger.plan.RemovalPlan;
-import dev.weft.program.command.CliException;
+import dev.weft.controlplane.rules.MemberFinder;
 import dev.weft.program.command.Remedy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -56,7 +61,7 @@ import picocli.CommandLine.Parameters;
             "  weft revoke node3 --cut 12 --yes --json",
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
-public final class RevokeCommand extends WeftCommand {
+public final class RevokeCommand extends DecidingCommand {
     @Parameters(
             paramLabel = "NODE",
             arity = "0..*",
@@ -74,12 +79,6 @@ public final class RevokeCommand extends WeftCommand {
     @Mixin
     private CutOptions cut;
 
-    @Mixin
-    private Confirmation confirmation;
-
-    @Option(names = "--json", description = "Print JSON.")
-    private boolean json;
-
     @Override
     protected void run() {
         if (nodes.isEmpty() == (deadFor == null)) {
@@ -94,7 +93,7 @@ public final class RevokeCommand extends WeftCommand {
                 throw new ParameterException(
                         commandLine(), "--cut, --since and --restore are for one member at a time");
             }
-            BulkRevocation bulk = new BulkRevocation(this, confirmation, json);
+            BulkRevocation bulk = new BulkRevocation(this, json);
             if (deadFor == null) {
                 bulk.named(nodes);
             } else {
@@ -103,8 +102,7 @@ public final class RevokeCommand extends WeftCommand {
             return;
         }
         RevocationRequestJson typed = cut.request(nodes.get(0), this);
-        Optional<GuestJson> guest =
-                GuestRevocation.find(ask(agent -> agent.get("/v1/members", MembersJson.class)), nodes.get(0));
+        Optional<GuestJson> guest = findGuest(ask(Api.members()), nodes.get(0));
         if (guest.isPresent()) {
             if (cut.isGiven()) {
                 throw new ParameterException(
@@ -112,30 +110,51 @@ public final class RevokeCommand extends WeftCommand {
                         guest.get().name()
                                 + " is a guest and signs nothing, so it needs no --cut, --since or --restore");
             }
-            new GuestRevocation(this, confirmation, json).run(guest.get());
+            removeGuest(guest.get());
             return;
         }
-        MemberJson member = ask(agent -> agent.get("/v1/members/" + piece(nodes.get(0), "member"), MemberJson.class));
+        MemberJson member = ask(Api.member(named(nodes.get(0), "member")));
         // By id, so that the name cannot pass to another machine while the question stands.
         RevocationRequestJson request =
                 new RevocationRequestJson(member.id(), typed.cut(), typed.since(), typed.restore());
         String question = "Revoke " + member.name() + " (" + member.id() + ", " + member.status()
                 + "). Everybody stops talking to it, for good." + cut.text();
-        if (!confirmation.ask(
-                this, PreviewRequestJson.of(List.of(request)), question, json ? preview -> preview : null)) {
-            return;
-        } else if (confirmation.preview() == null && cut.isGiven()) {
-            throw new CliException("the running agent is of an earlier version, and would reopen what " + member.name()
-                    + " closed after the cut: run 'weft restart' first, or revoke without a cut");
-        }
         boolean isOwner = member.role().equals(Role.OWNER.word());
-        RevocationJson done = ask(agent -> agent.post("/v1/revocations", request, RevocationJson.class));
-        EnforcementReport report =
-                isOwner && cut.isGiven() ? EnforcementReport.awaitAll(this) : EnforcementReport.await(this);
-        if (json) {
-            printJson(confirmation.addTo(report.addTo(done)));
-            return;
+        Proposal<RevocationJson> proposal = propose(question, Api.revoke(request))
+                .asking()
+                .urgent()
+                .confirmedAt(isOwner && cut.isGiven() ? Api.enforcementOfAll() : Api.enforcement());
+        if (cut.isGiven()) {
+            proposal.neverUnseen();
         }
+        proposal.then(done -> print(done, isOwner, proposal.report()));
+    }
+
+    /** The guest that has this name, unless a current member has it too. */
+    static Optional<GuestJson> findGuest(MembersJson all, String typed) {
+        String name = MemberFinder.withoutDomain(typed.toLowerCase(Locale.ROOT));
+        Set<String> gone = Set.of(MemberStatus.LEFT.word(), MemberStatus.REVOKED.word());
+        boolean isMember = all.members().stream()
+                .anyMatch(member ->
+                        member.id().equals(name) || (member.name().equals(name) && !gone.contains(member.status())));
+        return Stream.ofNullable(all.guests())
+                .flatMap(List::stream)
+                .filter(guest -> !isMember && guest.name().equals(name))
+                .findFirst();
+    }
+
+    private void removeGuest(GuestJson guest) {
+        Proposal<GuestsJson> proposal = propose(
+                        "Remove the guest " + guest.name() + ". Its configuration stops working, for good.",
+                        Api.removeGuest(guest.name()))
+                .asking()
+                .urgent()
+                .confirmedAt(Api.enforcementOfAll());
+        proposal.then(left -> out().println("Removed the guest " + guest.name() + ". "
+                + proposal.report().textFor(guest)));
+    }
+
+    private void print(RevocationJson done, boolean isOwner, EnforcementReport report) {
         out().println("Revoked " + done.name() + " (" + done.id() + "). " + report.text());
         out().println("What it signed up to its entry " + done.cut() + " counts, nothing after that.");
         out().println(
@@ -146,14 +165,15 @@ public final class RevokeCommand extends WeftCommand {
                                                 .map(other -> other.name() + " (" + other.id() + ")")
                                                 .collect(Collectors.joining(", ")));
         if (isOwner) {
-            out().println("It was an owner. If it is in the wrong hands, make this final: weft recover " + done.id());
+            out().println("It was an owner. If it is in the wrong hands, make this final: " + command() + " recover "
+                    + done.id());
         }
         printReadmissions(done);
         printRuleNotes(done.id());
         if (!done.openInvites().isEmpty()) {
             out().println(
                             "Invites that it issued before, or joined with, still let machines in. If they may be in the wrong hands:");
-            done.openInvites().forEach(name -> out().println("  weft invite withdraw " + name));
+            done.openInvites().forEach(name -> out().println("  " + command() + " invite withdraw " + name));
         }
     }
 
@@ -185,11 +205,10 @@ public final class RevokeCommand extends WeftCommand {
 
     /** The notes on rules that still mention the former member, such as that another machine has its name. */
     private void printRuleNotes(String id) {
-        if (confirmation.preview() != null) {
-            ask(agent -> agent.get("/v1/rules", RulesJson.class)).rules().stream()
-                    .filter(signed -> signed.text().contains(id))
-                    .flatMap(signed -> signed.notes().stream())
-                    .forEach(note -> out().println("Note: " + note + "."));
-        }
+
+        ask(Api.rules()).rules().stream()
+                .filter(signed -> signed.text().contains(id))
+                .flatMap(signed -> signed.notes().stream())
+                .forEach(note -> out().println("Note: " + note + "."));
     }
 }

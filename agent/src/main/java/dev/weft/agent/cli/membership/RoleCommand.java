@@ -1,6 +1,7 @@
 package dev.weft.agent.cli.membership;
 
 import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.RolesJson;
 import dev.weft.controlplane.identity.NodeId;
@@ -31,7 +32,7 @@ public final class RoleCommand extends WeftCommand {
 
     @Override
     protected void run() {
-        RolesJson roles = ask(agent -> agent.get("/v1/roles", RolesJson.class));
+        RolesJson roles = ask(Api.roles());
         if (json) {
             printJson(roles);
         } else {

@@ -1,12 +1,11 @@
 package dev.weft.agent.cli.membership;
 
-import dev.weft.agent.cli.command.WeftCommand;
-import dev.weft.agent.cli.rules.EnforcementReport;
-import dev.weft.agent.http.json.PreviewRequestJson;
+import dev.weft.agent.cli.command.DecidingCommand;
+import dev.weft.agent.cli.command.Proposal;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.RoleRequestJson;
 import dev.weft.agent.http.json.RolesJson;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -26,7 +25,7 @@ import picocli.CommandLine.Parameters;
             "  weft role set node3 member --dry-run",
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
-final class RoleSetCommand extends WeftCommand {
+final class RoleSetCommand extends DecidingCommand {
     @Parameters(index = "0", paramLabel = "NODE", description = "Its name, its id or the first 8 characters of it.")
     private String node;
 
@@ -36,29 +35,15 @@ final class RoleSetCommand extends WeftCommand {
     @Option(names = "--force", description = "Go ahead although some members are too old to follow roles.")
     private boolean force;
 
-    @Mixin
-    private Confirmation confirmation;
-
-    @Option(names = "--json", description = "Print JSON.")
-    private boolean json;
-
     @Override
     protected void run() {
-        RoleRequestJson request = new RoleRequestJson(node, role, force);
-        if (!confirmation.ask(
-                this,
-                PreviewRequestJson.of(request),
-                "Give " + node + " the role " + role + ".",
-                json ? preview -> preview : null)) {
-            return;
-        }
-        RolesJson roles = ask(agent -> agent.post("/v1/roles", request, RolesJson.class));
-        EnforcementReport report = EnforcementReport.awaitAll(this);
-        if (json) {
-            printJson(confirmation.addTo(report.addTo(roles)));
-        } else {
+        Proposal<RolesJson> proposal = propose(
+                        "Give " + node + " the role " + role + ".", Api.setRole(new RoleRequestJson(node, role, force)))
+                .asking()
+                .confirmedAt(Api.enforcementOfAll());
+        proposal.then(roles -> {
             RoleCommand.print(roles, out());
-            out().println(report.text());
-        }
+            out().println(proposal.report().text());
+        });
     }
 }

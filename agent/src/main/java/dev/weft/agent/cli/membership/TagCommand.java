@@ -3,6 +3,7 @@ package dev.weft.agent.cli.membership;
 import dev.weft.agent.cli.command.OutputOptions;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.Table;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.TagsJson;
 import dev.weft.agent.http.json.TagsJson.HolderJson;
 import java.util.stream.Collectors;
@@ -29,7 +30,7 @@ public final class TagCommand extends WeftCommand {
 
     @Override
     protected void run() {
-        TagsJson tags = ask(agent -> agent.get("/v1/tags", TagsJson.class));
+        TagsJson tags = ask(Api.tags());
         if (output.isJson()) {
             printJson(tags);
         } else if (tags.tags().isEmpty()) {

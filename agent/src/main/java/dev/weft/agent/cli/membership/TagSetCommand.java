@@ -1,15 +1,14 @@
 package dev.weft.agent.cli.membership;
 
-import dev.weft.agent.cli.command.OverrideOption;
-import dev.weft.agent.cli.command.WeftCommand;
-import dev.weft.agent.cli.rules.EnforcementReport;
-import dev.weft.agent.http.json.PreviewRequestJson;
+import dev.weft.agent.cli.command.DecidingCommand;
+import dev.weft.agent.cli.command.Proposal;
+import dev.weft.agent.http.client.Api;
+import dev.weft.agent.http.client.Call;
 import dev.weft.agent.http.json.TagsJson;
 import dev.weft.agent.http.json.TagsRequestJson;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -28,7 +27,7 @@ import picocli.CommandLine.Parameters;
             "  weft tag set node2",
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
-final class TagSetCommand extends WeftCommand {
+final class TagSetCommand extends DecidingCommand {
     @Parameters(index = "0", paramLabel = "MEMBER", description = "A member or a guest: its name or its id.")
     private String member;
 
@@ -42,36 +41,16 @@ final class TagSetCommand extends WeftCommand {
     @Option(names = "--declare", description = "Accept tags that the rules do not know yet.")
     private boolean declare;
 
-    @Mixin
-    private Confirmation confirmation;
-
-    @Mixin
-    private OverrideOption override;
-
-    @Option(names = "--json", description = "Print JSON.")
-    private boolean json;
-
     @Override
     protected void run() {
-        String path = "/v1/members/" + piece(member, "member") + "/tags";
-        TagsRequestJson request = new TagsRequestJson(member, tags, declare);
+        Call<TagsJson> call = Api.setTags(named(member, "member"), new TagsRequestJson(member, tags, declare));
         String wanted =
                 tags.isEmpty() ? "no tags" : (tags.size() == 1 ? "the tag " : "the tags ") + String.join(", ", tags);
-        if (!confirmation.ask(
-                this,
-                PreviewRequestJson.of(request),
-                tags.isEmpty()
-                        ? "Take all tags away from " + member + "."
-                        : "Give " + member + " " + wanted + ", and no other.",
-                json ? preview -> preview : null)) {
-            return;
-        }
-        TagsJson all = ask(agent -> agent.put(override.on(path), request, TagsJson.class));
-        EnforcementReport report = EnforcementReport.awaitAll(this);
-        if (json) {
-            printJson(confirmation.addTo(report.addTo(all)));
-        } else {
-            out().println(member + " has " + wanted + ". " + report.text());
-        }
+        String heading = tags.isEmpty()
+                ? "Take all tags away from " + member + "."
+                : "Give " + member + " " + wanted + ", and no other.";
+        Proposal<TagsJson> proposal = propose(heading, call).asking().confirmedAt(Api.enforcementOfAll());
+        proposal.then(all -> out().println(
+                        member + " has " + wanted + ". " + proposal.report().text()));
     }
 }

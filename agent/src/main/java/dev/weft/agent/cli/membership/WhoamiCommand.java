@@ -4,6 +4,7 @@ import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.daemon.Departure;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.client.AgentNotRunningException;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.controlplane.nodeplane.Enrolment;
 import dev.weft.program.command.CliException;
@@ -71,7 +72,7 @@ public final class WhoamiCommand extends WeftCommand {
     protected void run() {
         Page page;
         try {
-            page = Page.of(new AgentClient(paths().clientSocket()).get("/v1/status", StatusJson.class));
+            page = Page.of(new AgentClient(paths().clientSocket()).ask(Api.status()));
         } catch (AgentNotRunningException e) {
             page = readState(paths().stateFolder());
         }

@@ -2,6 +2,7 @@ package dev.weft.agent.cli.plane;
 
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.TimeText;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.plane.PlaneCheckJson;
 import dev.weft.program.command.ExitCode;
 import picocli.CommandLine.Command;
@@ -30,7 +31,7 @@ final class PlaneCheckCommand extends WeftCommand {
 
     @Override
     protected void run() {
-        PlaneCheckJson check = ask(agent -> agent.post("/v1/plane/check", plane.request(null), PlaneCheckJson.class));
+        PlaneCheckJson check = ask(Api.checkPlane(plane.request(null)));
         if (json) {
             printJson(check);
         } else {

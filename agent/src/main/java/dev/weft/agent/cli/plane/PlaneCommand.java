@@ -6,6 +6,7 @@ import dev.weft.agent.cli.text.FieldPrinter;
 import dev.weft.agent.cli.text.Screen;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.TimeText;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.plane.PlaneJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,7 +33,7 @@ public final class PlaneCommand extends WeftCommand {
 
     @Override
     protected void run() {
-        PlaneJson plane = ask(agent -> agent.get("/v1/plane", PlaneJson.class));
+        PlaneJson plane = ask(Api.plane());
         if (output.isJson()) {
             printJson(plane);
         } else {

@@ -2,6 +2,7 @@ package dev.weft.agent.cli.plane;
 
 import dev.weft.agent.cli.command.OutputOptions;
 import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.plane.PlaneJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,7 +35,7 @@ final class PlaneUseCommand extends WeftCommand {
 
     @Override
     protected void run() {
-        PlaneJson now = ask(agent -> agent.post("/v1/plane", plane.request(all ? true : null), PlaneJson.class));
+        PlaneJson now = ask(Api.usePlane(plane.request(all ? true : null)));
         if (output.isJson()) {
             printJson(now);
         } else {

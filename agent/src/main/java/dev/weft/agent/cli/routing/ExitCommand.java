@@ -3,6 +3,7 @@ package dev.weft.agent.cli.routing;
 import dev.weft.agent.cli.command.NextStep;
 import dev.weft.agent.daemon.AgentLauncher;
 import dev.weft.agent.http.client.AgentNotRunningException;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.RoutesJson;
 import dev.weft.agent.routing.ExitChoice;
 import dev.weft.controlplane.routing.Offer;
@@ -32,11 +33,10 @@ import picocli.CommandLine.Parameters;
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 public final class ExitCommand extends RoutesCommand {
-    private static final String CHOICE = "/v1/exit";
 
     @Override
     protected void run() {
-        show(list(), true);
+        show(ask(Api.routes()), true);
     }
 
     private static RoutesJson.Request of(@Nullable String node) {
@@ -60,7 +60,7 @@ public final class ExitCommand extends RoutesCommand {
 
         @Override
         protected void run() {
-            show(post(CHOICE, of(node)), true);
+            show(ask(Api.useExit(of(node))), true);
         }
     }
 
@@ -78,7 +78,7 @@ public final class ExitCommand extends RoutesCommand {
         @Override
         protected void run() {
             try {
-                show(post(CHOICE, of(null)), true);
+                show(ask(Api.useExit(of(null))), true);
             } catch (AgentNotRunningException e) {
                 // Whoever is cut off from the internet needs a way out that does not depend on the agent.
                 ExitChoice choice = new ExitChoice(paths().stateFolder());

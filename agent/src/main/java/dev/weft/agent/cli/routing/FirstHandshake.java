@@ -1,6 +1,7 @@
 package dev.weft.agent.cli.routing;
 
 import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.GuestJson;
 import dev.weft.agent.http.json.GuestsJson;
 import dev.weft.program.command.CliException;
@@ -27,7 +28,7 @@ record FirstHandshake(WeftCommand command, GuestsJson.Added added) {
         int unanswered = 0;
         int polls = 0;
         do {
-            GuestsJson all = command.ask(agent -> agent.get(GuestCommand.PATH, GuestsJson.class));
+            GuestsJson all = command.ask(Api.guests());
             Boolean isConnected = isConnected(all);
             unanswered = isConnected == null ? unanswered + 1 : 0;
             if (Boolean.TRUE.equals(isConnected)) {

@@ -2,6 +2,7 @@ package dev.weft.agent.cli.routing;
 
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.ConfirmationPrompt;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.client.RefusedException;
 import dev.weft.agent.http.json.GatewaysJson;
 import java.util.List;
@@ -15,8 +16,7 @@ final class GatewayQuestion {
     static @Nullable String ask(WeftCommand command, String guest) {
         List<GatewaysJson.Candidate> ranked;
         try {
-            ranked = command.ask(agent -> agent.get("/v1/gateways", GatewaysJson.class))
-                    .gateways();
+            ranked = command.ask(Api.gateways()).gateways();
         } catch (RefusedException e) {
             // An earlier version, which has not been restarted since the upgrade.
             return null;

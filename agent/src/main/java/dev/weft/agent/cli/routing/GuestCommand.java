@@ -1,23 +1,24 @@
 package dev.weft.agent.cli.routing;
 
-import dev.weft.agent.cli.command.DryRunOptions;
+import dev.weft.agent.cli.command.DecidingCommand;
+import dev.weft.agent.cli.command.EnforcementReport;
 import dev.weft.agent.cli.command.OutputOptions;
-import dev.weft.agent.cli.command.OverrideOption;
+import dev.weft.agent.cli.command.Proposal;
+import dev.weft.agent.cli.command.ScreenOptions;
 import dev.weft.agent.cli.command.WeftCommand;
-import dev.weft.agent.cli.rules.EnforcementReport;
 import dev.weft.agent.cli.text.DeadlineConverter;
 import dev.weft.agent.cli.text.DeadlineConverter.Deadline;
 import dev.weft.agent.cli.text.Screen;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.Table;
 import dev.weft.agent.cli.text.TimeText;
-import dev.weft.agent.http.client.AgentClient;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.GuestJson;
 import dev.weft.agent.http.json.GuestsJson;
 import dev.weft.controlplane.rules.MemberFinder;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Function;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,25 +46,26 @@ import picocli.CommandLine.Parameters;
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 public final class GuestCommand extends WeftCommand {
-    static final String PATH = "/v1/guests";
 
     @Mixin
     private OutputOptions output;
 
     @Override
     protected void run() {
-        GuestsJson answer = ask(agent -> agent.get(PATH, GuestsJson.class));
+        GuestsJson answer = ask(Api.guests());
+        if (output.isJson()) {
+            printJson(answer);
+            return;
+        }
         show(answer, output, this);
         List<String> ranges = answer.ranges();
-        if (!output.isJson() && ranges != null) {
+        if (ranges != null) {
             out().println("Guests get their addresses from " + String.join(" and ", ranges) + ".");
         }
     }
 
-    private static void show(GuestsJson answer, OutputOptions output, WeftCommand command) {
-        if (output.isJson()) {
-            command.printJson(answer);
-        } else if (answer.guests().isEmpty()) {
+    private static void show(GuestsJson answer, ScreenOptions output, WeftCommand command) {
+        if (answer.guests().isEmpty()) {
             command.out()
                     .println("There are no guests. An owner adds one with: " + command.command()
                             + " guest add NAME --via GATEWAY");
@@ -106,32 +108,22 @@ public final class GuestCommand extends WeftCommand {
         return isConnected ? new Table.Cell("yes", Style.GREEN) : Table.Cell.of("no");
     }
 
-    /** Makes a change, and says where it is in force. A gateway that has not confirmed treats its guest as before. */
+    /** Makes a change, and says where it is in force. */
     private static void change(
-            String typed,
-            String verb,
-            Function<AgentClient, GuestsJson> request,
-            OutputOptions output,
-            WeftCommand command) {
+            String typed, String verb, Proposal<GuestsJson> proposal, ScreenOptions output, WeftCommand command) {
         String name = MemberFinder.withoutDomain(typed.toLowerCase(Locale.ROOT));
-        List<GuestJson> before =
-                command.ask(agent -> agent.get(PATH, GuestsJson.class)).guests();
-        GuestsJson answer = command.ask(request);
-        EnforcementReport report = EnforcementReport.awaitAll(command);
-        if (output.isJson()) {
-            command.printJson(report.addTo(answer));
-            return;
-        }
-        command.out().println(verb + " " + name + ". " + report.text());
-        before.stream()
-                .filter(guest -> guest.name().equals(name)
-                        && report.waitsFor(guest.gateway().id()))
-                .forEach(guest -> command.out()
-                        .println("Until its gateway " + guest.gateway().name() + " has applied that, " + name
-                                + " may reach what it reached before."));
-        if (!answer.guests().isEmpty()) {
-            show(answer, output, command);
-        }
+        Optional<GuestJson> before = command.ask(Api.guests()).guests().stream()
+                .filter(guest -> guest.name().equals(name))
+                .findFirst();
+        proposal.confirmedAt(Api.enforcementOfAll()).then(answer -> {
+            EnforcementReport report = proposal.report();
+            command.out()
+                    .println((proposal.hasChanged() ? verb : "Nothing changes for") + " " + name + ". "
+                            + before.map(report::textFor).orElseGet(report::text));
+            if (!answer.guests().isEmpty()) {
+                show(answer, output, command);
+            }
+        });
     }
 
     @Command(
@@ -145,7 +137,7 @@ public final class GuestCommand extends WeftCommand {
                 "  weft guest set anna --expires 30d",
                 "  weft guest set anna --tag family"
             })
-    static final class Change extends WeftCommand {
+    static final class Change extends DecidingCommand {
         @Parameters(paramLabel = "NAME", description = "As 'weft guest' lists it.")
         private String name;
 
@@ -170,13 +162,7 @@ public final class GuestCommand extends WeftCommand {
         private boolean noTags;
 
         @Mixin
-        private DryRunOptions dryRun;
-
-        @Mixin
-        private OverrideOption override;
-
-        @Mixin
-        private OutputOptions output;
+        private ScreenOptions output;
 
         @Override
         protected void run() {
@@ -192,17 +178,12 @@ public final class GuestCommand extends WeftCommand {
                     ? Long.valueOf(Math.max(1, expires.left().toSeconds()))
                     : noExpiry ? Long.valueOf(0) : null;
             GuestsJson.Change request = new GuestsJson.Change(seconds, noTags ? List.of() : tags);
-            String path = PATH + "/" + piece(name, "guest");
-            if (dryRun.isGiven()) {
-                dryRun.show(this, "Change the guest " + name + "?", output.isJson(), path, request);
-            } else {
-                change(
-                        name,
-                        "Changed",
-                        agent -> agent.post(override.on(path), request, GuestsJson.class),
-                        output,
-                        this);
-            }
+            change(
+                    name,
+                    "Changed",
+                    propose("Change the guest " + name + ".", Api.setGuest(named(name, "guest"), request)),
+                    output,
+                    this);
         }
     }
 
@@ -210,24 +191,22 @@ public final class GuestCommand extends WeftCommand {
             name = "remove",
             description = "Remove a guest; its configuration stops working.",
             footer = {"", "Only an owner can do that.", "", "Example:", "  weft guest remove phone"})
-    static final class Remove extends WeftCommand {
+    static final class Remove extends DecidingCommand {
         @Parameters(paramLabel = "NAME", description = "As 'weft guest' lists it.")
         private String name;
 
         @Mixin
-        private OutputOptions output;
-
-        @Mixin
-        private DryRunOptions dryRun;
+        private ScreenOptions output;
 
         @Override
         protected void run() {
-            String path = PATH + "/" + piece(name, "guest");
-            if (dryRun.isGiven()) {
-                dryRun.show(this, "Remove the guest " + name + "?", output.isJson(), path, null);
-            } else {
-                change(name, "Removed", agent -> agent.delete(path, GuestsJson.class), output, this);
-            }
+            change(
+                    name,
+                    "Removed",
+                    propose("Remove the guest " + name + ".", Api.removeGuest(named(name, "guest")))
+                            .urgent(),
+                    output,
+                    this);
         }
     }
 }

@@ -1,12 +1,11 @@
 package dev.weft.agent.cli.routing;
 
-import dev.weft.agent.cli.command.DryRunOptions;
-import dev.weft.agent.cli.command.OverrideOption;
-import dev.weft.agent.cli.command.WeftCommand;
-import dev.weft.agent.cli.rules.EnforcementReport;
+import dev.weft.agent.cli.command.DecidingCommand;
+import dev.weft.agent.cli.command.Proposal;
 import dev.weft.agent.cli.text.DeadlineConverter;
 import dev.weft.agent.cli.text.DeadlineConverter.Deadline;
 import dev.weft.agent.cli.text.PathConverter;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.GuestsJson;
 import dev.weft.agent.routing.GuestConfiguration;
 import dev.weft.agent.routing.QrCode;
@@ -25,13 +24,12 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Gives a guest a configuration. Its private key is made here and shown once; no agent ever sees it. */
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
-abstract class GuestConfigurationCommand extends WeftCommand {
+abstract class GuestConfigurationCommand extends DecidingCommand {
     @Parameters(paramLabel = "NAME", description = "Letters, digits and '-'; it becomes NAME.weft.")
     private String name;
 
@@ -91,20 +89,7 @@ abstract class GuestConfigurationCommand extends WeftCommand {
             description = "Wait until the device has connected (default: only at a terminal).")
     private @Nullable Boolean waits;
 
-    @Option(names = "--json", description = "Print JSON, with the configuration in it.")
-    private boolean json;
-
-    @Mixin
-    private DryRunOptions dryRun;
-
-    @Mixin
-    private OverrideOption override;
-
-    /** Where the request goes. */
-    abstract String path(String name);
-
-    /** The heading of a dry run. */
-    abstract String question(String name);
+    abstract Proposal<GuestsJson.Added> proposal(String name, GuestsJson.Request request, String remark);
 
     /** Such as "Added". */
     abstract String verb();
@@ -116,7 +101,7 @@ abstract class GuestConfigurationCommand extends WeftCommand {
     }
 
     /** What else to say at the end. */
-    void conclude() {}
+    void conclude(Proposal<?> signed) {}
 
     @Override
     protected void run() {
@@ -134,13 +119,13 @@ abstract class GuestConfigurationCommand extends WeftCommand {
                 exit,
                 endpoint,
                 noDns ? false : null);
-        String path = path(name);
-        if (dryRun.isGiven()) {
+        Proposal<GuestsJson.Added> proposal =
+                proposal(name, request, dryRun && publicKey == null ? " The key below is only an example." : "");
+        if (dryRun) {
             if (target != null) {
                 requireNew(target);
             }
-            String sample = publicKey == null ? " The key below is only an example." : "";
-            dryRun.show(this, question(name) + sample, json, path, request);
+            proposal.then(never -> {});
             return;
         } else if (target != null) {
             // Before anything is signed: a guest whose key is lost is of no use.
@@ -148,7 +133,7 @@ abstract class GuestConfigurationCommand extends WeftCommand {
         }
         GuestsJson.Added added;
         try {
-            added = ask(agent -> agent.post(override.on(path), request, GuestsJson.Added.class));
+            added = proposal.sign().orElseThrow();
         } catch (RuntimeException e) {
             if (target != null && !target.toFile().delete()) {
                 err().println("The empty file " + target + " is left.");
@@ -161,13 +146,14 @@ abstract class GuestConfigurationCommand extends WeftCommand {
             write(target, configuration);
         }
         if (json) {
-            printJson(new GuestsJson.Added(
+            proposal.printJson(new GuestsJson.Added(
                     added.guest(),
                     target == null ? configuration : added.configuration(),
                     added.notes(),
                     added.warnings()));
         } else {
             show(added, target == null ? configuration : "");
+            conclude(proposal);
         }
         if (Objects.requireNonNullElse(waits, !json && weft().isInteractive())
                 && !new FirstHandshake(this, added).await()
@@ -188,7 +174,6 @@ abstract class GuestConfigurationCommand extends WeftCommand {
                         : "Import the configuration into the WireGuard app."));
         added.notes().forEach(note -> err().println("Note: " + note));
         added.warnings().forEach(warning -> err().println("Warning: " + warning));
-        conclude();
     }
 
     private static void requireNew(Path file) {
@@ -242,13 +227,8 @@ abstract class GuestConfigurationCommand extends WeftCommand {
             })
     static final class Add extends GuestConfigurationCommand {
         @Override
-        String path(String name) {
-            return GuestCommand.PATH;
-        }
-
-        @Override
-        String question(String name) {
-            return "Add the guest " + name + "?";
+        Proposal<GuestsJson.Added> proposal(String name, GuestsJson.Request request, String remark) {
+            return propose("Add the guest " + name + "." + remark, Api.addGuest(request));
         }
 
         @Override
@@ -278,13 +258,8 @@ abstract class GuestConfigurationCommand extends WeftCommand {
             })
     static final class Renew extends GuestConfigurationCommand {
         @Override
-        String path(String name) {
-            return GuestCommand.PATH + "/" + piece(name, "guest") + "/renew";
-        }
-
-        @Override
-        String question(String name) {
-            return "Renew the guest " + name + "?";
+        Proposal<GuestsJson.Added> proposal(String name, GuestsJson.Request request, String remark) {
+            return propose("Renew the guest " + name + "." + remark, Api.renewGuest(named(name, "guest"), request));
         }
 
         @Override
@@ -293,8 +268,8 @@ abstract class GuestConfigurationCommand extends WeftCommand {
         }
 
         @Override
-        void conclude() {
-            err().println(EnforcementReport.awaitAll(this).text());
+        void conclude(Proposal<?> signed) {
+            err().println(signed.report().text());
         }
     }
 }

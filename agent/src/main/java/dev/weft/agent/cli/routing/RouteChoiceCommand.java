@@ -1,5 +1,6 @@
 package dev.weft.agent.cli.routing;
 
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.RoutesJson;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,7 @@ import picocli.CommandLine.Parameters;
 abstract class RouteChoiceCommand extends RoutesCommand {
 
     final RoutesJson choose(String verb, @Nullable String subject) {
-        return ask(agent -> agent.post(PATH + "/" + verb, new RoutesJson.Choice(subject), RoutesJson.class));
+        return ask(Api.chooseRoute(verb, new RoutesJson.Choice(subject)));
     }
 
     @Command(
@@ -55,7 +56,7 @@ abstract class RouteChoiceCommand extends RoutesCommand {
         @Override
         protected void run() {
             hosts.forEach(host -> choose("prefer", host));
-            show(list(), false);
+            show(ask(Api.routes()), false);
         }
     }
 

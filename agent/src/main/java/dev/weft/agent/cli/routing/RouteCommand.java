@@ -1,6 +1,7 @@
 package dev.weft.agent.cli.routing;
 
 import dev.weft.agent.cli.command.Slip;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.RoutesJson;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +36,7 @@ public final class RouteCommand extends RoutesCommand {
 
     @Override
     protected void run() {
-        show(list(), false);
+        show(ask(Api.routes()), false);
     }
 
     @Command(

@@ -1,6 +1,7 @@
 package dev.weft.agent.cli.routing;
 
 import dev.weft.agent.cli.command.OutputOptions;
+import dev.weft.agent.cli.command.ScreenOptions;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.Table;
@@ -14,39 +15,36 @@ import picocli.CommandLine.Mixin;
 /** A command that ends by showing the routes or the exits. */
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 abstract class RoutesCommand extends WeftCommand {
-    static final String PATH = "/v1/routes";
     static final String NODE = "Its name, its id or the first 8 characters of it.";
 
     @Mixin
     OutputOptions output;
 
-    final RoutesJson post(String path, RoutesJson.Request request) {
-        return ask(agent -> agent.post(path, request, RoutesJson.class));
-    }
-
-    final RoutesJson list() {
-        return ask(agent -> agent.get(PATH, RoutesJson.class));
-    }
-
     /** @param onlyExits whether to leave out the routes to networks */
     final void show(RoutesJson answer, boolean onlyExits) {
         if (output.isJson()) {
             printJson(answer);
-            return;
+        } else {
+            print(answer, onlyExits, output, this);
         }
+    }
+
+    static void print(RoutesJson answer, boolean onlyExits, ScreenOptions output, WeftCommand command) {
         List<RoutesJson.RouteJson> routes = answer.routes().stream()
                 .filter(route -> !onlyExits || route.range().equals(Offer.EXIT_KEY))
                 .toList();
         if (routes.isEmpty()) {
-            out().println(
+            command.out()
+                    .println(
                             onlyExits
-                                    ? "No member offers an exit. On the one that should: " + command() + " exit offer"
-                                    : "No member offers a route. On a machine in that network: " + command()
+                                    ? "No member offers an exit. On the one that should: " + command.command()
+                                            + " exit offer"
+                                    : "No member offers a route. On a machine in that network: " + command.command()
                                             + " route add 192.168.1.0/24");
         } else {
             Table table = new Table("RANGE", "ROUTER", "STATE", "APPROVED BY", "TERMS").leavingOut("APPROVED BY");
             routes.forEach(route -> add(table, route));
-            table.print(output.screen(this));
+            table.print(output.screen(command));
         }
         routes.stream()
                 .filter(route -> route.approvedBy() == null)
@@ -56,15 +54,16 @@ abstract class RoutesCommand extends WeftCommand {
                         route.range().equals(Offer.EXIT_KEY)
                                 ? "weft exit approve " + route.router().name()
                                 : "weft route approve " + route.router().name() + " " + route.range()))
-                .forEach(remedy -> lines(remedy).forEach(out()::println));
+                .forEach(remedy -> command.lines(remedy).forEach(command.out()::println));
         if (!onlyExits && !answer.declined().isEmpty()) {
-            out().println("This machine declines: " + String.join(", ", answer.declined()));
+            command.out().println("This machine declines: " + String.join(", ", answer.declined()));
         }
         if (!onlyExits && !answer.preferred().isEmpty()) {
-            out().println("This machine prefers the route to its local network for: "
-                    + String.join(", ", answer.preferred()));
+            command.out()
+                    .println("This machine prefers the route to its local network for: "
+                            + String.join(", ", answer.preferred()));
         }
-        answer.notes().forEach(note -> out().println("Note: " + note));
+        answer.notes().forEach(note -> command.out().println("Note: " + note));
     }
 
     private static void add(Table table, RoutesJson.RouteJson route) {

@@ -1,8 +1,9 @@
 package dev.weft.agent.cli.rules;
 
-import dev.weft.agent.cli.text.Query;
 import dev.weft.agent.cli.text.ShortRef;
 import dev.weft.agent.cli.text.TimeText;
+import dev.weft.agent.http.client.Api;
+import dev.weft.agent.http.client.Call;
 import dev.weft.agent.rules.AccessJson;
 import dev.weft.program.command.CliException;
 import java.io.PrintWriter;
@@ -36,11 +37,8 @@ public final class AccessQuestion {
         this.protocol = matcher.group(2) == null ? matcher.group(4) : matcher.group(2);
     }
 
-    /** The path to request from the agent. */
-    public String path() {
-        Query query = new Query("/v1/access").with("from", from).with("to", to);
-        query = port.isEmpty() ? query : query.with("port", port);
-        return (protocol == null ? query : query.with("protocol", protocol)).toString();
+    public Call<AccessJson> call() {
+        return Api.access(from, to).with("port", port.isEmpty() ? null : port).with("protocol", protocol);
     }
 
     /** Prints the result for the user. */

@@ -1,6 +1,6 @@
 package dev.weft.agent.cli.rules;
 
-import dev.weft.agent.cli.text.Query;
+import dev.weft.agent.http.client.Call;
 import dev.weft.agent.rules.RulesRequestJson;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -21,9 +21,8 @@ final class OwnOption {
         return own ? "--own " : "";
     }
 
-    /** @param what the last part of the path */
-    Query query(String what) {
-        return new Query("/v1/rules/" + what).with("own", value());
+    <T> Call<T> on(Call<T> call) {
+        return call.with("own", value());
     }
 
     /** @param file what messages call the text */

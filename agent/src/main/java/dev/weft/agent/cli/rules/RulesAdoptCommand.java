@@ -1,5 +1,6 @@
 package dev.weft.agent.cli.rules;
 
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.rules.RulesDraftJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -22,7 +23,7 @@ final class RulesAdoptCommand extends SigningCommand {
 
     @Override
     protected void run() {
-        RulesDraftJson draft = draft(own.query("draft").with("adopt", node));
-        signOrFail(draft.text(), "the rules", draft.version());
+        RulesDraftJson draft = ask(own.on(Api.rulesDraft()).with("adopt", node));
+        sign(draft.text(), "the rules", draft.version());
     }
 }

@@ -42,7 +42,7 @@ final class RulesApplyCommand extends SigningCommand {
                     + " does not say which version it was edited from, so it cannot be merged: begin with the output of '"
                     + command() + " rules'");
         }
-        signOrFail(text, input.name(), null);
+        sign(text, input.name(), null);
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.weft.agent.cli.command.OutputOptions;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.Table;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.rules.RulesCheckJson;
 import dev.weft.agent.rules.RulesRequestJson;
 import dev.weft.program.command.ExitCode;
@@ -40,7 +41,7 @@ final class RulesCheckCommand extends WeftCommand {
     @Override
     protected void run() {
         RulesRequestJson request = own.request(input.text(this), input.name(), null);
-        RulesCheckJson check = ask(agent -> agent.post("/v1/rules/check", request, RulesCheckJson.class));
+        RulesCheckJson check = ask(Api.checkRules(request));
         if (!check.broken().isEmpty()) {
             endWith(ExitCode.FAILED);
         }

@@ -1,8 +1,9 @@
 package dev.weft.agent.cli.rules;
 
+import dev.weft.agent.cli.command.EnforcementReport;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.TimeText;
-import dev.weft.agent.http.json.MemberJson;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.rules.RulesDraftJson;
 import dev.weft.agent.rules.RulesJson;
 import dev.weft.agent.rules.edit.Remarks;
@@ -62,25 +63,17 @@ public final class RulesCommand extends WeftCommand {
 
     @Override
     protected void run() {
-        RulesJson rules = ask(agent -> agent.get("/v1/rules", RulesJson.class));
+        RulesJson rules = ask(Api.rules());
         if (json) {
             printJson(rules);
             return;
         }
         String node = author;
-        String wanted = node == null
-                ? null
-                : ask(agent -> agent.get("/v1/members/" + piece(node, "member"), MemberJson.class))
-                        .id();
+        String wanted =
+                node == null ? null : ask(Api.member(named(node, "member"))).id();
         // An older agent has no drafts.
-        print(
-                rules,
-                wanted,
-                wanted != null || rules.version().isEmpty()
-                        ? null
-                        : ask(agent -> agent.get("/v1/rules/draft", RulesDraftJson.class)),
-                out());
-        EnforcementReport report = EnforcementReport.now(this);
+        print(rules, wanted, wanted != null || rules.version().isEmpty() ? null : ask(Api.rulesDraft()), out());
+        EnforcementReport report = EnforcementReport.now(this, Api.enforcement());
         if (!report.isComplete()) {
             out().println("# " + report.text());
         }

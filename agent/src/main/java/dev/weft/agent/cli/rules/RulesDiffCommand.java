@@ -3,6 +3,7 @@ package dev.weft.agent.cli.rules;
 import dev.weft.agent.cli.command.OutputOptions;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.Style;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.rules.RulesDiffJson;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -40,8 +41,7 @@ final class RulesDiffCommand extends WeftCommand {
 
     @Override
     protected void run() {
-        RulesDiffJson diff = ask(agent ->
-                agent.get(own.query("diff").with("from", from).with("to", to).toString(), RulesDiffJson.class));
+        RulesDiffJson diff = ask(own.on(Api.rulesDiff()).with("from", from).with("to", to));
         if (output.isJson()) {
             printJson(diff);
             return;

@@ -1,16 +1,22 @@
 package dev.weft.agent.cli.rules;
 
 import dev.weft.agent.http.client.AgentNotRunningException;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.client.RefusedException;
+import dev.weft.agent.http.json.GuestJson;
+import dev.weft.agent.http.json.MemberJson;
+import dev.weft.agent.http.json.MembersJson;
 import dev.weft.agent.os.ProcessRunner;
 import dev.weft.agent.rules.RulesDraftJson;
 import dev.weft.agent.rules.edit.Remarks;
+import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.encoding.SavedText;
 import dev.weft.controlplane.ledger.inquiry.RulesLog;
 import dev.weft.program.command.CliException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -47,13 +53,14 @@ final class RulesEditCommand extends SigningCommand {
     @Override
     protected void run() {
         List<String> editor = editor();
-        RulesDraftJson present = draft(own.query("draft"));
+        RulesDraftJson present = ask(own.on(Api.rulesDraft()));
         if (file == null && trial == null && present.version().contains(RulesLog.TRIAL)) {
             throw new CliException(
                     "the rules are on trial, and an edit would make them permanent: add --trial 5m, or first end the trial with '"
                             + command() + " rules keep' or '" + command() + " rules undo'");
         }
-        String text = file == null ? present.text() : RulesInput.read(this, file);
+        String text =
+                file != null ? RulesInput.read(this, file) : present.text().isBlank() ? examples() : present.text();
         try {
             draft = Files.createTempFile("weft-", ".rules");
             save(text, present.version());
@@ -67,6 +74,20 @@ final class RulesEditCommand extends SigningCommand {
         } catch (IOException e) {
             throw new CliException("cannot keep the draft in a temporary file: " + e.getMessage(), e);
         }
+    }
+
+    /** With the names of this machine and of another one, or a guest. */
+    private String examples() {
+        MembersJson all = ask(Api.members());
+        Stream<String> members = all.members().stream()
+                .filter(member -> member.self() || member.status().equals(MemberStatus.ALIVE.word()))
+                .sorted(Comparator.comparing(member -> !member.self()))
+                .map(MemberJson::name);
+        List<String> names = Stream.concat(
+                        members,
+                        Stream.ofNullable(all.guests()).flatMap(List::stream).map(GuestJson::name))
+                .toList();
+        return Remarks.examples(names.size() > 1 ? names.get(1) : "laptop", names.isEmpty() ? "server" : names.get(0));
     }
 
     /** Keeps the draft, and says how to go on. */
@@ -89,9 +110,8 @@ final class RulesEditCommand extends SigningCommand {
             }
             try {
                 String text = RulesInput.read(this, draft.toString());
-                if (sign(text, "your draft", Remarks.namesVersion(text) ? null : base)) {
-                    return true;
-                }
+                sign(text, "your draft", Remarks.namesVersion(text) ? null : base);
+                return true;
             } catch (RefusedException | AgentNotRunningException | CliException e) {
                 err().println(e.getMessage());
                 err().flush();

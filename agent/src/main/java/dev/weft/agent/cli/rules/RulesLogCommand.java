@@ -2,8 +2,10 @@ package dev.weft.agent.cli.rules;
 
 import dev.weft.agent.cli.command.OutputOptions;
 import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.cli.text.NodeNamesText;
 import dev.weft.agent.cli.text.Table;
 import dev.weft.agent.cli.text.TimeText;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.rules.RulesLogJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,7 +31,7 @@ final class RulesLogCommand extends WeftCommand {
 
     @Override
     protected void run() {
-        RulesLogJson log = ask(agent -> agent.get(own.query("log").toString(), RulesLogJson.class));
+        RulesLogJson log = ask(own.on(Api.rulesLog()));
         if (output.isJson()) {
             printJson(log);
         } else if (log.versions().isEmpty()) {
@@ -41,7 +43,7 @@ final class RulesLogCommand extends WeftCommand {
                     .forEach(version -> table.add(
                             Table.Cell.of(version.version()),
                             Table.Cell.of(TimeText.local(version.since())),
-                            Table.Cell.of(version.author()),
+                            Table.Cell.of(NodeNamesText.from(version.author(), version.device())),
                             Table.Cell.of((version.inForce() ? "(in force) " : "") + version.summary())));
             table.print(output.screen(this));
         }

@@ -1,5 +1,6 @@
 package dev.weft.agent.cli.rules;
 
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.rules.RulesDraftJson;
 import dev.weft.program.command.CliException;
 import picocli.CommandLine.Command;
@@ -24,12 +25,12 @@ final class RulesUndoCommand extends SigningCommand {
 
     @Override
     protected void run() {
-        RulesDraftJson draft = draft(own.query("draft").with("restore", version));
+        RulesDraftJson draft = ask(own.on(Api.rulesDraft()).with("restore", version));
         if (!draft.clashes().isEmpty()) {
             throw new CliException("several versions applied then, and they clash: choose one from '" + command()
                     + " rules log' with --to");
         }
         err().println("Going back to version " + draft.restores() + ".");
-        signOrFail(draft.text(), "version " + draft.restores(), draft.version());
+        sign(draft.text(), "version " + draft.restores(), draft.version());
     }
 }

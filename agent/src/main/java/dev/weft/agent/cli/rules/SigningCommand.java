@@ -1,12 +1,13 @@
 package dev.weft.agent.cli.rules;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.weft.agent.cli.command.DryRunOptions;
-import dev.weft.agent.cli.command.OverrideOption;
-import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.cli.command.DecidingCommand;
+import dev.weft.agent.cli.command.PreviewText;
+import dev.weft.agent.cli.command.Proposal;
 import dev.weft.agent.cli.text.DeadlineConverter;
 import dev.weft.agent.cli.text.DeadlineConverter.Deadline;
-import dev.weft.agent.cli.text.Query;
+import dev.weft.agent.http.client.Api;
+import dev.weft.agent.http.json.PreviewJson;
 import dev.weft.agent.rules.RulesCheckJson;
 import dev.weft.agent.rules.RulesDraftJson;
 import dev.weft.agent.rules.RulesJson;
@@ -14,13 +15,14 @@ import dev.weft.agent.rules.RulesRequestJson;
 import dev.weft.program.command.CliException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** A command that signs a text of rules: it checks, shows what changes, asks, signs and reports. */
+/** A command that signs a text of rules, after merging it with what has changed meanwhile. */
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
-abstract class SigningCommand extends WeftCommand {
+abstract class SigningCommand extends DecidingCommand {
     @Mixin
     OwnOption own;
 
@@ -41,17 +43,8 @@ abstract class SigningCommand extends WeftCommand {
     @Option(names = "--if-nobody-gains", description = "Sign only if nobody gains access.")
     private boolean ifNobodyGains;
 
-    @Mixin
-    private OverrideOption override;
-
-    @Option(names = "--dry-run", description = "Show what would change, and sign nothing.")
-    boolean dryRun;
-
-    @Option(names = "--yes", description = "Do not ask for confirmation.")
-    private boolean yes;
-
-    @Option(names = "--json", description = "Print JSON.")
-    private boolean json;
+    /** What the text would do, as it was last shown. */
+    private RulesCheckJson check;
 
     /** The output of {@code --json}. */
     record Output(
@@ -84,19 +77,15 @@ abstract class SigningCommand extends WeftCommand {
         return yes || dryRun ? null : Person.at(this);
     }
 
-    final RulesDraftJson draft(Query query) {
-        return ask(agent -> agent.get(query.toString(), RulesDraftJson.class));
-    }
-
     /**
      * @param name what messages call the text
      * @param base null for the version that the text names, if any
-     * @return false if a person has declined
+     * @throws CliException if a person declines
      */
-    final boolean sign(String text, String name, @Nullable String base) {
+    final void sign(String text, String name, @Nullable String base) {
         RulesRequestJson request = request(text, name, base);
         Person person = person();
-        RulesCheckJson check = check(request);
+        check = check(request);
         boolean isMerged = (check.stale() || !check.refusal().isEmpty())
                 && (alwaysMerges()
                         || (person != null
@@ -106,42 +95,23 @@ abstract class SigningCommand extends WeftCommand {
             request = merge(request);
             check = check(request);
         }
-        if (dryRun) {
-            DryRunOptions.preview(
-                    this,
-                    "Sign these rules" + period() + "?",
-                    json,
-                    "/v1/rules",
-                    request.onlyIf(ifVersion, ifNobodyGains));
-            return true;
-        } else if (!check.refusal().isEmpty()) {
+        if (!dryRun && !check.refusal().isEmpty()) {
             throw new CliException("nothing was signed, because " + check.refusal() + "; see --trial and --merge in '"
                     + command() + " rules apply --help'");
         }
-        boolean asks = person != null && needsConsent(check);
-        if (person != null && asks && !person.agrees(question(check))) {
-            return false;
-        } else if (!asks && (check.broken().isEmpty() || override.isGiven())) {
-            if (!json) {
-                Notes.effects(check).forEach(out()::println);
-            }
-            Notes.warnings(check).forEach(err()::println);
-            err().flush();
-        }
+
         // What was confirmed, merged or worked out from one version must not replace a later one.
         boolean isPinned =
                 (person != null || isMerged || base != null) && !check.version().isEmpty();
-        commit(
-                request(String.valueOf(request.text()), name, request.base())
-                        .onlyIf(ifVersion == null && isPinned ? check.version() : ifVersion, ifNobodyGains),
-                check);
-        return true;
-    }
-
-    final void signOrFail(String text, String name, @Nullable String base) {
-        if (!sign(text, name, base)) {
-            throw new CliException("nothing was signed");
-        }
+        String version = ifVersion == null && isPinned ? check.version() : ifVersion;
+        RulesRequestJson edited = request;
+        Proposal<RulesJson> proposal = propose(
+                        "Sign these rules" + period() + ".",
+                        () -> Api.applyRules(request(String.valueOf(edited.text()), name, edited.base())
+                                .onlyIf(version, ifNobodyGains)))
+                .showing(preview -> show(preview, person))
+                .confirmedAt(Api.enforcement());
+        proposal.sign().ifPresent(signed -> conclude(proposal));
     }
 
     /** A trial that ends at a time of day gets shorter while a question stands. */
@@ -151,11 +121,11 @@ abstract class SigningCommand extends WeftCommand {
     }
 
     private RulesCheckJson check(RulesRequestJson request) {
-        return ask(agent -> agent.post("/v1/rules/check", request, RulesCheckJson.class));
+        return ask(Api.checkRules(request));
     }
 
     private RulesRequestJson merge(RulesRequestJson request) {
-        RulesDraftJson merged = ask(agent -> agent.post("/v1/rules/merge", request, RulesDraftJson.class));
+        RulesDraftJson merged = ask(Api.mergeRules(request));
         if (!merged.clashes().isEmpty()) {
             clashed(merged);
         }
@@ -163,41 +133,51 @@ abstract class SigningCommand extends WeftCommand {
         return request.with(merged.text(), merged.version());
     }
 
-    /** Nobody is asked about what the agent is going to refuse. */
-    private boolean needsConsent(RulesCheckJson check) {
-        return isChange(check)
-                && (check.broken().isEmpty() || override.isGiven())
-                && (alwaysAsks()
+    /** Rules tell their difference in sentences, which scripts expect on standard output. */
+    private void show(PreviewJson preview, @Nullable Person person) {
+        check = Objects.requireNonNullElse(preview.rules(), check);
+        if (!check.broken().isEmpty() && !override) {
+            // Nobody is asked about what the agent is going to refuse.
+            return;
+        }
+        List<String> cautions = new ArrayList<>(PreviewText.stops(preview));
+        cautions.addAll(Notes.warnings(check));
+        if (person == null
+                || !isChange()
+                || !(alwaysAsks()
                         || !check.gains().isEmpty()
-                        || !check.warnings().isEmpty());
-    }
-
-    /** An older agent does not say, and always signs. */
-    private static boolean isChange(RulesCheckJson check) {
-        return check.changed() || check.version().isEmpty();
-    }
-
-    private String question(RulesCheckJson check) {
+                        || !check.warnings().isEmpty()
+                        || !preview.stops().isEmpty())) {
+            Notes.effects(check).forEach((json ? err() : out())::println);
+            cautions.forEach(err()::println);
+            return;
+        }
         List<String> lines =
                 new ArrayList<>(check.changes().isEmpty() ? List.of("Nobody's access changes.") : List.of());
         lines.addAll(Notes.effects(check));
-        lines.addAll(Notes.warnings(check));
-        return String.join("\n", lines) + "\nSign these rules" + period() + "?";
+        lines.addAll(cautions);
+        if (!person.agrees(String.join("\n", lines) + "\nSign these rules" + period() + "?")) {
+            throw new CliException("nothing was signed");
+        }
+    }
+
+    /** An older agent does not say, and always signs. */
+    private boolean isChange() {
+        return check.changed() || check.version().isEmpty();
     }
 
     private String period() {
         return trial == null ? "" : " " + trial.text();
     }
 
-    private void commit(RulesRequestJson request, RulesCheckJson check) {
-        ask(agent -> agent.post(override.on("/v1/rules"), request, RulesJson.class));
-        EnforcementReport report = EnforcementReport.await(this);
+    private void conclude(Proposal<RulesJson> proposal) {
         if (json) {
-            printJson(new Output(report.addTo(report.rules(this)), isChange(check), check.changes(), check.warnings()));
+            proposal.printJson(
+                    new Output(proposal.report().rules(this), isChange(), check.changes(), check.warnings()));
             return;
         }
-        out().println((isChange(check) ? "Signed" + period() : "Signed already: nothing changes") + ". "
-                + report.text());
+        out().println((isChange() ? "Signed" + period() : "Signed already: nothing changes") + ". "
+                + proposal.report().text());
         if (trial != null) {
             out().println("They lapse automatically unless you run: " + command() + " rules keep");
         }

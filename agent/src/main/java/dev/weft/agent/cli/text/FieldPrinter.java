@@ -25,9 +25,7 @@ public final class FieldPrinter {
     /** Prints a sentence, wrapping between words. */
     public void print(String name, Style style, String sentence) {
         List<Table.Cell> cells = new ArrayList<>();
-        // The width has to allow for what the writer would add.
-        String shown = screen.out() instanceof SudoWriter ? SudoWriter.withSudo(sentence) : sentence;
-        for (String word : shown.split(" ", -1)) {
+        for (String word : sentence.split(" ", -1)) {
             cells.add(new Table.Cell(word, style));
         }
         print(name, cells, " ");

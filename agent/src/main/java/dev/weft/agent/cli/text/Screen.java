@@ -56,6 +56,6 @@ public record Screen(PrintWriter out, boolean colour, int width, int height) {
 
     /** This screen with its output redirected to another writer. */
     public Screen into(PrintWriter other) {
-        return new Screen(out instanceof SudoWriter ? new SudoWriter(other) : other, colour, width, height);
+        return new Screen(other, colour, width, height);
     }
 }

@@ -27,6 +27,13 @@ public final class AgentClient {
         this.timeout = timeout;
     }
 
+    /** Commands use only this. The methods that take a path are for the lab, which also drives other versions. */
+    public <T> T ask(Call<T> call) {
+        return call.answer == String.class
+                ? call.answer.cast(text(call.target()))
+                : call(call.method, call.target(), call.body, call.answer);
+    }
+
     public <T> T get(String path, Class<T> type) {
         return call("GET", path, null, type);
     }

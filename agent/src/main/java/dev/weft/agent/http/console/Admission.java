@@ -18,6 +18,10 @@ import java.util.regex.Pattern;
 record Admission(Doorkeeper keeper, RoutingMachine machine, Supplier<RulesControl> rules)
         implements AccessCheck.Sessions {
     static final String SESSION = "/v1/console/session";
+
+    /** The attribute of a request that holds the device for which it was admitted. */
+    static final String DEVICE = Device.class.getName();
+
     static final String ENDED = "the link was used, has expired or is for another machine, or the session has ended;"
             + " 'sudo weft page --admin' prints a new link";
 
@@ -25,12 +29,13 @@ record Admission(Doorkeeper keeper, RoutingMachine machine, Supplier<RulesContro
      * All that an admin's session may change, or preview. What concerns the machine itself, the recovery phrase or
      * further links stays with the Unix socket.
      */
-    private static final Pattern CHANGES = Pattern.compile(
-            "POST /v1/(previews|invites|revocations|roles|rules/(check|merge)|console/(session|qr|keys))"
-                    + "|POST /v1/(previews/)?(routes/(approve|remove)|guests(/[^/]+(/renew)?)?|names|removals|rules(/keep)?)"
+    private static final Pattern CHANGES =
+            Pattern.compile("POST /v1/(previews|rules/(check|merge)|console/(session|qr|keys))"
+                    + "|POST /v1/(previews/)?(invites|revocations|removals|take-backs|roles|names|rules(/keep)?)"
+                    + "|POST /v1/(previews/)?(routes/(approve|remove)|guests(/[^/]+(/renew)?)?)"
                     + "|(POST|DELETE) /v1/(previews/)?(domain|dns|rendezvous)"
-                    + "|PUT /v1/members/[^/]+/tags"
-                    + "|DELETE /v1/(console(/sessions/[^/]+)?|invites/[^/]+|(previews/)?(guests|names)/[^/]+)");
+                    + "|PUT /v1/(previews/)?members/[^/]+/tags"
+                    + "|DELETE /v1/(console(/sessions/[^/]+)?|(previews/)?(invites|guests|names)/[^/]+)");
 
     /** What is the same on every machine, and what a browser loads before it can send a secret. */
     private static final Pattern FILES = Pattern.compile("(GET|HEAD) (/|/assets/[^/]+|/manual(/.*)?)");
@@ -70,6 +75,7 @@ record Admission(Doorkeeper keeper, RoutingMachine machine, Supplier<RulesContro
         guard(context, path.isPresent()).checkToken(context);
         Pass pass = found.orElseThrow();
         prove(pass, path.orElseThrow());
+        context.attribute(DEVICE, pass.terms().device());
         // The kernel follows a moment later, in which a device could keep the very rules that lock it out.
         if (!path.get().isOpenUnder(rules.get().rulebook(now), keeper.ports.consolePort())) {
             throw new Problem(403, "the rules keep this device from this page");

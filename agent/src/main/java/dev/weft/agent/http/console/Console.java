@@ -1,18 +1,15 @@
 package dev.weft.agent.http.console;
 
+import dev.weft.agent.decision.Origins;
 import dev.weft.agent.http.connection.AccessCheck;
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.json.EmptyBodyJson;
 import dev.weft.agent.http.json.PageJson;
 import dev.weft.agent.http.routing.RoutingMachine;
 import dev.weft.agent.routing.QrCode;
-import dev.weft.agent.routing.Statements;
 import dev.weft.agent.rules.RulesControl;
 import dev.weft.controlplane.ControlPlane;
-import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Role;
-import dev.weft.controlplane.feed.Entry;
-import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.Entropy;
 import dev.weft.controlplane.identity.PrivateKey32;
@@ -23,16 +20,12 @@ import dev.weft.program.http.TokenAccess;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,9 +37,6 @@ public final class Console {
     private static final Duration DEFAULT_DEVICE_SESSION = Duration.ofDays(7);
     private static final Duration MAX_DEVICE_SESSION = Duration.ofDays(30);
     private static final int MAX_BODY_BYTES = 8 * 1024;
-    private static final String END_OF_CHANGE = Origins.class.getName();
-    private static final Pattern SIGNS_NOTHING =
-            Pattern.compile("(GET|HEAD) .*|\\w+ /v1/(previews.*|console.*|rules/(check|merge))");
     private static final Logger LOG = LoggerFactory.getLogger(Console.class);
 
     private final Doorkeeper keeper;
@@ -55,43 +45,19 @@ public final class Console {
     private final RoutingMachine machine;
     private final Supplier<RulesControl> rules;
     private final Admission admission;
-    private final Origins origins;
 
-    /** @param stateFile finds a file in the state folder, if there is such a folder */
-    public Console(
-            Doorkeeper keeper,
-            ControlPlane controlPlane,
-            RoutingMachine machine,
-            Supplier<RulesControl> rules,
-            Function<String, Optional<Path>> stateFile) {
+    public Console(Doorkeeper keeper, ControlPlane controlPlane, RoutingMachine machine, Supplier<RulesControl> rules) {
         this.keeper = keeper;
         this.sessions = keeper.sessions;
         this.controlPlane = controlPlane;
         this.machine = machine;
         this.rules = rules;
         this.admission = new Admission(keeper, machine, rules);
-        this.origins =
-                new Origins(this::lastEntry, stateFile.apply(Origins.FILE).orElse(null));
     }
 
     /** Also registers the check of all requests, so it comes before the other routes. */
     public void register(RoutesConfig routes) {
-        routes.before(context -> {
-            AccessCheck.check(context, admission);
-            if (!SIGNS_NOTHING
-                    .matcher(context.method().name() + " " + context.path())
-                    .matches()) {
-                context.attribute(
-                        END_OF_CHANGE,
-                        origins.begin(
-                                admission.find(context).map(Console::deviceOf).orElse(null)));
-            }
-        });
-        routes.after(context -> {
-            if (context.attribute(END_OF_CHANGE) instanceof Runnable end) {
-                end.run();
-            }
-        });
+        routes.before(context -> AccessCheck.check(context, admission));
         routes.post("/v1/console/links", this::link);
         routes.post(Admission.SESSION, this::session);
         Answers.read(routes, "/v1/console/sessions", this::list);
@@ -101,19 +67,11 @@ public final class Console {
         routes.post("/v1/console/qr", Console::draw);
     }
 
-    /** The device in whose session this machine signed an entry, as far as it knows. */
-    public Optional<String> originOf(EntryRef entry) {
-        return origins.deviceOf(entry.sequence())
-                .filter(device -> entry.author().equals(controlPlane.snapshot().self()));
-    }
-
-    private long lastEntry() {
-        LedgerCopy ledger = Statements.await(controlPlane.ledger());
-        return ledger.entries().stream()
-                .filter(entry -> entry.author().equals(ledger.self()))
-                .mapToLong(Entry::sequence)
-                .max()
-                .orElse(0);
+    /** The device in whose session a request came; null for this machine's own users. */
+    public Origins.@Nullable Device originOf(Context context) {
+        return context.attribute(Admission.DEVICE) instanceof Device device
+                ? new Origins.Device(device.id().toString(), device.name())
+                : null;
     }
 
     private static @Nullable String deviceOf(Pass pass) {

@@ -4,7 +4,9 @@ import dev.weft.agent.http.connection.TcpListeners;
 import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.Entropy;
+import dev.weft.controlplane.rules.Rulebook;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -14,6 +16,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -70,6 +73,17 @@ public final class Doorkeeper {
             }
         }
         return now;
+    }
+
+    /** The names of the devices whose sessions would work in this network. */
+    public Set<String> working(View view, Rulebook rules) {
+        Snapshot then = new Snapshot(0, snapshot.get().self(), Snapshot.Standing.MEMBER, view);
+        return sessions.all().stream()
+                .filter(pass -> reasonToEnd(pass, then).isEmpty())
+                .flatMap(pass -> pathOf(pass, then).stream())
+                .filter(path -> path.isOpenUnder(rules, ports.consolePort()))
+                .map(path -> path.device().name())
+                .collect(Collectors.toSet());
     }
 
     private Optional<String> reasonToEnd(Pass pass, Snapshot now) {

@@ -34,6 +34,7 @@ public record InvitesJson(List<ItemJson> invites) {
      * @param tags their tags in the access rules
      * @param ephemeralSeconds after how long an absence they are removed; null if they are permanent
      * @param replaces the member whose place the machine takes; null for none
+     * @param device from whose console session it was issued; only the issuer knows
      */
     public record ItemJson(
             String name,
@@ -49,14 +50,15 @@ public record InvitesJson(List<ItemJson> invites) {
             String role,
             List<String> tags,
             @Nullable Long ephemeralSeconds,
-            @Nullable NamedNodeJson replaces) {
+            @Nullable NamedNodeJson replaces,
+            @Nullable String device) {
         /** An older agent omits the terms. */
         public ItemJson {
             role = Objects.requireNonNullElse(role, (admin ? Role.ADMIN : Role.MEMBER).word());
             tags = Objects.requireNonNullElse(tags, List.of());
         }
 
-        public static ItemJson of(Invites.Item item, LedgerCopy ledger) {
+        public static ItemJson of(Invites.Item item, LedgerCopy ledger, @Nullable String device) {
             JoinTerms terms = item.invite().terms();
             NodeId replaced = item.replaces();
             return new ItemJson(
@@ -75,7 +77,8 @@ public record InvitesJson(List<ItemJson> invites) {
                     item.role().word(),
                     item.tags(),
                     terms.isEphemeral() ? Long.valueOf(terms.ephemeralSeconds()) : null,
-                    replaced == null ? null : NamedNodeJson.of(replaced, ledger));
+                    replaced == null ? null : NamedNodeJson.of(replaced, ledger),
+                    device);
         }
     }
 }

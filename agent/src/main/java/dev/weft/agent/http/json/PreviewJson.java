@@ -1,7 +1,10 @@
 package dev.weft.agent.http.json;
 
+import dev.weft.agent.rules.RulesCheckJson;
 import dev.weft.controlplane.ledger.inquiry.Difference;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The difference between the network now and after a change of trust.
@@ -9,9 +12,43 @@ import java.util.List;
  * @param keptOut what a revoked member has closed after its cut, and would stay closed
  * @param restored what it has closed after its cut, and the request lets return
  * @param notes what else to know before signing
+ * @param changed whether anything would be signed
+ * @param decided what was decided from the console on the devices that would be removed
+ * @param rules the check of a text of rules; null for other decisions
+ * @param digest signs this difference and no other; null from an agent before version 0.7
  */
 public record PreviewJson(
-        List<ChangeJson> changes, ReadmissionsJson keptOut, ReadmissionsJson restored, List<String> notes) {
+        List<ChangeJson> changes,
+        ReadmissionsJson keptOut,
+        ReadmissionsJson restored,
+        List<String> notes,
+        boolean changed,
+        List<StopJson> stops,
+        List<DecidedJson> decided,
+        @Nullable RulesCheckJson rules,
+        @Nullable String digest) {
+    /** An older agent omits all that follows the notes. */
+    public PreviewJson {
+        changed = digest == null ? !changes.isEmpty() : changed;
+        stops = Objects.requireNonNullElse(stops, List.of());
+        decided = Objects.requireNonNullElse(decided, List.of());
+    }
+
+    /** The ids of what goes, as opposed to a guest that only loses its gateway. */
+    public List<String> removed(Difference.Kind kind) {
+        return changes.stream()
+                .filter(change -> change.kind().equals(kind.word())
+                        && Difference.Effect.REMOVED.word().equals(change.effect()))
+                .map(ChangeJson::id)
+                .toList();
+    }
+
+    /** Something that works now, and would not afterwards. */
+    public record StopJson(String kind, String id, String text) {}
+
+    /** An entry that this machine has signed for a device. */
+    public record DecidedJson(NamedNodeJson device, String entry, String time, String text) {}
+
     /**
      * One difference; the texts are for people.
      *
@@ -20,7 +57,14 @@ public record PreviewJson(
      * @param id identifies the subject among those of its kind: a member's id, or a name
      * @param remedy how to repair what would stop working; empty if nothing is needed
      */
-    public record ChangeJson(String kind, String id, String subject, String before, String after, String remedy) {
+    public record ChangeJson(
+            String kind,
+            String id,
+            String subject,
+            String before,
+            String after,
+            String remedy,
+            @Nullable String effect) {
         public static ChangeJson of(Difference.Change change) {
             return new ChangeJson(
                     change.kind().word(),
@@ -28,7 +72,8 @@ public record PreviewJson(
                     change.subject(),
                     change.before(),
                     change.after(),
-                    change.remedy());
+                    change.remedy(),
+                    change.effect().word());
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.weft.agent.http.json;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.weft.controlplane.ledger.plan.RemovalPlan;
 import dev.weft.controlplane.routing.Guest;
 import java.util.List;
@@ -16,9 +17,13 @@ public record RemovalJson(List<NamedNodeJson> members, List<String> guests, List
      *
      * @param names members, guests, and tags written as {@code tag:NAME}
      * @param shown the ids of a preview's changes, beyond which nothing may be removed; null for no such limit
+     * @param keepInvites true leaves their open invites alone
      */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Request(
-            @Nullable List<String> names, @Nullable List<String> shown) {}
+            @Nullable List<String> names,
+            @Nullable List<String> shown,
+            @Nullable Boolean keepInvites) {}
 
     public static RemovalJson of(RemovalPlan removal) {
         return new RemovalJson(

@@ -1,5 +1,7 @@
 package dev.weft.agent.http.routing;
 
+import dev.weft.agent.decision.Decision;
+import dev.weft.agent.decision.GuestSetup;
 import dev.weft.agent.diagnosis.GuestFindings;
 import dev.weft.agent.http.json.GatewaysJson;
 import dev.weft.agent.http.json.GuestJson;
@@ -9,14 +11,11 @@ import dev.weft.agent.routing.Flow;
 import dev.weft.agent.routing.ForwardingFaults;
 import dev.weft.agent.routing.GatewayChoice;
 import dev.weft.agent.routing.Inbound;
-import dev.weft.agent.routing.Statements;
-import dev.weft.agent.rules.GuestSetup;
 import dev.weft.agent.rules.RulesControl;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.GuestContact;
 import dev.weft.controlplane.Snapshot;
-import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
@@ -27,7 +26,6 @@ import dev.weft.controlplane.routing.GuestState;
 import dev.weft.controlplane.routing.Ranges;
 import dev.weft.controlplane.rules.Access;
 import dev.weft.controlplane.rules.MemberNames;
-import dev.weft.controlplane.rules.Party;
 import dev.weft.controlplane.rules.Rulebook;
 import java.time.Instant;
 import java.util.HashMap;
@@ -153,17 +151,23 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine, Ru
                 contact == null ? null : contact.isConnected());
     }
 
-    public GuestSetup adding(GuestsJson.Request request) {
-        GuestPlan plan = plan();
-        return new GuestSetup(
-                plan, plan.added(request.name(), terms(request)), null, request.tags() != null, request.endpoint());
+    /** @param second from which its expiry counts */
+    public Decision add(GuestsJson.Request request, long second) {
+        GuestPlan plan = plan(second);
+        return configuring(plan, plan.added(request.name(), terms(request)), null, request);
     }
 
-    public GuestSetup renewing(String name, GuestsJson.Request request) {
-        GuestPlan plan = plan();
+    public Decision renew(String name, GuestsJson.Request request, long second) {
+        GuestPlan plan = plan(second);
         Guest before = plan.find(name).value();
-        return new GuestSetup(
-                plan, plan.renewed(before, terms(request)), before, request.tags() != null, request.endpoint());
+        return configuring(plan, plan.renewed(before, terms(request)), before, request);
+    }
+
+    private Decision configuring(GuestPlan plan, Guest guest, @Nullable Guest before, GuestsJson.Request request) {
+        GuestSetup setup = new GuestSetup(plan, guest, before, request.tags() != null, request.endpoint());
+        return new Decision(
+                setup.changes(),
+                signed -> added(setup, setup.complete(controlPlane, signed, !Boolean.FALSE.equals(request.dns()))));
     }
 
     private static GuestPlan.Request terms(GuestsJson.Request request) {
@@ -171,13 +175,11 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine, Ru
                 request.publicKey(), request.gateway(), request.expiresSeconds(), request.tags(), request.exit());
     }
 
-    /** Carries out what {@link #adding} or {@link #renewing} has returned. */
-    public GuestsJson.Added configure(GuestSetup setup, GuestsJson.Request request) {
-        GuestSetup.Result result = setup.carryOut(controlPlane, !Boolean.FALSE.equals(request.dns()));
+    private GuestsJson.Added added(GuestSetup setup, GuestSetup.Result result) {
         Snapshot snapshot = controlPlane.snapshot();
         Rulebook rulebook = rules.rulebook(snapshot);
         return new GuestsJson.Added(
-                json(plan().find(setup.guest().name()), snapshot.view(), rulebook.tags(), null),
+                json(plan(machine.epochSeconds()).find(setup.guest().name()), snapshot.view(), rulebook.tags(), null),
                 result.configuration(),
                 result.notes(),
                 Stream.concat(result.warnings().stream(), isolation(setup.guest(), snapshot.view(), rulebook).stream())
@@ -186,10 +188,7 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine, Ru
 
     /** Warns if the guest would connect and still reach nothing. */
     private static Optional<String> isolation(Guest guest, View view, Rulebook rulebook) {
-        Access access = new Access(view, rulebook);
-        if (access.receivers()
-                .filter(receiver -> !receiver.equals(new Party.One(guest.id())))
-                .anyMatch(receiver -> !access.ports(guest.id(), receiver).isEmpty())) {
+        if (!new Access(view, rulebook).isIsolated(guest.id())) {
             return Optional.empty();
         }
         return Optional.of("the rules let " + guest.name() + " reach nothing; on an owner, run 'sudo weft rules edit'"
@@ -197,38 +196,29 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine, Ru
                 + new MemberNames(view).of(guest.gateway()));
     }
 
-    /** What {@link #set} would sign. */
-    public List<TrustChange> toSet(String name, GuestsJson.Change change) {
-        return plan().set(name, change.expiresSeconds(), change.tags());
+    public Decision set(String name, GuestsJson.Change change, long second) {
+        return new Decision(plan(second).set(name, change.expiresSeconds(), change.tags()), signed -> {
+            GuestsJson all = listAfterChange();
+            Optional<String> idle = GuestPlan.idleTags(plan(second).find(name).value(), view());
+            return new GuestsJson(
+                    all.guests(),
+                    all.ranges(),
+                    Stream.concat(idle.stream(), all.notes().stream()).toList(),
+                    all.remarks());
+        });
     }
 
-    public GuestsJson set(String name, List<TrustChange> changes) {
-        GuestsJson all = sign(changes);
-        Optional<String> idle = GuestPlan.idleTags(plan().find(name).value(), view());
-        return new GuestsJson(
-                all.guests(),
-                all.ranges(),
-                Stream.concat(idle.stream(), all.notes().stream()).toList(),
-                all.remarks());
+    public Decision remove(String name, long second) {
+        return new Decision(plan(second).remove(name), signed -> listAfterChange()).despiteExpectations();
     }
 
-    /** What {@link #remove} would sign. */
-    public List<TrustChange> toRemove(String name) {
-        return plan().remove(name);
-    }
-
-    public GuestsJson remove(String name) {
-        return sign(toRemove(name));
-    }
-
-    private GuestsJson sign(List<TrustChange> changes) {
-        Statements.sign(controlPlane, changes);
+    private GuestsJson listAfterChange() {
         machine.catchUp();
         return list();
     }
 
-    private GuestPlan plan() {
+    private GuestPlan plan(long second) {
         Snapshot snapshot = controlPlane.snapshot();
-        return new GuestPlan(snapshot.view(), snapshot.self(), machine.epochSeconds());
+        return new GuestPlan(snapshot.view(), snapshot.self(), second);
     }
 }

@@ -1,5 +1,6 @@
 package dev.weft.agent.http.routing;
 
+import dev.weft.agent.decision.Decision;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.finding.Severity;
 import dev.weft.agent.http.json.NamedNodeJson;
@@ -8,7 +9,6 @@ import dev.weft.agent.routing.Flow;
 import dev.weft.agent.routing.ForwardingFaults;
 import dev.weft.agent.routing.RouteChoices;
 import dev.weft.agent.routing.RoutingStatus;
-import dev.weft.agent.routing.Statements;
 import dev.weft.agent.routing.Topology;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.Snapshot;
@@ -71,21 +71,13 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
                 .isEmpty();
     }
 
-    /** Where a route would lead past a member's rules after these changes. */
-    public List<String> bypassesAfter(List<TrustChange> changes) {
-        return bypasses(Statements.await(controlPlane.governance().preview(changes))
-                .after()
-                .view());
-    }
-
     private List<String> bypasses(View view) {
         return RoutedMembers.warnings(view, new RulesInForce().at(view, machine.epochSeconds() * 1_000, 0));
     }
 
-    /** Signs what {@link #offer}, {@link #approve} or {@link #remove} has returned. */
-    public RoutesJson sign(List<TrustChange> changes) {
-        Statements.sign(controlPlane, changes);
-        return listAfterChange();
+    private Decision decision(List<TrustChange> changes) {
+        return new Decision(changes, signed -> listAfterChange())
+                .noting(preview -> bypasses(preview.after().view()));
     }
 
     private RoutesJson listAfterChange() {
@@ -150,20 +142,20 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
         return isRoutedHere ? RoutesJson.STANDBY : RoutesJson.PENDING;
     }
 
-    public List<TrustChange> offer(RoutesJson.Request request) {
-        return plan().offer(
+    public Decision offer(RoutesJson.Request request) {
+        return decision(plan().offer(
                         request.range(),
                         request.as(),
                         !Boolean.FALSE.equals(request.masquerade()),
-                        machine.exit() != null);
+                        machine.exit() != null));
     }
 
-    public List<TrustChange> approve(RoutesJson.Request request) {
-        return plan().approve(request.node(), request.range());
+    public Decision approve(RoutesJson.Request request) {
+        return decision(plan().approve(request.node(), request.range()));
     }
 
-    public List<TrustChange> remove(RoutesJson.Request request) {
-        return plan().remove(request.node(), request.range());
+    public Decision remove(RoutesJson.Request request) {
+        return decision(plan().remove(request.node(), request.range()));
     }
 
     /** @param node null to stop using one */

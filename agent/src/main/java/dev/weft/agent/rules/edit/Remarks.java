@@ -14,8 +14,11 @@ public final class Remarks {
     private static final Pattern VERSION =
             Pattern.compile("# Edited from version ([0-9a-z.-]+); Weft reads this line, and does not sign it\\.");
 
+    private static final String EXAMPLES =
+            "# There are no rules yet. Write one on each line, like these examples, which are not signed:";
     private static final Pattern UNMISTAKABLE = Pattern.compile(String.join(
             "|",
+            Pattern.quote(EXAMPLES),
             "# Signed by \\S+ at [^;]+; they bind .+\\.",
             "# On trial: they lapse in [0-9]+ s unless \\S+ says 'weft rules keep'\\.",
             "# From this machine's weft\\.toml; they bind only this machine\\.",
@@ -31,6 +34,16 @@ public final class Remarks {
     /** The line that stands before the rules to edit. */
     public static String version(String name) {
         return "# Edited from version " + name + "; Weft reads this line, and does not sign it.";
+    }
+
+    /** What a first edit begins with. Its first line is empty, since an editor puts the cursor there. */
+    public static String examples(String one, String other) {
+        return "\n" + EXAMPLES + "\n" + """
+    #   allow %1$s to %2$s port 22  # and then nothing else gets into %2$s
+    #   allow all to %2$s port 443
+    #   deny %2$s to %1$s
+    #   expect %1$s reaches %2$s port 22
+    """.formatted(one, other);
     }
 
     /** Whether the text has such a line. */
@@ -57,6 +70,8 @@ public final class Remarks {
                     || (isRemark && SEQUEL.matcher(text).matches());
             if (!isRemark && !VERSION.matcher(text).matches()) {
                 kept.add(line);
+            } else if (text.equals(EXAMPLES) && kept.size() == 1) {
+                kept.removeIf(first -> first.text(NodeId::toString).isEmpty());
             }
         }
         while (!kept.isEmpty()

@@ -9,6 +9,7 @@ import dev.weft.controlplane.ledger.RulesVersion;
 import dev.weft.controlplane.ledger.inquiry.RulesLog;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -134,7 +135,8 @@ class RulesEditTest {
             team.sign(1, "allow laptop to nas port " + port);
         }
         assertThat(team.on(2).log().items()).hasSize(RulesLog.MAX_PER_SIGNER);
-        assertThat(RulesLogJson.of(team.on(2)).versions()).hasSize(100);
+        assertThat(RulesLogJson.of(team.on(2), entry -> Optional.empty()).versions())
+                .hasSize(100);
 
         team.mesh.after(Duration.ofDays(40)).checkpoint(1);
         team.mesh.after(Duration.ofDays(40)).checkpoint(1);

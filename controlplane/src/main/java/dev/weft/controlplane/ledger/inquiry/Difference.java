@@ -8,6 +8,7 @@ import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.SignedRules;
+import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.Hashes;
 import dev.weft.controlplane.identity.NodeId;
@@ -23,6 +24,7 @@ import dev.weft.controlplane.routing.Ranges;
 import dev.weft.controlplane.rules.Access;
 import dev.weft.controlplane.rules.AccessDifference;
 import dev.weft.controlplane.rules.AuthorRules;
+import dev.weft.controlplane.rules.Expectations;
 import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.rules.Prospect;
 import dev.weft.controlplane.rules.ReservedNames;
@@ -87,7 +89,22 @@ public final class Difference {
      * @param id identifies the subject among those of its kind: a member's id, or a name
      * @param remedy how to repair what would stop working; empty if none is needed
      */
-    public record Change(Kind kind, String id, String subject, String before, String after, String remedy) {}
+    public record Change(
+            Kind kind, Effect effect, String id, String subject, String before, String after, String remedy) {}
+
+    /** What becomes of the subject. Access is gained, lost or mixed. */
+    public enum Effect {
+        ADDED,
+        CHANGED,
+        REMOVED,
+        GAINED,
+        LOST,
+        MIXED;
+
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
 
     private record Key(Kind kind, String id) {}
 
@@ -141,20 +158,14 @@ public final class Difference {
                     .toList()
                     .forEach(change -> changes.add(new Change(
                             change.kind(),
+                            change.effect(),
                             change.id(),
                             change.subject() + ", once the trial is over",
                             change.before(),
                             change.after(),
                             "")));
         }
-        ExpectationGuard.breaches(preview, List.of(), now)
-                .forEach(breach -> changes.add(new Change(
-                        Kind.EXPECT,
-                        breach.text(),
-                        "'" + breach.text() + "'",
-                        "holds",
-                        "broken, as " + breach.example(),
-                        "")));
+
         changes.addAll(keysRevoked(preview.before().view(), preview.after().view()));
         return changes.stream()
                 .sorted(Comparator.comparing(Change::kind)
@@ -179,11 +190,37 @@ public final class Difference {
                 .map(row -> {
                     String pair = (row.others() ? "all others" : String.join(", ", row.from())) + " to "
                             + String.join(", ", row.to());
-                    return new Change(Kind.ACCESS, pair, pair, ports(row.before()), ports(row.ports()), "");
+                    Effect effect = !row.gains() ? Effect.LOST : row.loses() ? Effect.MIXED : Effect.GAINED;
+                    return new Change(Kind.ACCESS, effect, pair, pair, ports(row.before()), ports(row.ports()), "");
                 });
         return Stream.concat(keys.stream().map(key -> change(key, before.items.get(key), after.items.get(key))), ports)
                 .filter(change -> !change.before().equals(change.after()))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** An expectation that would no longer hold. */
+    public static Change of(Expectations.Breach breach) {
+        return new Change(
+                Kind.EXPECT,
+                Effect.CHANGED,
+                breach.text(),
+                "'" + breach.text() + "'",
+                "holds",
+                "broken, as " + breach.example(),
+                "");
+    }
+
+    /** An invite that has no key yet, and so no name. */
+    public static Change of(TrustChange.Issue invite) {
+        return new Change(
+                Kind.INVITE,
+                Effect.ADDED,
+                "",
+                "a new one (" + invite.role().word()
+                        + tagged(invite.request().terms().tags()) + ")",
+                "none",
+                "open",
+                "");
     }
 
     /** A machine that has left is out already, but only a revocation silences every copy of its key. */
@@ -195,6 +232,7 @@ public final class Difference {
                                 .isPresent())
                 .map(member -> new Change(
                         Kind.MEMBER,
+                        Effect.REMOVED,
                         member.id().toString(),
                         subject(member),
                         member.admin() ? "left, but its key can still sign decisions" : "left",
@@ -223,6 +261,7 @@ public final class Difference {
     private static Change change(Key key, @Nullable Item before, @Nullable Item after) {
         return new Change(
                 key.kind(),
+                before == null ? Effect.ADDED : after == null ? Effect.REMOVED : Effect.CHANGED,
                 key.id(),
                 Objects.requireNonNullElse(before, after).subject(),
                 before == null ? key.kind().absent : before.state(),

@@ -4,6 +4,7 @@ import dev.weft.controlplane.IssuedInvite;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.NonVerifyingCrypto;
@@ -53,7 +54,8 @@ public final class Invites {
             List<NodeId> joined,
             State state,
             boolean makesOwner,
-            @Nullable NodeId replaces) {
+            @Nullable NodeId replaces,
+            EntryRef entry) {
         public Item {
             joined = List.copyOf(joined);
         }
@@ -128,7 +130,8 @@ public final class Invites {
                 issued.joined(),
                 state(issued, invite, now),
                 issued.makesOwner(),
-                issued.replaces());
+                issued.replaces(),
+                issued.entry().ref());
     }
 
     private static State state(IssuedInvite issued, Invite invite, Instant now) {

@@ -5,7 +5,6 @@ import dev.weft.controlplane.Member;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.ledger.inquiry.Difference.Change;
 import dev.weft.controlplane.routing.Guest;
-import dev.weft.controlplane.routing.GuestState;
 import dev.weft.controlplane.routing.Offer;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,12 +23,18 @@ public record Succession(Member old, View after) {
         if (change.kind() == Difference.Kind.ROUTE
                 && approvals().anyMatch(offer -> offer.approvalKey(old.id()).equals(change.id()))) {
             return new Change(
-                    change.kind(), change.id(), change.subject(), change.before(), "passes to the successor", "");
+                    change.kind(),
+                    Difference.Effect.CHANGED,
+                    change.id(),
+                    change.subject(),
+                    change.before(),
+                    "passes to the successor",
+                    "");
         } else if (change.kind() == Difference.Kind.GUEST
-                && change.after().startsWith(GuestState.ORPHANED.word())
                 && guests().anyMatch(guest -> guest.name().equals(change.id()))) {
             return new Change(
                     change.kind(),
+                    change.effect(),
                     change.id(),
                     change.subject(),
                     change.before(),

@@ -2,9 +2,11 @@ package dev.weft.controlplane.ledger.plan;
 
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.Member;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.naming.DnsServers;
 import dev.weft.controlplane.naming.DomainName;
 import dev.weft.controlplane.naming.OwnDomain;
@@ -17,8 +19,12 @@ import dev.weft.controlplane.rules.Party;
 import dev.weft.controlplane.rules.PortSet;
 import dev.weft.controlplane.rules.Rulebook;
 import java.net.InetAddress;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Works out what an owner signs for the network's own domain and its DNS servers, and what is in their way. */
@@ -101,7 +107,18 @@ public record DomainPlan(View view) {
         return stated.servers().stream().flatMap(server -> obstacle(stated.domain(), server, rulebook).stream());
     }
 
-    private Optional<String> obstacle(DomainName domain, DnsServers.Server server, Rulebook rulebook) {
+    /** The first obstacle between this member and any of these servers. */
+    public Optional<String> obstacleFor(NodeId member, Collection<DnsServers> all, Rulebook rulebook) {
+        return all.stream()
+                .flatMap(stated -> stated.servers().stream()
+                        .filter(server -> !stated.isWithheld()
+                                && keptFrom(server, rulebook).contains(member))
+                        .flatMap(server -> obstacle(stated.domain(), server, rulebook).stream()))
+                .findFirst();
+    }
+
+    /** What keeps members from one server. */
+    public Optional<String> obstacle(DomainName domain, DnsServers.Server server, Rulebook rulebook) {
         MemberNames names = new MemberNames(view);
         String name = server.text(names::label);
         IpPrefix host = server.addressIn(view).map(IpPrefix::host).orElse(null);
@@ -112,14 +129,30 @@ public record DomainPlan(View view) {
                             + " run 'weft route add' on a member beside the server")
                     .filter(note -> Ranges.isPrivate(host));
         }
-        Party receiver = server instanceof DnsServers.OnMember on ? new Party.One(on.member()) : new Party.Range(host);
-        Access graph = new Access(view, rulebook);
-        return names.list(member -> view.member(member.id()).isPresent()
-                        && !graph.isLocal(member.id(), receiver)
-                        && !DNS_PORT.minus(graph.ports(member.id(), receiver)).isEmpty())
+        Set<NodeId> kept = keptFrom(server, rulebook);
+        return names.list(member -> kept.contains(member.id()))
                 .map(blocked -> "the rules keep " + blocked + " from port " + DnsServers.PORT + " of " + name
                         + ": they need a line such as 'allow all to " + server.text(names::of) + " port "
                         + DnsServers.PORT + "', and none that denies it");
+    }
+
+    /** The members that a missing route or the rules keep from a server, and all of them if it is gone. */
+    public Set<NodeId> keptFrom(DnsServers.Server server, Rulebook rulebook) {
+        Set<NodeId> members = view.members().stream()
+                .filter(MemberNames::isCurrent)
+                .map(Member::id)
+                .collect(Collectors.toCollection(HashSet::new));
+        server.addressIn(view).map(IpPrefix::host).ifPresent(host -> {
+            Party receiver =
+                    server instanceof DnsServers.OnMember on ? new Party.One(on.member()) : new Party.Range(host);
+            boolean isUnrouted = receiver instanceof Party.Range && !isRouted(host);
+            Access graph = new Access(view, rulebook);
+            members.removeIf(member -> isUnrouted
+                    ? !Ranges.isPrivate(host)
+                    : graph.isLocal(member, receiver)
+                            || DNS_PORT.minus(graph.ports(member, receiver)).isEmpty());
+        });
+        return members;
     }
 
     private boolean isRouted(IpPrefix host) {

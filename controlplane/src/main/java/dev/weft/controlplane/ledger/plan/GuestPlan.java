@@ -126,8 +126,12 @@ public record GuestPlan(View view, NodeId self, long epochSeconds) {
      */
     public List<TrustChange> changes(Guest before, Guest after, boolean setsTags) {
         return setsTags && view.owners().contains(self)
-                ? new TagPlan(view, new RulesInForce().at(view, epochSeconds * 1_000, 0)).of(before, after, List.of())
+                ? tagPlan().of(before, after, List.of())
                 : List.of(new TrustChange.State<>(Guest.TOPIC, before.name(), after));
+    }
+
+    public TagPlan tagPlan() {
+        return new TagPlan(view, new RulesInForce().at(view, epochSeconds * 1_000, 0));
     }
 
     /** One declaration serves all the guests, since each would replace the one before it. */

@@ -1,7 +1,6 @@
 package dev.weft.controlplane.ledger.plan;
 
 import dev.weft.controlplane.InviteRequest;
-import dev.weft.controlplane.Role;
 import dev.weft.controlplane.View;
 import org.jspecify.annotations.Nullable;
 
@@ -21,11 +20,6 @@ public record InvitePlan(InviteRequest request, boolean owner, boolean replaces)
         } else if ((owner || replaces) && request.uses() != 1) {
             throw new RequestException("uses", "an invite for an owner or a replacement is for one machine");
         }
-    }
-
-    /** The role of those who join with it. */
-    public Role role() {
-        return owner ? Role.OWNER : request.admin() ? Role.ADMIN : Role.MEMBER;
     }
 
     /** Refuses an invite that some members could not follow. A replacement is checked with its revocation. */

@@ -60,6 +60,15 @@ public final class Planner {
             return new RecoveryPlan(ledger, crypto, recovery.phrase(), self, recovery.losses(), wallMillis).plan();
         } else if (change instanceof TrustChange.Leave) {
             return Plan.of(List.of(new Event.Left()));
+        } else if (change instanceof TrustChange.SetRecoveryKey set) {
+            return recoveryKey(set.key());
+        } else if (change instanceof TrustChange.Issue issue) {
+            if (issue.isPlain()) {
+                requireInvite(issue.request().terms());
+            } else {
+                requireInvite(issue.role());
+            }
+            return Plan.of(List.of());
         }
         List<? extends Event> events = decide(change);
         Limit.requireEntries(ledger, events.size());

@@ -3,9 +3,14 @@ package dev.weft.controlplane.ledger.plan;
 import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.TrustChange;
+import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.ledger.Ledger;
+import dev.weft.controlplane.ledger.event.Event;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -28,12 +33,37 @@ public final class Rehearsal {
         return new Planner(drafts.get().ledger(), crypto, wallMillis);
     }
 
+    /**
+     * @param rest the changes from the first that states a fact for the second time. It names the earlier entry by its
+     *     hash, so it is planned again once that is really signed
+     */
+    public record Outcome(Governance.Preview preview, Plan plan, List<TrustChange> rest) {}
+
     /** See {@link Governance#preview}. */
     public Governance.Preview of(List<TrustChange> changes) {
+        return play(changes).preview();
+    }
+
+    public Outcome play(List<TrustChange> changes) {
         Draft draft = drafts.get();
         LedgerCopy before = draft.ledger().copy();
         Planner planner = new Planner(draft.ledger(), crypto, wallMillis);
-        changes.forEach(change -> draft.apply(planner.plan(change)));
-        return new Governance.Preview(before, draft.ledger().copy());
+        List<Event> events = new ArrayList<>();
+        List<Entry> signed = new ArrayList<>();
+        List<TrustChange> rest = new ArrayList<>();
+        Set<List<String>> stated = new HashSet<>();
+        for (TrustChange change : changes) {
+            Plan plan = planner.plan(change);
+            draft.apply(plan);
+            if (!rest.isEmpty()
+                    || (change instanceof TrustChange.State<?> fact
+                            && !stated.add(List.of(fact.topic().name(), fact.key())))) {
+                rest.add(change);
+            } else {
+                events.addAll(plan.events());
+                signed.addAll(plan.signed());
+            }
+        }
+        return new Outcome(new Governance.Preview(before, draft.ledger().copy()), new Plan(events, signed), rest);
     }
 }

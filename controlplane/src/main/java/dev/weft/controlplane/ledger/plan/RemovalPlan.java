@@ -63,6 +63,18 @@ public record RemovalPlan(
         return selection.removal();
     }
 
+    /** The same with the invites left open. */
+    public RemovalPlan keepingInvites() {
+        return new RemovalPlan(
+                members,
+                guests,
+                List.of(),
+                changes.stream()
+                        .filter(change -> !(change instanceof TrustChange.Withdraw))
+                        .toList(),
+                notes);
+    }
+
     /**
      * Refuses to remove more than a user has agreed to.
      *

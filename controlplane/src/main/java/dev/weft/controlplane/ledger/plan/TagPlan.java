@@ -133,19 +133,7 @@ public record TagPlan(View view, Rulebook rulebook) {
 
     /** The same for a guest, with a declaration of the tags that are new. */
     public List<TrustChange> of(Guest guest, List<String> tags) {
-        return of(
-                guest,
-                new Guest(
-                        guest.name(),
-                        guest.key(),
-                        guest.number(),
-                        guest.gateway(),
-                        guest.expires(),
-                        tags,
-                        guest.exit(),
-                        guest.firstKey(),
-                        guest.dialled()),
-                without(tags, Tags.inRules(view)));
+        return of(guest, guest.tagged(tags), without(tags, Tags.inRules(view)));
     }
 
     /** The changes after which the guest is as given, and has no tag from anywhere else. */
@@ -170,7 +158,34 @@ public record TagPlan(View view, Rulebook rulebook) {
             // As for a member: rules that another owner signs meanwhile then apply beside these, and give nothing back.
             changes.add(signing(network.get(0).file()));
         }
+        if (!changes.isEmpty()) {
+            holdingTags(before).ifPresent(held -> changes.add(0, held));
+        }
         changes.add(new TrustChange.State<>(Guest.TOPIC, after.name(), after));
+        return changes;
+    }
+
+    /**
+     * Moves the tags that the rules give a guest into its fact, which changes no access. Their lines can then change
+     * without a moment in which the guest lacks a tag that restricts it.
+     */
+    private Optional<TrustChange> holdingTags(Guest guest) {
+        List<String> held = rulebook.tags().getOrDefault(guest.id(), guest.tags());
+        return Set.copyOf(held).equals(Set.copyOf(guest.tags()))
+                ? Optional.empty()
+                : Optional.of(new TrustChange.State<>(Guest.TOPIC, guest.name(), guest.tagged(held)));
+    }
+
+    /** What leads from a later view, in which only this guest's change was signed, back to this one. */
+    public List<TrustChange> back(Guest guest, View later) {
+        List<TrustChange> changes = new ArrayList<>();
+        if (!later.rules().equals(view.rules())) {
+            TrustChange former = new TrustChange.State<>(Guest.TOPIC, guest.name(), guest);
+            changes.add(holdingTags(guest).orElse(former));
+            changes.add(new TrustChange.SignRules(
+                    SignedText.write(files(network(rulebook)).get(0), view), 0, false, later.rules()));
+        }
+        changes.add(new TrustChange.State<>(Guest.TOPIC, guest.name(), guest));
         return changes;
     }
 

@@ -592,6 +592,11 @@ public final class NodeCore {
         intake.commit(plan);
     }
 
+    /** The number of this node's newest entry. */
+    public long lastEntry() {
+        return ledger.feeds().headSequence(ledger.self());
+    }
+
     /** Leaves permanently; {@link Phase#GONE} is reached a moment later. */
     public void leave(Moment at) {
         setTime(at);

@@ -7,7 +7,7 @@ import { read } from './live.js';
 import { watchingTrial } from './lockout.js';
 import { heading, notes, redraw } from './parts.js';
 import { closeSheet, openSheet, paragraph, withCommands } from './sheet.js';
-import { report, review } from './signing.js';
+import { decision, report, review, sign } from './signing.js';
 import * as words from './words.js';
 
 const CHECK_AFTER_MILLIS = 250;
@@ -36,12 +36,10 @@ function effects({ changes, warnings, open, cut, notes: remarks }) {
   ];
 }
 
-/** The agent's check of a request that is about to be signed. */
-async function preview(request) {
-  const answer = await send('POST', '/v1/rules/check', request);
-  if (answer.refusal) throw new Error(answer.refusal);
-  return answer;
-}
+const signing = (request) => ({
+  ...decision('POST', '/v1/rules', request),
+  signer: (...all) => watchingTrial(request.trialSeconds, () => sign(...all)),
+});
 
 const outcome = (answer) => [...answer.broken.map(({ message }) => paragraph(words.sentence(message), 'note refused')), ...effects(answer)];
 
@@ -100,17 +98,14 @@ export class Editor {
   /** Previews and signs an earlier version; a trial returns only as a trial. The draft stays as it is. */
   async restore(version, title, wasTrial = false) {
     let earlier;
-    const request = () => ({ text: earlier.text, base: earlier.version, trialSeconds: wasTrial ? TRIAL_SECONDS : null });
     try {
+      earlier = await read(`/v1/rules/draft?restore=${encodeURIComponent(version)}`);
       await review(title, wasTrial ? `Try for ${words.span(TRIAL_SECONDS)}` : 'Restore', {
-        async preview() {
-          earlier = await read(`/v1/rules/draft?restore=${encodeURIComponent(version)}`);
-          const answer = await preview(request());
-          const { lines } = await read(`/v1/rules/diff?${new URLSearchParams({ from: answer.version, to: earlier.restores })}`);
-          return { ...answer, lines };
+        ...signing({ text: earlier.text, base: earlier.version, trialSeconds: wasTrial ? TRIAL_SECONDS : null }),
+        async render({ rules }) {
+          const { lines } = await read(`/v1/rules/diff?${new URLSearchParams({ from: rules.version, to: earlier.restores })}`);
+          return [...outcome(rules), diff(lines)];
         },
-        render: (answer) => [...outcome(answer), diff(answer.lines)],
-        sign: (query, answer) => watchingTrial(request().trialSeconds, () => send('POST', `/v1/rules${query}`, { ...request(), ifVersion: answer.version })),
         done: () => report(wasTrial ? 'The trial has begun' : 'The earlier rules are signed again', [], '/v1/enforcement'),
       });
     } catch (error) {
@@ -213,14 +208,12 @@ export class Editor {
 
   #sign(trialSeconds) {
     const { text, base } = this.#content;
-    const request = { text, base, trialSeconds };
     const title = trialSeconds ? `Try these rules for ${words.span(trialSeconds)}` : 'Sign these rules';
     const lapse = 'Unless you keep them, the earlier rules return by themselves, even on a machine that you can no longer reach.';
     review(title, trialSeconds ? 'Start the trial' : 'Sign', {
-      preview: () => preview(request),
-      render: (answer) => [answer.stale ? this.#mergeOffer(OVERTAKEN) : '', ...outcome(answer), trialSeconds ? paragraph(lapse, 'soft') : '',
+      ...signing({ text, base, trialSeconds }),
+      render: ({ rules: answer }) => [answer.stale ? this.#mergeOffer(OVERTAKEN) : '', ...outcome(answer), trialSeconds ? paragraph(lapse, 'soft') : '',
         answer.stale ? consent('Do not merge: replace the changes that were made since I began.') : ''],
-      sign: (query, { version }) => watchingTrial(trialSeconds, () => send('POST', `/v1/rules${query}`, { ...request, ifVersion: version })),
       done: ({ version }) => {
         if (!trialSeconds) this.#start = { text, version };
         // A tried draft keeps its base, because those rules return if the trial lapses. Another tab may have edited on.

@@ -6,7 +6,7 @@ import { button, el } from './dom.js';
 import { awaitConnection } from './guest-connection.js';
 import { notes } from './parts.js';
 import { paragraph } from './sheet.js';
-import { mirrored, report, review } from './signing.js';
+import { decision, report, review } from './signing.js';
 import * as words from './words.js';
 
 const SVG = 'http://www.w3.org/2000/svg';
@@ -18,7 +18,7 @@ const MAX_TUNNEL_NAME = 15;
 export async function configure(title, label, path, request) {
   const { privateKey, publicKey } = await send('POST', '/v1/console/keys');
   await review(title, label, {
-    ...mirrored('POST', path, { ...request, publicKey }),
+    ...decision('POST', path, { ...request, publicKey }),
     async done({ guest, configuration, notes: remarks, warnings }) {
       const text = configuration.replace(INTERFACE, `${INTERFACE}PrivateKey = ${privateKey}\n`);
       const code = await send('POST', '/v1/console/qr', { text })

@@ -7,7 +7,7 @@ import { connectionState, gatewayField, lastSeen } from './guest-connection.js';
 import { read } from './live.js';
 import { action, heading, locked, notes, redraw, table } from './parts.js';
 import { openSheet, paragraph } from './sheet.js';
-import { mirrored, review, reviewAtOnce } from './signing.js';
+import { decision, review, reviewAtOnce } from './signing.js';
 import * as words from './words.js';
 
 const STATES = { valid: 'Valid', expired: 'Expired', outdated: 'Gateway has moved', orphaned: 'Gateway is gone', stranded: 'Gateway lost its key' };
@@ -65,11 +65,11 @@ function edit(guest) {
     paragraph('Its configuration stays valid.'),
     choice('expiry', 'Expires', [['', 'As before'], ['0', 'Never'], ...EXPIRIES]),
     tagsField(guest.tags),
-  ).offer('Preview', (values) => review(title, 'Save', mirrored('POST', pathOf(guest),
+  ).offer('Preview', (values) => review(title, 'Save', decision('POST', pathOf(guest),
     { expiresSeconds: values.expiry === '' ? undefined : Number(values.expiry), tags: items(values.tags) })));
 }
 
-const remove = (guest) => reviewAtOnce(`Remove ${guest.name}`, 'Remove', { ...mirrored('DELETE', pathOf(guest)), isFinal: true });
+const remove = (guest) => reviewAtOnce(`Remove ${guest.name}`, 'Remove', { ...decision('DELETE', pathOf(guest)), isFinal: true });
 
 export function mount(root) {
   const box = Object.assign(el('div'), { id: 'guests' });

@@ -1,12 +1,12 @@
 // Invites: issuing one, seeing its machine arrive, and withdrawing it.
 
-import { role, send } from './admin.js';
+import { role } from './admin.js';
 import { byId, el, isolated } from './dom.js';
 import { choice, items, moreOptions, tagsField, textField } from './fields.js';
 import { read } from './live.js';
 import { action, heading, locked, redraw, table } from './parts.js';
 import { openSheet, paragraph, pasteable } from './sheet.js';
-import { poll, rehearsed, reviewAtOnce } from './signing.js';
+import { decision, poll, reviewAtOnce, sign } from './signing.js';
 import * as words from './words.js';
 
 const VALIDITIES = [['3600', '1 hour'], ['86400', '1 day'], ['604800', '7 days'], ['2592000', '30 days']];
@@ -32,9 +32,9 @@ function invite() {
       textField('uses', 'Number of machines', '', { type: 'number', min: 1, max: 10_000, value: 1, required: true }),
       choice('absence', 'Remove them automatically', ABSENCES, '', 'For short-lived machines, such as CI runners.')),
   ).offer('Create the invite', async (values, query) => {
-    const issued = await send('POST', `/v1/invites${query}`, {
+    const issued = await sign(decision('POST', '/v1/invites', {
       ...terms(values), uses: Number(values.uses), tags: items(values.tags), ephemeralSeconds: Number(values.absence) || undefined,
-    });
+    }), query);
     dispatchEvent(new Event('signed'));
     showToken(issued, (content) => openSheet('Paste this on the new machine', ...content));
   });
@@ -65,12 +65,12 @@ export function showToken({ token, name, validitySeconds, uses }, open) {
 }
 
 function withdraw({ name }) {
-  reviewAtOnce(`Withdraw the invite ${name}`, 'Withdraw', rehearsed({ withdrawal: name }, 'DELETE', `/v1/invites/${name}`));
+  reviewAtOnce(`Withdraw the invite ${name}`, 'Withdraw', decision('DELETE', `/v1/invites/${name}`));
 }
 
 function row(one) {
   const given = [one.role, ...words.tags(one), one.ephemeralSeconds && 'short-lived', one.replaces && `replaces ${one.replaces.name}`];
-  return [one.name, given.filter(Boolean).join(', '), `${one.used} of ${one.uses}`, words.time(one.expiresAt), one.issuerName,
+  return [one.name, given.filter(Boolean).join(', '), `${one.used} of ${one.uses}`, words.time(one.expiresAt), words.decider(one.issuerName, one.device),
     action('admin', 'Withdraw', `the invite ${one.name}`, () => withdraw(one))];
 }
 

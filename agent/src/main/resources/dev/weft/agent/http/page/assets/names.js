@@ -5,7 +5,7 @@ import { choice, items, textField } from './fields.js';
 import { read } from './live.js';
 import { action, heading, locked, notes, redraw, table } from './parts.js';
 import { openSheet, paragraph } from './sheet.js';
-import { mirrored, review, reviewAtOnce } from './signing.js';
+import { decision, review, reviewAtOnce } from './signing.js';
 import * as words from './words.js';
 
 /**
@@ -24,7 +24,7 @@ const propose = (title, label, path, ...fields) => {
       key,
       ['addresses', 'servers'].includes(key) ? items(text) : text.trim(),
     ]);
-    return review(title, label, mirrored('POST', path, Object.fromEntries(body)));
+    return review(title, label, decision('POST', path, Object.fromEntries(body)));
   });
 };
 
@@ -34,7 +34,7 @@ const removeButton = (subject, path) =>
     'owner',
     'Remove',
     subject,
-    () => reviewAtOnce(`Remove ${subject}`, 'Remove', mirrored('DELETE', path)),
+    () => reviewAtOnce(`Remove ${subject}`, 'Remove', decision('DELETE', path)),
     'quiet refused',
   );
 

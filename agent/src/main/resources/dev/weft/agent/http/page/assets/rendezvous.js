@@ -5,7 +5,7 @@ import { items, moreOptions, textField } from './fields.js';
 import { read } from './live.js';
 import { action, heading, locked, notes, redraw } from './parts.js';
 import { openSheet, paragraph } from './sheet.js';
-import { mirrored, review, reviewAtOnce } from './signing.js';
+import { decision, review, reviewAtOnce } from './signing.js';
 import * as words from './words.js';
 
 /** @typedef {{on: boolean, anchors: {name: string}[], bootstrap: string[], suggested: boolean, tooOld: ?string}} Rendezvous */
@@ -34,11 +34,11 @@ function switchOn({ on, anchors, bootstrap }) {
     ),
   ).offer('Preview', (/** @type {Record<string, string>} */ values) => {
     const body = { anchors: items(values.anchors), bootstrap: items(values.bootstrap) };
-    return review(title, on ? 'Save' : 'Switch on', mirrored('POST', PATH, body));
+    return review(title, on ? 'Save' : 'Switch on', decision('POST', PATH, body));
   });
 }
 
-const switchOff = () => reviewAtOnce('Switch the rendezvous off', 'Switch off', mirrored('DELETE', PATH));
+const switchOff = () => reviewAtOnce('Switch the rendezvous off', 'Switch off', decision('DELETE', PATH));
 
 /** @param {Rendezvous} state */
 function section(state) {

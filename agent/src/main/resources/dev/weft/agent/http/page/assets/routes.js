@@ -5,7 +5,7 @@ import { read } from './live.js';
 import { action, heading, locked, notes, redraw, table } from './parts.js';
 import { mountRendezvous } from './rendezvous.js';
 import { paragraph } from './sheet.js';
-import { mirrored, reviewAtOnce } from './signing.js';
+import { decision, reviewAtOnce } from './signing.js';
 import * as words from './words.js';
 
 /** What an approved offer means for this machine. */
@@ -38,8 +38,8 @@ function state(route, members) {
     (STATES[route.state] ?? route.state) + (why === '' ? '' : `; router: ${why}`));
 }
 
-const approve = (route) => reviewAtOnce(`Approve ${subject(route)}`, 'Approve', mirrored('POST', '/v1/routes/approve', request(route)));
-const withdraw = (route) => reviewAtOnce(`Withdraw ${subject(route)}`, 'Withdraw', mirrored('POST', '/v1/routes/remove', request(route)));
+const approve = (route) => reviewAtOnce(`Approve ${subject(route)}`, 'Approve', decision('POST', '/v1/routes/approve', request(route)));
+const withdraw = (route) => reviewAtOnce(`Withdraw ${subject(route)}`, 'Withdraw', decision('POST', '/v1/routes/remove', request(route)));
 
 function offers(waiting) {
   return waiting.length === 0 ? [] : [

@@ -1,13 +1,13 @@
 // The view of the access rules with their history and their trial, and whether each member enforces those that apply to it.
 
-import { explainSession, send } from './admin.js';
+import { explainSession } from './admin.js';
 import { button, el, isolated, say } from './dom.js';
 import { accessChanges, diff, Editor } from './editor.js';
 import { read } from './live.js';
 import { action, foldedNotes, heading, locked, notes, redraw, table } from './parts.js';
 import { Question } from './question.js';
 import { openSheet, paragraph } from './sheet.js';
-import { report } from './signing.js';
+import { decision, report, sign } from './signing.js';
 import * as words from './words.js';
 
 const TICK_MILLIS = 1_000;
@@ -46,7 +46,7 @@ function inForce(rules, members) {
 }
 
 function keep() {
-  send('POST', '/v1/rules/keep').then(
+  sign(decision('POST', '/v1/rules/keep')).then(
     () => report('The rules are kept', [], '/v1/enforcement'),
     (error) => openSheet('Keep these rules').complain(error));
 }
@@ -92,7 +92,7 @@ function history(versions, editor) {
   const list = (some) => table(['Signed', 'By', 'Change', ''], some.map((one) => {
     const subject = `the rules of ${words.time(one.since)}`;
     return [[el('time', '', words.time(one.since)), ' ', el('span', 'tag', one.version + (one.inForce ? ' · in force' : ''))],
-      one.author, one.summary,
+      words.decider(one.author, one.device), one.summary,
       [one.inForce ? '' : action('admin', 'Restore', subject, () => editor.restore(one.version, `Restore ${subject}`, one.trialSeconds > 0)),
         Object.assign(button('quiet', () => showDiff(one), 'Show changes'), { ariaLabel: `Show changes in ${subject}` })]];
   }));

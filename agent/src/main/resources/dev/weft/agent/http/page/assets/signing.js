@@ -1,18 +1,16 @@
 // Every change takes the same steps: the agent's preview, a confirmation, and then the members' confirmations as they come in.
 
 import { send } from './admin.js';
-import { el, isolated } from './dom.js';
+import { button, el, isolated } from './dom.js';
 import { read } from './live.js';
 import { notes, redraw, table } from './parts.js';
-import { openSheet, paragraph } from './sheet.js';
+import { openSheet, paragraph, withCommands } from './sheet.js';
 import * as words from './words.js';
 
 const QUICK_POLLS = 20;
 const QUICK_POLL_MILLIS = 500;
 const SLOW_POLL_MILLIS = 3_000;
 const MAX_WAITING = 10;
-/** An expiry that is counted from now differs between two previews of the same change. */
-const TIMES = /\d{4}-\d\d-\d\d[T ][\d:.]+/g;
 
 const WAITING = {
   offline: 'offline; it keeps to the earlier decisions until it is back',
@@ -20,29 +18,30 @@ const WAITING = {
   unreported: 'its agent does not confirm; it may be older',
 };
 
-/** A request whose preview is the same one below /v1/previews. */
-export function mirrored(method, path, body) {
-  return { preview: () => send(method, path.replace('/v1/', '/v1/previews/'), body), sign: (query) => send(method, path + query, body) };
-}
+/** A request that decides something. Its preview is the same one below /v1/previews. */
+export const decision = (method, path, body) => ({ method, path, body });
 
-/** A request whose preview is a field of /v1/previews. */
-export function rehearsed(change, method, path, body) {
-  return { preview: () => send('POST', '/v1/previews', change), sign: (query) => send(method, path + query, body) };
+/** Signs. Only an invite and the keeping of a trial skip `review`, since their difference is on the screen already. */
+export function sign({ method, path, body }, query = '', digest = null) {
+  const url = new URL(path, location.origin);
+  for (const [name, value] of new URLSearchParams(query)) url.searchParams.set(name, value);
+  if (digest) url.searchParams.set('digest', digest);
+  return send(method, url.pathname + url.search, body);
 }
 
 /**
- * Shows what `change.preview()` answers, and calls `change.sign(query, preview)` once that is confirmed. `change.done(answer)` shows the result,
- * `change.render(preview)` a preview of another shape, and `change.isFinal` marks what cannot be undone.
+ * Shows the difference of a decision, and signs that and no other once it is confirmed. `change.done(answer)` shows the result, `change.render(preview)`
+ * words the difference, `change.signer` stands in for `sign`, and `change.isFinal` marks what cannot be undone.
  */
-export async function review(title, label, change, preview = null) {
-  const { render = differences, done = () => report(`Signed: ${title}`) } = change;
-  const shown = preview ?? await change.preview();
-  const again = preview && paragraph('The network has changed meanwhile, so nothing is signed yet. This is the new preview.', 'note');
-  openSheet(title, again ?? '', ...render(shown)).offer(label, async (_, query) => {
-    const now = await change.preview();
-    const [before, after] = [shown, now].map(({ changes, keptOut, version, broken }) => JSON.stringify([changes, keptOut, version, broken]).replace(TIMES, ''));
-    if (before !== after) await review(title, label, change, now);
-    else await done(await change.sign(query, shown));
+export async function review(title, label, change, isAgain = false) {
+  const { method, path, body, render = differences, signer = sign, done = () => report(`Signed: ${title}`) } = change;
+  const preview = await send(method, path.replace('/v1/', '/v1/previews/'), body);
+  const again = isAgain ? paragraph('The network has changed meanwhile, so nothing is signed yet. This is the new preview.', 'note') : '';
+  openSheet(title, again, ...stops(preview), ...await render(preview), ...decided(preview)).offer(label, async (_, query) => {
+    const answer = await signer(change, query, preview.digest).catch((error) => (error.field === 'digest' ? null : Promise.reject(error)));
+    if (answer === null) return review(title, label, change, true);
+    await done(answer);
+    document.querySelector('#sheet .confirmations')?.after(...takeBacks(preview));
   }, change.isFinal ? 'primary danger' : 'primary');
 }
 
@@ -51,10 +50,24 @@ export function reviewAtOnce(title, label, change) {
   review(title, label, change).catch((error) => openSheet(title).complain(error));
 }
 
-function differences({ changes, keptOut, notes: remarks }) {
+const stops = (preview) => (preview.stops.length === 0 ? [] : [paragraph('This stops working:', 'note refused'),
+  el('ul', 'effects', ...preview.stops.map(({ kind, text }) => el('li', 'loses', el('span', 'tag', kind), ' ', ...withCommands(text))))]);
+
+const decided = (preview) => (preview.decided.length === 0 ? [] : [
+  paragraph('This was decided from there in this console. Open invites close, and the rest can be taken back in the next step.', 'note'),
+  table(['When', 'From', 'What'], preview.decided.map(({ time, device, text }) => [words.time(time), device.name, words.plain(text)]))]);
+
+function takeBacks(preview) {
+  return [...new Map(preview.decided.map(({ device }) => [device.id, device.name]))].map(([device, name]) => {
+    const title = `Take back what was decided from ${name}`;
+    return button('quiet', () => reviewAtOnce(title, 'Take back', decision('POST', '/v1/take-backs', { device })), title);
+  });
+}
+
+function differences({ changed, changes, keptOut, notes: remarks }) {
   const closed = [...keptOut.members.map(({ name }) => name), ...keptOut.invites.map((name) => `the invite ${name}`), ...keptOut.decisions];
   return [
-    paragraph(changes.length === 0 ? 'Nothing in the network changes.' : 'This changes, and nothing else:'),
+    paragraph(changes.length > 0 ? 'This changes, and nothing else:' : changed ? "Nobody's access changes." : 'Nothing in the network changes.'),
     changes.length === 0 ? '' : table(['What', 'Now', 'Afterwards'], changes.map(({ kind, subject, before, after, remedy }) => [
       [el('span', 'tag', kind), ' ', subject], words.dated(before), [words.dated(after), remedy && paragraph(`Remedy: ${remedy}`, 'soft')]])),
     ...notes([...(closed.length > 0 ? [`what it has closed since that time stays closed: ${closed.join(', ')}`] : []), ...remarks]),

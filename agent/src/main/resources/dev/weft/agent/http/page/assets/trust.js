@@ -1,13 +1,12 @@
 // What an admin can decide about a member, or about all that share a tag: tags, roles, and who stays.
 
-import { send } from './admin.js';
 import { button, el, isolated } from './dom.js';
 import { checkbox, items, tagsField, textField } from './fields.js';
 import { roleField, showToken, terms, validityField } from './invites.js';
 import { read } from './live.js';
 import { action, heading, locked, notes, redraw, table } from './parts.js';
 import { openSheet, paragraph } from './sheet.js';
-import { rehearsed, report, review, reviewAtOnce } from './signing.js';
+import { decision, report, review, reviewAtOnce } from './signing.js';
 import * as words from './words.js';
 
 /** The buttons in a member's details. */
@@ -26,7 +25,7 @@ function setTags({ id, name, tags }) {
   const title = `Set the tags of ${name}`;
   openSheet(title, tagsField(tags), checkbox('declare', 'Accept tags that the rules do not know yet')).offer('Preview', (values) => {
     const body = { tags: items(values.tags), declare: 'declare' in values };
-    return review(title, 'Set the tags', rehearsed({ tags: { member: id, ...body } }, 'PUT', `/v1/members/${id}/tags`, body));
+    return review(title, 'Set the tags', decision('PUT', `/v1/members/${id}/tags`, body));
   });
 }
 
@@ -34,7 +33,7 @@ function setRole({ id, name, role }) {
   const title = `Set the role of ${name}`;
   openSheet(title, roleField(role)).offer('Preview', (values) => {
     const body = { node: id, role: values.role };
-    return review(title, 'Set the role', rehearsed({ role: body }, 'POST', '/v1/roles', body));
+    return review(title, 'Set the role', decision('POST', '/v1/roles', body));
   });
 }
 
@@ -50,7 +49,7 @@ function revoke(member) {
   const change = (values) => {
     const body = { node: member.id, since: since(values) };
     return {
-      ...rehearsed({ revocations: [body] }, 'POST', '/v1/revocations', body),
+      ...decision('POST', '/v1/revocations', body),
       isFinal: true,
       done: ({ openInvites }) => report(`${member.name} is revoked`, openInvites.map((name) =>
         paragraph(`It knows the invite ${name}, which is still open. Withdraw that below the list of machines.`, 'note')), '/v1/enforcement'),
@@ -68,7 +67,7 @@ function replace(member) {
   ).offer('Preview', (values) => {
     const body = { ...terms(values), replace: member.id, since: since(values) };
     return review(title, 'Revoke and invite', {
-      ...rehearsed({ replacement: body }, 'POST', '/v1/invites', body),
+      ...decision('POST', '/v1/invites', body),
       isFinal: true,
       done: (issued) => showToken(issued, (content) => report(`Paste this on the new ${member.name}`, content, '/v1/enforcement')),
     });
@@ -77,8 +76,7 @@ function replace(member) {
 
 function removeAll(tag) {
   reviewAtOnce(`Remove everything with ${tag}`, 'Remove for good', {
-    preview: () => send('POST', '/v1/previews/removals', { names: [tag] }),
-    sign: (query, { changes }) => send('POST', `/v1/removals${query}`, { names: [tag], shown: changes.map(({ id }) => id) }),
+    ...decision('POST', '/v1/removals', { names: [tag] }),
     isFinal: true,
     done: (removed) => report(`Signed: Remove everything with ${tag}`, notes(removed.notes)),
   });

@@ -155,3 +155,6 @@ export const offered = (member) => member.services.filter((service) => service.n
 
 /** Older agents do not announce their version. */
 export const version = (member) => member.services.find((service) => service.name === MESH)?.attributes.version ?? '';
+
+/** Who has decided something: its signer, or a device in the signer's console. */
+export const decider = (signer, device) => (device ? `${device} via ${signer}` : signer);

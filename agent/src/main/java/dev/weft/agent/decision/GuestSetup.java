@@ -1,16 +1,18 @@
-package dev.weft.agent.rules;
+package dev.weft.agent.decision;
 
 import dev.weft.agent.routing.GatewayChoice;
 import dev.weft.agent.routing.GuestConfiguration;
 import dev.weft.agent.routing.GuestEndpoint;
 import dev.weft.agent.routing.GuestMapping;
 import dev.weft.agent.routing.Inbound;
-import dev.weft.agent.routing.Statements;
+import dev.weft.agent.rules.Disagreements;
+import dev.weft.agent.rules.EnforcementJson;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.ledger.inquiry.ExpectationGuard;
 import dev.weft.controlplane.ledger.plan.GuestPlan;
 import dev.weft.controlplane.ledger.plan.OldMembers;
 import dev.weft.controlplane.routing.Gateway;
@@ -24,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signs a new or renewed guest, waits until its gateway has put that into force, and takes it back otherwise.
+ * A new or renewed guest, which is taken back unless its gateway puts it into force.
  *
  * @param before what to go back to if the gateway does not confirm; null for a new guest
  * @param setsTags see {@link GuestPlan#changes}
@@ -41,7 +43,7 @@ public record GuestSetup(
     /** The configuration for the guest's device, and what its user should know. */
     public record Result(String configuration, List<String> notes, List<String> warnings) {}
 
-    /** What {@link #carryOut} signs. */
+    /** What to sign before {@link #complete}. */
     public List<TrustChange> changes() {
         // A gateway that the guest could not find is refused before anything is signed.
         return plan.changes(Objects.requireNonNullElse(before, guest), signed(plan.view()), setsTags);
@@ -63,28 +65,22 @@ public record GuestSetup(
     }
 
     /** @param dns false if the device keeps its own DNS servers */
-    public Result carryOut(ControlPlane controlPlane, boolean dns) {
+    public Result complete(ControlPlane controlPlane, Decision.Signed signed, boolean dns) {
         Member gateway = gateway();
-        Statements.sign(controlPlane, changes());
+
         Gateway receiving = awaitGateway(controlPlane).orElse(null);
         if (receiving == null) {
-            if (!isStated(controlPlane.snapshot().view())) {
-                // Going back would undo what an owner has decided during the wait, such as a removal.
-                throw new ControlPlaneException(guest.name() + " was changed or removed meanwhile: see 'weft guest'");
-            }
-            Statements.sign(controlPlane, List.of(new TrustChange.State<>(Guest.TOPIC, guest.name(), before)));
-            throw new ControlPlaneException(gateway.name() + " has not opened its port for guests within "
-                    + GATEWAY_WITHIN_SECONDS + " s, so the guest "
-                    + (before == null
-                            ? "was not added"
-                            : "keeps its former key (if the device is lost, remove the guest)")
-                    + "; 'weft status' there says why");
+            throw new ControlPlaneException(
+                    gateway.name() + " has not opened its port for guests within " + GATEWAY_WITHIN_SECONDS + " s, "
+                            + takeBack(controlPlane, signed) + "; 'weft status' there says why");
         }
         View view = controlPlane.snapshot().view();
         GuestEndpoint endpoint = endpoint(view);
         if (isStated(view) && !signed(view).equals(signed(plan.view()))) {
             // The gateway's router is asked only once there is a guest, and has answered with another address.
-            Statements.state(controlPlane, Guest.TOPIC, guest.name(), signed(view));
+            signed.sequel()
+                    .accept(sequel(
+                            controlPlane, List.of(new TrustChange.State<>(Guest.TOPIC, guest.name(), signed(view)))));
         }
         List<String> notes = new ArrayList<>();
         Member announced = view.member(gateway.id()).orElse(gateway);
@@ -108,6 +104,37 @@ public record GuestSetup(
                 new GatewayChoice(view, plan.self())
                         .warning(guest, announced, receiving.port()).filter(warning -> givenEndpoint == null).stream()
                                 .toList());
+    }
+
+    /** Returns what has become of the guest. */
+    private String takeBack(ControlPlane controlPlane, Decision.Signed signed) {
+        if (before == null) {
+            signed.sequel()
+                    .accept(sequel(controlPlane, List.of(new TrustChange.State<>(Guest.TOPIC, guest.name(), null)))
+                            .despiteExpectations());
+            return "so the guest was not added";
+        }
+        String stays =
+                "and the guest stays as shown, without a configuration, because the rules are in the way of going back (renew it again)";
+        // Under other rules, its former tags may open what nobody has seen.
+        if (!controlPlane.snapshot().view().rules().equals(signed.after().rules())) {
+            return stays;
+        }
+        try {
+            signed.sequel().accept(sequel(controlPlane, plan.tagPlan().back(before, signed.after())));
+            return "so the guest keeps its former key (if the device is lost, remove the guest)";
+        } catch (ExpectationGuard.OverridableException e) {
+            return stays;
+        }
+    }
+
+    /** It must not undo what an owner has decided during the wait, such as a removal. */
+    private Decision sequel(ControlPlane controlPlane, List<TrustChange> changes) {
+        return new Decision(changes, Decision.Signed::after).requiring(after -> {
+            if (!isStated(controlPlane.snapshot().view())) {
+                throw new ControlPlaneException(guest.name() + " was changed or removed meanwhile: see 'weft guest'");
+            }
+        });
     }
 
     /** A renewed guest keeps its number, so the gateway must also have confirmed the decision itself. */

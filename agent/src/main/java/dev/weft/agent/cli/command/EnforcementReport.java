@@ -1,8 +1,9 @@
-package dev.weft.agent.cli.rules;
+package dev.weft.agent.cli.command;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.http.client.Api;
+import dev.weft.agent.http.client.Call;
 import dev.weft.agent.http.client.RefusedException;
+import dev.weft.agent.http.json.GuestJson;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.rules.EnforcementJson;
 import dev.weft.agent.rules.RulesJson;
@@ -19,7 +20,6 @@ public final class EnforcementReport {
 
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final int MAX_NAMED = 10;
-    private static final String PATH = "/v1/enforcement";
 
     /** Null if the running agent is too old to know. */
     private final @Nullable EnforcementJson state;
@@ -29,40 +29,27 @@ public final class EnforcementReport {
     }
 
     /** The state at this moment. */
-    static EnforcementReport now(WeftCommand command) {
-        return now(command, PATH);
-    }
-
-    private static EnforcementReport now(WeftCommand command, String path) {
+    public static EnforcementReport now(WeftCommand command, Call<EnforcementJson> source) {
         try {
-            return new EnforcementReport(command.ask(agent -> agent.get(path, EnforcementJson.class)));
+            return new EnforcementReport(command.ask(source));
         } catch (RefusedException e) {
             return new EnforcementReport(null);
         }
     }
 
     /** The state once no confirmation is to be expected soon. */
-    public static EnforcementReport await(WeftCommand command) {
-        return await(command, PATH);
+    static EnforcementReport await(WeftCommand command, Call<EnforcementJson> source) {
+        return command.waiting("for the other members to confirm", () -> poll(command, source));
     }
 
-    /** The same after a change of guests, routes or roles. */
-    public static EnforcementReport awaitAll(WeftCommand command) {
-        return await(command, PATH + "/all");
-    }
-
-    private static EnforcementReport await(WeftCommand command, String path) {
-        return command.waiting("for the other members to confirm", () -> poll(command, path));
-    }
-
-    private static EnforcementReport poll(WeftCommand command, String path) {
+    private static EnforcementReport poll(WeftCommand command, Call<EnforcementJson> source) {
         Clock clock = Clock.system();
         long end = clock.monotonicMillis() + WAIT_MILLIS;
-        EnforcementReport report = now(command, path);
+        EnforcementReport report = now(command, source);
         while (report.waiting().stream().anyMatch(member -> member.reason().equals(EnforcementJson.PENDING))
                 && clock.monotonicMillis() < end) {
             LockSupport.parkNanos(PAUSE.toNanos());
-            report = now(command, path);
+            report = now(command, source);
         }
         return report;
     }
@@ -71,13 +58,19 @@ public final class EnforcementReport {
         return state == null ? List.of() : state.waiting();
     }
 
-    /** Whether the member is among those that have not confirmed. */
-    public boolean waitsFor(String id) {
-        return state == null
-                || waiting().stream().anyMatch(member -> member.id().equals(id));
+    /** A gateway that has not confirmed treats its guest as before. */
+    public String textFor(GuestJson guest) {
+        boolean waits = state == null
+                || waiting().stream()
+                        .anyMatch(member -> member.id().equals(guest.gateway().id()));
+        return text()
+                + (waits
+                        ? "\nUntil its gateway " + guest.gateway().name() + " has applied that, " + guest.name()
+                                + " may reach what it reached before."
+                        : "");
     }
 
-    boolean isComplete() {
+    public boolean isComplete() {
         return waiting().isEmpty();
     }
 
@@ -104,8 +97,8 @@ public final class EnforcementReport {
     }
 
     /** The rules as they are now, with the members that this report waits for. */
-    RulesJson rules(WeftCommand command) {
-        RulesJson now = command.ask(agent -> agent.get("/v1/rules", RulesJson.class));
+    public RulesJson rules(WeftCommand command) {
+        RulesJson now = command.ask(Api.rules());
         return new RulesJson(
                 now.rules(),
                 now.trouble(),
@@ -114,11 +107,8 @@ public final class EnforcementReport {
                 now.version());
     }
 
-    /** A command's JSON output with the field {@code enforcement} added. */
-    public Object addTo(Object answer) {
-        return new Output(answer, state);
+    @Nullable
+    EnforcementJson state() {
+        return state;
     }
-
-    /** See {@link #addTo}. */
-    record Output(@JsonUnwrapped Object answer, @Nullable EnforcementJson enforcement) {}
 }

@@ -1,0 +1,214 @@
+package dev.weft.agent.cli.command;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weft.agent.cli.text.ConfirmationPrompt;
+import dev.weft.agent.http.client.Api;
+import dev.weft.agent.http.client.Call;
+import dev.weft.agent.http.client.RefusedException;
+import dev.weft.agent.http.json.PreviewJson;
+import dev.weft.agent.http.json.TakeBackJson;
+import dev.weft.agent.rules.EnforcementJson;
+import dev.weft.program.command.CliException;
+import dev.weft.program.command.Terminal;
+import dev.weft.program.json.Json;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The one flow of a decision: print its difference, ask where that is due, and sign exactly what was printed. */
+public final class Proposal<T> {
+    /** How often a difference is printed while the network keeps changing it. */
+    static final int MAX_PREVIEWS = 5;
+
+    private static final String TOO_OLD =
+            "the running agent is of an earlier version, and cannot show what would change";
+
+    private final DecidingCommand command;
+    private final String heading;
+    private final Supplier<Call<T>> call;
+    private Consumer<PreviewJson> dialog = this::tell;
+    private Function<PreviewJson, Object> foreseen = preview -> preview;
+    private @Nullable Predicate<PreviewJson> needsYes;
+    private String whyYes = "";
+    private boolean isUrgent;
+    private boolean needsPreview;
+    private @Nullable Call<EnforcementJson> confirmations;
+    private @Nullable EnforcementReport report;
+    private @Nullable PreviewJson shown;
+
+    Proposal(DecidingCommand command, String heading, Supplier<Call<T>> call) {
+        this.command = command;
+        this.heading = heading;
+        this.call = call;
+    }
+
+    /** Asks a user at a terminal. */
+    public Proposal<T> asking() {
+        return command.yes || !Terminal.is(Terminal.INPUT)
+                ? showing(preview -> command.err().println(text(preview)))
+                : showing(preview -> ConfirmationPrompt.ask(command.weft().input(), command.err(), text(preview)));
+    }
+
+    /** @param given words the difference itself, and throws if the user declines */
+    public Proposal<T> showing(Consumer<PreviewJson> given) {
+        dialog = given;
+        return this;
+    }
+
+    /** Refuses an unattended run for this reason, if the preview is unknown or passes the test. */
+    public Proposal<T> needingYes(Predicate<PreviewJson> when, String reason) {
+        needsYes = when;
+        whyYes = reason;
+        return this;
+    }
+
+    /** Signs after the last preview in any case, or a thief could stay in by changing something every second. */
+    public Proposal<T> urgent() {
+        isUrgent = true;
+        return this;
+    }
+
+    /** Fails with an agent that cannot show it, since that may also decide it differently. */
+    public void neverUnseen() {
+        needsPreview = true;
+    }
+
+    /** What {@code --dry-run --json} prints beside the difference. */
+    public Proposal<T> foreseeing(Function<PreviewJson, Object> given) {
+        foreseen = given;
+        return this;
+    }
+
+    /** Where the members confirm it. */
+    public Proposal<T> confirmedAt(Call<EnforcementJson> given) {
+        confirmations = given;
+        return this;
+    }
+
+    /** Signs, and prints the answer as JSON or with {@code text}. */
+    public void then(Consumer<T> text) {
+        sign().ifPresent(command.json ? this::printJson : text);
+    }
+
+    /** Returns the agent's answer; empty after a dry run. */
+    public Optional<T> sign() {
+        for (int round = 1; ; round++) {
+            String digest = show();
+            if (command.dryRun) {
+                return Optional.empty();
+            }
+            boolean insists = isUrgent && round == MAX_PREVIEWS;
+            if (insists) {
+                command.err()
+                        .println("The network keeps changing, so the outcome may differ from this: see '"
+                                + command.command() + " ledger'.");
+            }
+            try {
+                return Optional.of(command.ask(call.get()
+                        .with("override", command.override ? true : null)
+                        .with("digest", insists ? null : digest)));
+            } catch (RefusedException e) {
+                if (!e.isAbout("digest") || round == MAX_PREVIEWS) {
+                    throw e;
+                }
+                command.err().println("The network has changed meanwhile, so nothing is signed yet.");
+            }
+        }
+    }
+
+    /** Returns the digest of what it has shown, if the agent gives one. */
+    private @Nullable String show() {
+        PreviewJson preview = fetch();
+        shown = preview;
+        if (needsYes != null && command.isUnattended() && (preview == null || needsYes.test(preview))) {
+            throw new CliException("nothing was done: without a terminal, this needs --yes, because " + whyYes
+                    + ".\nIt would do this: " + (preview == null ? heading : text(preview)));
+        } else if (preview == null) {
+            if (needsPreview || command.dryRun || !(command.yes || command.isUnattended())) {
+                throw new CliException(TOO_OLD, NextStep.upgrade(command.paths()));
+            }
+            command.err().println(heading + "\nNote: " + TOO_OLD + ".");
+            return null;
+        } else if (!command.dryRun) {
+            dialog.accept(preview);
+        } else if (command.json) {
+            printJson(foreseen.apply(preview));
+        } else {
+            command.out().println(text(preview) + "\nNothing was signed.");
+        }
+        command.err().flush();
+        return preview.digest();
+    }
+
+    /**
+     * Null from an agent that has not been restarted since an upgrade, and lacks this preview. Scripts go on without
+     * it.
+     */
+    private @Nullable PreviewJson fetch() {
+        try {
+            return command.ask(call.get().preview());
+        } catch (RefusedException e) {
+            if (e.status() == 404 && isAgentOlder()) {
+                return null;
+            }
+            throw e;
+        }
+    }
+
+    /** An unknown name gets the same status as an unknown route, so this asks a newer route without any name. */
+    private boolean isAgentOlder() {
+        try {
+            command.ask(Api.takeBack(new TakeBackJson.Request(null, null)).preview());
+            return false;
+        } catch (RefusedException e) {
+            return e.status() == 404;
+        }
+    }
+
+    /** A command that asks nobody prints its notes with its result. */
+    private void tell(PreviewJson preview) {
+        command.err().println(PreviewText.of(heading, preview, command));
+    }
+
+    private String text(PreviewJson preview) {
+        return PreviewText.of(heading, preview, command)
+                + preview.notes().stream().map(note -> "\nNote: " + note + ".").collect(Collectors.joining());
+    }
+
+    /** Waits for the members' confirmations, the first time. */
+    public EnforcementReport report() {
+        if (report == null) {
+            report = EnforcementReport.await(
+                    command, Objects.requireNonNullElseGet(confirmations, Api::enforcementOfAll));
+        }
+        return report;
+    }
+
+    /** Whether it has signed anything, as far as the agent says. */
+    public boolean hasChanged() {
+        return shown == null || shown.changed();
+    }
+
+    /** Prints an answer with the fields that every decision has. */
+    public void printJson(Object answer) {
+        Map<String, @Nullable Object> common = new LinkedHashMap<>();
+        if (confirmations != null && !command.dryRun) {
+            common.put("enforcement", report().state());
+        }
+        common.put("changed", hasChanged());
+        common.put("changes", shown == null ? null : shown.changes());
+        common.put("stops", shown == null ? null : shown.stops());
+        common.put("decided", shown == null ? null : shown.decided());
+        ObjectNode all = Json.object(answer);
+        common.keySet().removeIf(all::has);
+        common.forEach(all::putPOJO);
+        command.printJson(all);
+    }
+}

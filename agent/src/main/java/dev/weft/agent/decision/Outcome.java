@@ -1,0 +1,154 @@
+package dev.weft.agent.decision;
+
+import dev.weft.agent.http.json.PreviewJson;
+import dev.weft.agent.http.json.ReadmissionsJson;
+import dev.weft.agent.rules.Disagreements;
+import dev.weft.agent.rules.RulesCheckJson;
+import dev.weft.controlplane.Governance;
+import dev.weft.controlplane.Readmissions;
+import dev.weft.controlplane.TrustChange;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.inquiry.Aftermath;
+import dev.weft.controlplane.ledger.inquiry.Difference;
+import dev.weft.controlplane.ledger.inquiry.ExpectationGuard;
+import dev.weft.controlplane.ledger.inquiry.Reversal;
+import dev.weft.controlplane.ledger.inquiry.Succession;
+import dev.weft.controlplane.ledger.plan.Revoking;
+import dev.weft.controlplane.rules.Expectations;
+import dev.weft.controlplane.rules.Prospect;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** What the rehearsal of a decision has shown. */
+record Outcome(
+        Decision decision, Governance.Preview preview, Instant now, Origins origins, Dependents.Sessions sessions) {
+    List<Expectations.Breach> breaches() {
+        if (decision.breaches != null) {
+            return decision.breaches;
+        }
+        List<Prospect> invited = invites()
+                .filter(invite -> invite.replaces() == null)
+                .map(invite -> new Prospect(
+                        "whoever joins with this invite",
+                        preview.before().self(),
+                        invite.request().terms().tags()))
+                .toList();
+        return ExpectationGuard.breaches(preview, invited, now);
+    }
+
+    Digest digest(long second) {
+        return digest(second, changes(), stops(), decided());
+    }
+
+    /** Subjects are left out, because they hold the numbers of entries, which every announcement shifts. */
+    private Digest digest(
+            long second,
+            List<Difference.Change> changes,
+            List<PreviewJson.StopJson> stops,
+            List<PreviewJson.DecidedJson> decided) {
+        return Digest.of(
+                second,
+                List.of(
+                        addsEntries(),
+                        changes.stream()
+                                .map(change -> String.join(
+                                        "\n", change.kind().word(), change.id(), change.before(), change.after()))
+                                .sorted()
+                                .toList(),
+                        stops,
+                        decided,
+                        union(Revoking::keptOut),
+                        // A text replaces comments and expectations too, which no change shows.
+                        decision.rules == null
+                                ? List.of()
+                                : preview.before().view().rules().stream()
+                                        .map(rules -> rules.entry().toString())
+                                        .toList()));
+    }
+
+    PreviewJson json(long second) {
+        List<Difference.Change> changes = changes();
+        List<PreviewJson.StopJson> stops = stops();
+        List<PreviewJson.DecidedJson> decided = decided();
+        RulesCheckJson rules = decision.rules == null ? null : decision.rules.get();
+        List<String> notes = new ArrayList<>(rules == null ? List.of() : rules.remarks());
+        decision.revocations.forEach(revoking -> notes.addAll(revoking.notes(preview)));
+        succession().ifPresent(succession -> {
+            notes.addAll(succession.notes());
+            Disagreements.ofReplacement(succession.after()).ifPresent(notes::add);
+        });
+        notes.addAll(decision.notes.apply(preview));
+        if (addsEntries()) {
+            notes.addAll(Reversal.notes(preview));
+            Aftermath.noOwner(preview.before().view(), preview.after().view()).ifPresent(notes::add);
+            Disagreements.note(preview.after().view(), member -> true).ifPresent(notes::add);
+        }
+        return new PreviewJson(
+                changes.stream().map(PreviewJson.ChangeJson::of).toList(),
+                union(Revoking::keptOut),
+                union(revoking -> revoking.change().restored()),
+                notes.stream().distinct().toList(),
+                addsEntries() || invites().findAny().isPresent(),
+                stops,
+                decided,
+                rules,
+                digest(second, changes, stops, decided).text());
+    }
+
+    private boolean addsEntries() {
+        return !preview.before().entries().equals(preview.after().entries());
+    }
+
+    private Stream<TrustChange.Issue> invites() {
+        return decision.changes.stream()
+                .filter(TrustChange.Issue.class::isInstance)
+                .map(TrustChange.Issue.class::cast);
+    }
+
+    private Optional<Succession> succession() {
+        return invites()
+                .filter(invite -> invite.replaces() != null)
+                .findFirst()
+                .map(invite -> new Succession(
+                        decision.revocations.get(0).target(), preview.after().view()));
+    }
+
+    private List<Difference.Change> changes() {
+        List<Difference.Change> changes = new ArrayList<>(addsEntries() ? Difference.of(preview, now) : List.of());
+        succession().ifPresent(succession -> changes.replaceAll(succession::reword));
+        invites().forEach(invite -> changes.add(Difference.of(invite)));
+        breaches().forEach(breach -> changes.add(Difference.of(breach)));
+        return changes;
+    }
+
+    private List<PreviewJson.StopJson> stops() {
+        return addsEntries() ? Dependents.stoppedBy(preview, now, sessions) : List.of();
+    }
+
+    private List<PreviewJson.DecidedJson> decided() {
+        return origins.removedBy(decision.changes, preview.before().view()).stream()
+                .flatMap(device ->
+                        new DeviceDecisions(preview.before(), entry -> origins.isFrom(device, entry), now).told(device))
+                .toList();
+    }
+
+    private ReadmissionsJson union(Function<Revoking, Readmissions> part) {
+        Map<NodeId, String> members = new HashMap<>();
+        Set<String> invites = new HashSet<>();
+        Set<String> decisions = new HashSet<>();
+        decision.revocations.stream().map(part).forEach(some -> {
+            members.putAll(some.members());
+            invites.addAll(some.invites());
+            decisions.addAll(some.decisions());
+        });
+        return ReadmissionsJson.of(new Readmissions(members, invites, decisions));
+    }
+}

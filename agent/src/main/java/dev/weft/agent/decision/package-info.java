@@ -1,0 +1,5 @@
+/** The one way by which a user's decision is shown, checked and signed. */
+@NullMarked
+package dev.weft.agent.decision;
+
+import org.jspecify.annotations.NullMarked;

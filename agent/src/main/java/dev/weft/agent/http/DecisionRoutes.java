@@ -1,0 +1,176 @@
+package dev.weft.agent.http;
+
+import static io.javalin.http.HandlerType.DELETE;
+import static io.javalin.http.HandlerType.POST;
+import static io.javalin.http.HandlerType.PUT;
+
+import dev.weft.agent.decision.Decision;
+import dev.weft.agent.decision.Decisions;
+import dev.weft.agent.decision.Digest;
+import dev.weft.agent.http.connection.AccessCheck;
+import dev.weft.agent.http.connection.Answers;
+import dev.weft.agent.http.console.Console;
+import dev.weft.agent.http.json.GuestsJson;
+import dev.weft.agent.http.json.InviteRequestJson;
+import dev.weft.agent.http.json.PreviewRequestJson;
+import dev.weft.agent.http.json.RecoveryKeyRequestJson;
+import dev.weft.agent.http.json.RecoveryRequestJson;
+import dev.weft.agent.http.json.RemovalJson;
+import dev.weft.agent.http.json.RevocationRequestJson;
+import dev.weft.agent.http.json.RoleRequestJson;
+import dev.weft.agent.http.json.RoutesJson;
+import dev.weft.agent.http.json.TagsRequestJson;
+import dev.weft.agent.http.json.TakeBackJson;
+import dev.weft.agent.http.view.AgentNode;
+import dev.weft.controlplane.ledger.inquiry.ExpectationGuard;
+import dev.weft.controlplane.ledger.plan.RequestException;
+import dev.weft.controlplane.rules.NameException;
+import dev.weft.program.http.Problem;
+import dev.weft.program.http.ProblemAnswers;
+import dev.weft.program.http.ProblemJson;
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import io.javalin.http.HandlerType;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The table of all decisions. Each is signed at its path below {@code /v1}, and shown at the same path below
+ * {@code /v1/previews}. A parameter would not do for that, since an earlier agent would ignore it and sign.
+ */
+record DecisionRoutes(AgentNode agent, Decisions decisions, Console console, RoutesConfig routes) {
+    /** The parameters of a request to sign, and the fields of the problems that concern them. */
+    private static final String OVERRIDE = "override";
+
+    private static final String DIGEST = "digest";
+
+    void register() {
+        InviteRoutes invites = new InviteRoutes(agent, decisions.origins());
+        Removals removals = new Removals(agent);
+        OwnerRoutes owners = new OwnerRoutes(agent);
+        RoutingRoutes routing = new RoutingRoutes(agent);
+        DomainRoutes domains = new DomainRoutes(agent);
+        add(POST, "/invites", asked -> invites.issue(asked.body(InviteRequestJson.class)));
+        add(DELETE, "/invites/{name}", asked -> invites.withdraw(asked.name()));
+        add(POST, "/revocations", asked -> removals.revoke(List.of(asked.body(RevocationRequestJson.class))));
+        add(POST, "/removals", asked -> removals.remove(asked.body(RemovalJson.Request.class)));
+        add(POST, "/take-backs", asked -> removals.takeBack(asked.body(TakeBackJson.Request.class), decisions));
+        add(POST, "/leave", removals::leave);
+        add(POST, "/roles", asked -> owners.setRole(asked.body(RoleRequestJson.class)));
+        add(POST, "/recovery", asked -> owners.recover(asked.body(RecoveryRequestJson.class)));
+        add(POST, "/recovery/key", asked -> owners.setRecoveryKey(asked.body(RecoveryKeyRequestJson.class)));
+        add(POST, "/members/{idOrName}/accept-fork", new LossRoutes(agent)::acceptFork);
+        add(
+                PUT,
+                "/members/{idOrName}/tags",
+                asked -> new TagRoutes(agent).set(asked.name(), asked.body(TagsRequestJson.class)));
+        add(POST, "/rules", new RulesRoutes(agent)::apply);
+        add(POST, "/rules/keep", new RulesRoutes(agent)::keep);
+        add(POST, "/routes", asked -> routing.routes().offer(asked.body(RoutesJson.Request.class)));
+        add(POST, "/routes/approve", asked -> routing.routes().approve(asked.body(RoutesJson.Request.class)));
+        add(POST, "/routes/remove", asked -> routing.routes().remove(asked.body(RoutesJson.Request.class)));
+        add(POST, "/guests", asked -> routing.guests().add(asked.body(GuestsJson.Request.class), asked.second()));
+        add(
+                POST,
+                "/guests/{name}",
+                asked -> routing.guests().set(asked.name(), asked.body(GuestsJson.Change.class), asked.second()));
+        add(
+                POST,
+                "/guests/{name}/renew",
+                asked -> routing.guests().renew(asked.name(), asked.body(GuestsJson.Request.class), asked.second()));
+        add(DELETE, "/guests/{name}", asked -> routing.guests().remove(asked.name(), asked.second()));
+        add(POST, "/names", new NameRoutes(agent)::add);
+        add(DELETE, "/names/{name}", new NameRoutes(agent)::remove);
+        add(POST, "/domain", domains::setDomain);
+        add(DELETE, "/domain", asked -> domains.removeDomain());
+        add(POST, "/dns", domains::addServers);
+        add(DELETE, "/dns", domains::removeServers);
+        add(POST, "/rendezvous", new RendezvousRoutes(agent)::on);
+        add(DELETE, "/rendezvous", asked -> new RendezvousRoutes(agent).off());
+
+        // Where earlier versions have offered some of these previews.
+        preview(
+                POST,
+                "/v1/revocations/preview",
+                asked -> removals.revoke(List.of(asked.body(RevocationRequestJson.class))));
+        preview(POST, "/v1/previews", asked -> oneOf(asked, invites, removals, owners));
+
+        routes.exception(ExpectationGuard.OverridableException.class, (e, context) -> refuse(context, e, OVERRIDE));
+        routes.exception(Decisions.OutdatedException.class, (e, context) -> refuse(context, e, DIGEST));
+    }
+
+    private void add(HandlerType method, String path, Function<DecisionRequest, Decision> reader) {
+        preview(method, "/v1/previews" + path, reader);
+        routes.addHttpHandler(method, "/v1" + path, context -> {
+            String digest = context.queryParam(DIGEST);
+            Object answer = decisions.sign(
+                    second -> read(reader, context, second),
+                    new Decisions.Terms(
+                            digest == null ? null : Digest.parse(digest),
+                            Routes.flag(context, OVERRIDE),
+                            console.originOf(context)));
+            if (answer instanceof Removals.Last last) {
+                agent.down();
+                Routes.stop(agent, context, last.answer());
+            } else {
+                Answers.json(context, answer);
+            }
+        });
+    }
+
+    private void preview(HandlerType method, String path, Function<DecisionRequest, Decision> reader) {
+        routes.addHttpHandler(
+                method,
+                path,
+                context -> Answers.json(context, decisions.preview(second -> read(reader, context, second))));
+    }
+
+    private static Decision read(Function<DecisionRequest, Decision> reader, Context context, long second) {
+        try {
+            return reader.apply(new DecisionRequest(context, second));
+        } catch (RequestException | NameException e) {
+            throw e;
+        } catch (IllegalArgumentException e) {
+            throw new Problem(400, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static void refuse(Context context, Exception cause, String field) {
+        ProblemAnswers.answer(context, ProblemJson.of(409, String.valueOf(cause.getMessage()), field));
+    }
+
+    private Decision oneOf(DecisionRequest asked, InviteRoutes invites, Removals removals, OwnerRoutes owners) {
+        PreviewRequestJson request = asked.body(PreviewRequestJson.class);
+        if (request.recovery() != null && !AccessCheck.isOnSocket(asked.context())) {
+            throw new Problem(403, "the recovery phrase is not accepted from a browser: use 'weft recover'");
+        } else if (Stream.of(
+                                request.revocations(),
+                                request.role(),
+                                request.replacement(),
+                                request.recovery(),
+                                request.tags(),
+                                request.withdrawal(),
+                                Boolean.TRUE.equals(request.leave()) ? "" : null)
+                        .filter(Objects::nonNull)
+                        .count()
+                != 1) {
+            throw new Problem(
+                    400, "give exactly one of revocations, role, tags, replacement, recovery, withdrawal and leave");
+        } else if (request.revocations() != null) {
+            return removals.revoke(request.revocations());
+        } else if (request.replacement() != null) {
+            RequestException.required("replace", request.replacement().replace());
+            return invites.issue(request.replacement());
+        } else if (request.tags() != null) {
+            return new TagRoutes(agent)
+                    .set(RequestException.required("member", request.tags().member()), request.tags());
+        } else if (request.withdrawal() != null) {
+            return invites.withdraw(RequestException.required("withdrawal", request.withdrawal()));
+        } else if (request.recovery() != null) {
+            return owners.recovery(request.recovery());
+        }
+        return request.role() != null ? owners.setRole(request.role()) : removals.leave(false);
+    }
+}
