@@ -4,14 +4,18 @@ import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.program.command.Remedy;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 
 /**
  * Says how to save the machine's chat. That belongs to a user and may hold gigabytes of files, so a backup leaves it
@@ -24,8 +28,8 @@ final class ChatBackup {
 
     /** What a backup says; nothing on a machine without a chat. */
     static List<String> toSave(WeftCommand command, Snapshot snapshot, Path archive) throws IOException {
-        String unit = "weft-chat@" + command.instanceName();
-        Path setup = Path.of("/etc/systemd/system", unit + ".service.d", "setup.conf");
+        String unit = unit(command);
+        Path setup = setup(command);
         Optional<Path> ofService = command.paths().instance().isPresent() && Files.isReadable(setup)
                 ? FOLDER.matcher(Files.readString(setup))
                         .results()
@@ -47,7 +51,7 @@ final class ChatBackup {
                                 "600",
                                 "/dev/null",
                                 beside(archive).toString())))
-                .and(Remedy.here("Then", Remedy.quoted(tar(folder, beside(archive)))));
+                .and(Remedy.here("Then", Remedy.quoted(tar(ofService.map(same -> setup), folder, beside(archive)))));
         if (ofService.isPresent()) {
             save = Remedy.here("To save it", "systemctl stop " + unit)
                     .and(save)
@@ -70,8 +74,10 @@ final class ChatBackup {
     }
 
     /** Without entries of their own, a user's .local and .local/state would come back as root's. */
-    private static List<String> tar(Path folder, Path archive) {
+    private static List<String> tar(Optional<Path> setup, Path folder, Path archive) {
         List<String> words = new ArrayList<>(List.of("tar", "-czf", archive.toString(), "-C", "/", "--no-recursion"));
+        // It has the user, the folder and the options. With a shorter retention than before, messages would be deleted.
+        setup.ifPresent(file -> words.add(file.toString().substring(1)));
         for (int depth = 1; depth < folder.getNameCount(); depth++) {
             String above = folder.subpath(0, depth).toString();
             if (above.contains("/.local")) {
@@ -84,18 +90,53 @@ final class ChatBackup {
 
     /** What a restore says. */
     static List<String> toRestore(WeftCommand command, Snapshot snapshot, Path archive) {
-        if (!Files.exists(beside(archive)) && !isAnnounced(snapshot)) {
-            return List.of();
-        }
         String start = "weft-chat setup" + command.paths().selection();
+        Optional<FirstFile> first = FirstFile.in(beside(archive));
+        if (first.isEmpty()) {
+            return isAnnounced(snapshot)
+                    ? command.lines(
+                            Remedy.here("The backup holds no chat. Once its folder is back, or for a new one", start))
+                    : List.of();
+        }
+        Remedy unpack = Remedy.here(
+                "If the chat was lost too, and its user exists again",
+                Remedy.quoted(List.of("tar", "-xf", beside(archive).toString(), "-C", "/")));
         return command.lines(
-                Files.exists(beside(archive))
-                        ? Remedy.here(
-                                        "If the chat was lost too",
-                                        Remedy.quoted(List.of(
-                                                "tar", "-xf", beside(archive).toString(), "-C", "/")))
-                                .and(Remedy.here("Then", start))
-                        : Remedy.here("The backup holds no chat. Once its folder is back, or for a new one", start));
+                setup(command).toString().equals("/" + first.get().name())
+                        ? unpack.and(Remedy.here("Then", "systemctl add-wants multi-user.target " + unit(command)))
+                                .and(Remedy.here("Then", "systemctl restart " + unit(command)))
+                        : unpack.and(Remedy.here(
+                                "Then",
+                                start
+                                        + (first.get().owner().matches("\\w[\\w.@-]*")
+                                                ? " --user " + first.get().owner()
+                                                : ""))));
+    }
+
+    /** From the header at the start of a chat's archive. */
+    private record FirstFile(String name, String owner) {
+        private static final int OWNER_OFFSET = 265;
+        private static final int HEADER_BYTES = 512;
+
+        static Optional<FirstFile> in(Path archive) {
+            try (InputStream file = Files.newInputStream(archive);
+                    InputStream tar = new GZIPInputStream(file)) {
+                String header = new String(
+                        Arrays.copyOf(tar.readNBytes(HEADER_BYTES), HEADER_BYTES), StandardCharsets.ISO_8859_1);
+                return Optional.of(new FirstFile(
+                        header.split("\0", 2)[0], header.substring(OWNER_OFFSET).split("\0", 2)[0]));
+            } catch (IOException absentOrEmpty) {
+                return Optional.empty();
+            }
+        }
+    }
+
+    private static String unit(WeftCommand command) {
+        return "weft-chat@" + command.instanceName();
+    }
+
+    private static Path setup(WeftCommand command) {
+        return Path.of("/etc/systemd/system", unit(command) + ".service.d", "setup.conf");
     }
 
     private static Path beside(Path archive) {
