@@ -74,6 +74,7 @@ final class LocateCommand extends WeftCommand {
         return ". Check the address, and that its agent runs."
                 + (where.port() == 0 ? "" : " PORT is WireGuard's, so the agent was called at the next one.")
                 + " If it is behind a firewall or a NAT, run 'weft locate' there with this machine's address."
-                + " If it has joined since this machine was last connected, their clocks must agree within 10 min.";
+                + " If it has joined since this machine was last connected, their clocks must agree within 10 min."
+                + " If neither knows the other, give 'weft join' here a token of 'weft invite' there; this machine keeps its identity.";
     }
 }

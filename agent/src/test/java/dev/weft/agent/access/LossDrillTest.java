@@ -16,7 +16,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Loses each machine of the tutorial's network, which is then its founder. It comes back from a {@code backup}, from a
  * {@code first-backup} that is older than the other members, or is replaced by a {@code second-owner} or with the
  * {@code phrase}. It has {@code moved} or {@code stayed}. The laptop is {@code asleep}, or reaches home {@code direct}
- * or {@code relayed}. The server may be {@code alone}, or {@code named} in the DNS.
+ * or {@code relayed}. The server may be {@code alone}, or {@code named} in the DNS. The members are {@code unconfirmed}
+ * if the founder was lost before it had listed them. Only a {@code backup} has a copy of the chat beside it.
  */
 @Tag("slow")
 class LossDrillTest {
@@ -38,6 +39,8 @@ class LossDrillTest {
                 Stream.of(
                         "cloud backup stayed alone",
                         "cloud backup moved alone",
+                        "cloud first-backup stayed relayed unconfirmed",
+                        "home first-backup moved direct unconfirmed",
                         "cloud second-owner moved direct named"));
     }
 
@@ -66,6 +69,9 @@ class LossDrillTest {
 
     /** Each group of machines that has lost the server must be told its address once. */
     private static int commands(List<String> facts) {
+        if (facts.contains("unconfirmed")) {
+            return 4;
+        }
         int first = facts.contains("phrase") ? 3 : facts.contains("second-owner") ? 2 : 1;
         if (!facts.contains("cloud")) {
             return first + (facts.contains("first-backup") ? 1 : 0);

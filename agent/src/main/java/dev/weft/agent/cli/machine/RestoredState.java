@@ -70,7 +70,11 @@ final class RestoredState {
                                     ? ""
                                     : ", and these guests get in even if you have removed them: "
                                             + String.join(", ", guests))
-                            + "; check 'weft rules' and 'weft guest'; if members have joined since, run 'weft locate NODE ADDRESS' on whichever side cannot be reached");
+                            + "; check 'weft rules' and 'weft guest'");
+            preview.add(
+                    "note",
+                    "if members have joined since, run 'weft locate NODE ADDRESS' on whichever side cannot be reached;"
+                            + " if they stay away, run 'weft invite' on one of them, after 'weft recover' if none is an admin, and 'weft join' here");
         } else if (!isCompared) {
             preview.add("note", "it has the members and rules of that time until it reaches a member");
         }

@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weft.agent.access.GuestFile;
 import dev.weft.agent.access.Machines;
 import dev.weft.agent.cli.CommandRun;
+import dev.weft.agent.testing.Folders;
+import dev.weft.chat.ChatSettings;
 import dev.weft.controlplane.MemberStatus;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,6 +39,7 @@ public final class LossDrill implements Callable<List<String>> {
     private final List<String> facts;
     private final String lost;
     private final NatSites sites;
+    private final SiteChats chats;
     private final List<String> typed = new ArrayList<>();
     private final StringBuilder transcript = new StringBuilder();
     private String owner;
@@ -50,12 +53,14 @@ public final class LossDrill implements Callable<List<String>> {
         lost = facts.get(0);
         owner = lost;
         sites = new NatSites(folder, facts.contains("direct"));
+        chats = new SiteChats(sites);
     }
 
     /** Returns the commands that the user has typed after the loss. */
     @Override
     public List<String> call() throws IOException {
-        try (sites) {
+        try (sites;
+                chats) {
             build();
             Set<String> before = sites.flows(QUERIED);
             assertThat(before.toString())
@@ -64,15 +69,29 @@ public final class LossDrill implements Callable<List<String>> {
             if (!facts.contains("alone")) {
                 assertThat(before.toString())
                         .contains("laptop > printer:22", "phone > printer:53", "phone asks 192.168.1.20");
+                chats.talk("before the loss");
+                chats.assertAllArrived();
             }
             typed.clear();
             lose();
+            if (facts.contains("unconfirmed")) {
+                fetchToken();
+            }
             followAdvice();
             if (sites.asleep.remove(LAPTOP)) {
                 skip(Duration.ofDays(2));
                 followAdvice();
             }
             assertThat(sites.flows(QUERIED)).as(transcript::toString).isEqualTo(before);
+            if (facts.contains("backup")) {
+                assertThat(restoreText).contains("weft-chat setup");
+                Folders.replace(folder.resolve("chat"), chats.folder(lost));
+            } else if (facts.contains("first-backup")) {
+                chats.forgetMessagesOf(lost);
+            }
+            chats.start(lost);
+            chats.talk("after the recovery");
+            chats.assertAllArrived();
             return typed;
         }
     }
@@ -104,6 +123,7 @@ public final class LossDrill implements Callable<List<String>> {
             type(owner, "", "route approve home " + Machines.LAN);
             type(owner, "", "dns add office.internal 192.168.1.20");
             rules += "allow laptop to all\nallow laptop to 192.168.1.20\nallow all to 192.168.1.20 port 53\n";
+            rules += "allow all to home port " + ChatSettings.DEFAULT_PORT + "\n";
         }
         type(owner, "", "guest add phone --via cloud");
         type(owner, "", "guest add stolen --via cloud");
@@ -112,11 +132,17 @@ public final class LossDrill implements Callable<List<String>> {
         if (facts.contains("second-owner")) {
             type(owner, "", "role set " + helper() + " owner");
         }
+        names.forEach(chats::start);
         sites.run(5_000);
         backUpIf("backup");
-        skip(Duration.ofDays(40));
-        sites.checkPeriodically();
-        sites.run(20_000);
+        chats.stop(lost);
+        Folders.replace(chats.folder(lost), folder.resolve("chat"));
+        chats.start(lost);
+        if (!facts.contains("unconfirmed")) {
+            skip(Duration.ofDays(40));
+            sites.checkPeriodically();
+            sites.run(20_000);
+        }
     }
 
     private void backUpIf(String fact) {
@@ -129,8 +155,13 @@ public final class LossDrill implements Callable<List<String>> {
         if (facts.contains("asleep")) {
             sites.asleep.add(LAPTOP);
         }
+        chats.stop(lost);
         sites.get(lost).stop();
+        if (facts.contains("unconfirmed")) {
+            skip(Duration.ofDays(1));
+        }
         sites.run(90_000);
+        chats.talk("during the loss");
         sites.install(lost, facts.contains("moved") ? 9 : sites.get(lost).uplink.getAddress()[3]);
         if (facts.contains("backup") || facts.contains("first-backup")) {
             CommandRun run = type(lost, "", "restore " + folder.resolve("backup.tar.gz"));
@@ -143,6 +174,19 @@ public final class LossDrill implements Callable<List<String>> {
             type(owner, Files.readString(folder.resolve("phrase")), "recover --yes " + lost);
         }
         join(lost, "fresh", "invite --replace " + lost);
+    }
+
+    /** Nothing that the restored machine trusts names the others, so it has to refuse them. */
+    private void fetchToken() throws IOException {
+        String caller = lost.equals(CLOUD) ? HOME : lost;
+        weft(caller, "", "locate cloud " + sites.get(CLOUD).uplink.getHostAddress());
+        assertThat(sites.eventually(sites::areInTouch)).isFalse();
+        assertThat(restoreText).contains("'weft recover'", "'weft invite'", "'weft join'");
+        type(helper(), Files.readString(folder.resolve("phrase")), "recover --yes");
+        type(lost, type(helper(), "", "invite").out(), "join -");
+        // Only a whole daemon watches the file of its contacts.
+        sites.get(lost).stop();
+        sites.start(lost, "fresh");
     }
 
     private void join(String name, String hostName, String invite) {

@@ -182,11 +182,7 @@ final class NatSites implements AutoCloseable {
                     boolean leaves = phones.containsKey(device)
                             ? sender.accepts(new Filter.Segment(GUESTS, isLocal ? out : MESH, source, to, port))
                             : !isLocal;
-                    if (leaves
-                            && (isLocal
-                                    || (sender.admits(MESH, entry.agent().wireguardKey(), to)
-                                            && entry.admits(MESH, sender.agent().wireguardKey(), source)
-                                            && entry.accepts(new Filter.Segment(MESH, out, source, to, port))))) {
+                    if (leaves && (isLocal || passes(sender, entry, new Filter.Segment(MESH, out, source, to, port)))) {
                         open.add(device + " > " + (out.isEmpty() ? name : "printer") + ":" + port + " at "
                                 + to.getHostAddress());
                     }
@@ -194,6 +190,26 @@ final class NatSites implements AutoCloseable {
             }
         }
         return open;
+    }
+
+    /** Whether one machine can open a connection to another's mesh address. */
+    boolean connects(String from, String to, int port) {
+        return (punches || get(CLOUD).runs())
+                && passes(
+                        get(from),
+                        get(to),
+                        new Filter.Segment(
+                                MESH,
+                                "",
+                                get(from).meshAddress().orElseThrow(),
+                                get(to).meshAddress().orElseThrow(),
+                                port));
+    }
+
+    private static boolean passes(VirtualMachine sender, VirtualMachine entry, Filter.Segment segment) {
+        return sender.admits(MESH, entry.agent().wireguardKey(), segment.destination())
+                && entry.admits(MESH, sender.agent().wireguardKey(), segment.source())
+                && entry.accepts(segment);
     }
 
     @Override

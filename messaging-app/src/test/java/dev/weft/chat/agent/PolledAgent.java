@@ -1,0 +1,34 @@
+package dev.weft.chat.agent;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.weft.controlplane.Service;
+import dev.weft.controlplane.identity.NetworkId;
+import java.nio.file.Path;
+import java.util.Map;
+
+/** Asks a real agent once for what {@link AgentLink} follows on its thread. */
+public record PolledAgent(Path socket) {
+    public AgentView view() {
+        try {
+            AgentHttp http = new AgentHttp(socket);
+            JsonNode network = http.get("/v1/status").path("network");
+            return new AgentView(
+                    NetworkId.parse(network.path("id").asText()),
+                    network.path("name").asText(),
+                    MemberReader.all(http.get("/v1/members").path("members")));
+        } catch (AgentException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    public void announce(Service service) {
+        try {
+            new AgentHttp(socket)
+                    .put(
+                            "/v1/services/" + service.name(),
+                            Map.of("port", service.port(), "attributes", service.attributes()));
+        } catch (AgentException e) {
+            throw new AssertionError(e);
+        }
+    }
+}
