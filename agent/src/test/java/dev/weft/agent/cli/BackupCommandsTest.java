@@ -148,7 +148,9 @@ class BackupCommandsTest {
                 .hasSize(2);
         Files.delete(key);
 
-        paste("If the chat.*", CommandRun.print(successor, "restore", archive.toString()));
+        String printed = CommandRun.print(successor, "restore", archive.toString());
+        assertThat(printed).contains(" --user " + Files.getOwner(original).getName());
+        paste("If the chat.*", printed);
         assertThat(key).hasContent("secret");
     }
 
