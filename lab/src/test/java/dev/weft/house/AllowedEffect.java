@@ -41,7 +41,7 @@ record AllowedEffect(Effect effect, String type, String reason) {
             allow(Effect.CLOCK, "agent.cli.command.Watch", "shows a page again after a pause"),
             allow(Effect.CLOCK, "agent.cli.command.Restart", "waits for an agent that starts again"),
             allow(Effect.CLOCK, "agent.cli.command.Startup", "waits for a service that it started"),
-            allow(Effect.CLOCK, "agent.cli.rules.EnforcementReport", "waits for the members to confirm"),
+            allow(Effect.CLOCK, "agent.cli.command.EnforcementReport", "waits for the members to confirm"),
             allow(Effect.CONSOLE, "agent.cli.Weft", "a command's pages are its standard output"),
             allow(Effect.CONSOLE, "agent.cli.AgentCommand", "the daemon's log is its standard error"),
             allow(Effect.CONSOLE, "agent.cli.plane.CoordinatorCommand", "the coordinator's log is its standard error"),

@@ -82,6 +82,7 @@ public final class PackageOrder {
             "agent.diagnosis",
             "agent.announcement",
             "agent.http.json",
+            "agent.decision",
             "agent.http.routing",
             "agent.http.connection",
             "agent.http.console",

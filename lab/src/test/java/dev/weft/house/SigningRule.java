@@ -23,6 +23,7 @@ final class SigningRule {
             "decision.Decisions.leave",
             "routing.Statements.state",
             "announcement.OwnAnnouncement.state",
+            "hosts.HostKeyPublisher.state",
             "http.EphemeralLeave.leave");
 
     private SigningRule() {}

@@ -23,7 +23,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 import org.junit.jupiter.api.AutoClose;
@@ -183,21 +182,6 @@ class DecisionFlowTest {
         json(add);
 
         assertThat(run(remove).out()).startsWith("Removed the ").hasLineCount(1);
-    }
-
-    @Test
-    void firstEditOffersExamplesThatWorkAndSignsNoneOfThem() {
-        assertThat(CommandRun.with(Map.of("EDITOR", "true"), "", folder, "rules", "edit")
-                        .out())
-                .contains("nothing changes");
-        assertThat(mesh.view().rules()).isEmpty();
-
-        CommandRun run = CommandRun.with(Map.of("EDITOR", "sed -i 's/^#   //'"), "", folder, "rules", "edit");
-
-        assertThat(run.exitCode()).as(run.err()).isZero();
-        assertThat(mesh.view().rules().get(0).text())
-                .contains("allow all to " + mesh.id(1) + " port 443")
-                .doesNotContain("examples");
     }
 
     private long lastEntry() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weft.agent.dns.ServerTrial;
+import dev.weft.agent.hosts.DomainConsent;
 import dev.weft.agent.hosts.HostNames;
 import dev.weft.agent.http.AgentServer;
 import dev.weft.agent.testing.FakeAgentNode;
@@ -24,6 +25,7 @@ import dev.weft.controlplane.routing.Ranges;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -267,5 +269,12 @@ class NamingCommandsTest {
         }
         assertThat(refusal(1, "dns add . nas")).contains("at most 32");
         assertThat(print("dns add 0.internal node1")).contains("0.internal node1");
+    }
+
+    @Test
+    void machineThatAcceptsADomainCountsAtOnce() {
+        agent.consent = new DomainConsent(Set.of(DomainName.parse("home.example.org")), Set.of());
+
+        assertThat(print("domain set home.example.org")).contains("This machine accepts it. Accepted by node1.");
     }
 }

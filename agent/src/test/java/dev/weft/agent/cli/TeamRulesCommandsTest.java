@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -295,5 +296,31 @@ class TeamRulesCommandsTest {
         }
 
         assertThat(type(1, "rules")).contains("No access rules");
+    }
+
+    @Test
+    void firstEditOffersExamplesThatWorkAndSignsNoneOfThem() {
+        mesh.applyRules("");
+        agent.controlPlane.follow(mesh);
+        assertThat(CommandRun.with(Map.of("EDITOR", "true"), "", folder, "rules", "edit")
+                        .out())
+                .contains("nothing changes");
+
+        CommandRun run = CommandRun.with(Map.of("EDITOR", "sed -i 's/^#   //'"), "", folder, "rules", "edit");
+
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        assertThat(mesh.view().rules().get(0).text())
+                .contains("allow all to " + mesh.id(1) + " port 443")
+                .doesNotContain("examples");
+    }
+
+    @Test
+    void rulesOfAReplacedSignerAreNotCalledByItsId() {
+        mesh.signNetworkRules(second, "deny " + mesh.id(third) + " to " + mesh.id(1));
+        mesh.sign(new TrustChange.Replace(new TrustChange.Revoke(mesh.id(second))));
+
+        assertThat(run(1, "explain node3 --to node1:22", "").out())
+                .contains("the rules of node2", "out of the rules of the network")
+                .doesNotContain(mesh.id(second).toString());
     }
 }

@@ -11,6 +11,7 @@ import dev.weft.agent.endpoint.ManualSource;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.finding.Health;
+import dev.weft.agent.hosts.DomainConsent;
 import dev.weft.agent.http.json.ExplanationJson;
 import dev.weft.agent.http.json.PlanJson;
 import dev.weft.agent.http.json.RotationJson;
@@ -53,6 +54,7 @@ import org.jspecify.annotations.Nullable;
 public final class FakeAgentNode implements AgentNode {
     private static final Path NOWHERE = Path.of("/nonexistent/weft");
 
+    public volatile DomainConsent consent = DomainConsent.NONE;
     public volatile SettingsControl settings = new RunningSettings(
             new AgentPaths(NOWHERE, NOWHERE, NOWHERE), AgentConfigReader.read(NOWHERE, "node1"), () -> "node1");
     public final FakeControlPlane controlPlane = new FakeControlPlane();
@@ -224,5 +226,10 @@ public final class FakeAgentNode implements AgentNode {
     @Override
     public void stop() {
         stopped.countDown();
+    }
+
+    @Override
+    public DomainConsent consent() {
+        return consent;
     }
 }
