@@ -220,6 +220,29 @@ class PhoneConsoleLabTest {
     }
 
     @Test
+    void removingAPhoneOffersToTakeItsDecisionsBack() throws IOException {
+        network.weft(HOME, "rules", "apply", network.file("deny cloud to home port 22"));
+        String phone = open(PHONE, link("phone"));
+        assertThat(curl(PHONE, "rules", phone, "--json '{\"text\":\"\"}'")).endsWith("200");
+        assertThat(curl(PHONE, "invites", phone, "--json '{\"owner\":true}'")).endsWith("200");
+
+        try (ConsoleUser console = new ConsoleUser(network, HOME, scratch)) {
+            console.logIn();
+            console.browser.awaitText("#invites", "phone via home");
+            console.view("phones");
+            console.press("Remove phone");
+            console.browser.awaitText("#sheet", "phone loses its session");
+            console.pictures("remove-device", "#sheet-title");
+            console.submit("Remove");
+            console.click("#sheet .confirmations + button");
+            console.sign("Take back");
+        }
+
+        assertThat(network.weft(HOME, "rules")).contains("deny cloud to home port 22");
+        assertThat(network.weft(HOME, "invite", "list")).containsPattern("withdrawn .* phone via home");
+    }
+
+    @Test
     void requestNeedsTheSecretAndTheAddress() throws IOException {
         network.install(LAPTOP, HOME, false, "name = \"laptop\"");
         family.awaitPing(LAPTOP, "home.weft");

@@ -3,6 +3,7 @@ package dev.weft.agent.decision;
 import dev.weft.agent.http.json.PreviewJson;
 import dev.weft.agent.routing.Statements;
 import dev.weft.controlplane.ControlPlane;
+import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Snapshot;
@@ -73,6 +74,7 @@ public final class Decisions {
         Governance.Decided done;
         // Many decisions are an edited copy of what the last one has left.
         synchronized (this) {
+            requirePresent(terms.device());
             long now = epochSeconds.getAsLong();
             decision = request.apply(shown == null ? now : Math.min(now, shown.epochSeconds()));
             done = commit(changesOf(decision), preview -> check(outcome(decision, preview), terms));
@@ -81,6 +83,13 @@ public final class Decisions {
         Terms unseen = new Terms(null, terms.override(), terms.device());
         return decision.answer.apply(new Decision.Signed(
                 done.before(), done.after(), done.token(), sequel -> sign(second -> sequel, unseen)));
+    }
+
+    /** Its request may have waited here while it was being removed. */
+    private void requirePresent(Origins.@Nullable Device device) {
+        if (device != null && !Origins.isIn(plane.snapshot().view(), device)) {
+            throw new ControlPlaneException(device.name() + " has been removed, so nothing was signed");
+        }
     }
 
     private void check(Outcome outcome, Terms terms) {

@@ -118,10 +118,13 @@ public final class Origins {
     /** The ids of the devices that are no longer in the network. */
     Set<String> goneFrom(View view) {
         return devices().stream()
-                .filter(device -> Guest.withMembers(view).stream()
-                        .noneMatch(node -> MemberNames.isCurrent(node) && is(node, device)))
+                .filter(device -> !isIn(view, device))
                 .map(Device::id)
                 .collect(Collectors.toSet());
+    }
+
+    static boolean isIn(View view, Device device) {
+        return Guest.withMembers(view).stream().anyMatch(node -> MemberNames.isCurrent(node) && is(node, device));
     }
 
     /** The devices that have decided something, and that these changes remove. */

@@ -83,6 +83,9 @@ record Outcome(
         decision.revocations.forEach(revoking -> notes.addAll(revoking.notes(preview)));
         succession().ifPresent(succession -> {
             notes.addAll(succession.notes());
+            if (!stops.isEmpty()) {
+                notes.add("its DNS servers, names, routes and exits need no command, and return with the successor");
+            }
             Disagreements.ofReplacement(succession.after()).ifPresent(notes::add);
         });
         notes.addAll(decision.notes.apply(preview));

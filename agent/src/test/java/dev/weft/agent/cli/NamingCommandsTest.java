@@ -104,7 +104,7 @@ class NamingCommandsTest {
         assertThat(print("dns remove . --dry-run")).contains("-> none");
         assertThat(print("dns remove .")).contains("Removed the DNS servers");
         assertThat(print("name remove photos.home.example.org")).doesNotContain("photos.weft");
-        assertThat(print("domain remove")).contains("no domain");
+        assertThat(print("domain remove")).contains("Removed the domain");
         assertThat(print("ledger"))
                 .contains("removed the list of DNS", "removed the name photos", "removed the network's domain");
     }

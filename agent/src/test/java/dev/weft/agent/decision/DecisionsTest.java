@@ -1,0 +1,72 @@
+package dev.weft.agent.decision;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.weft.agent.testing.FakeControlPlane;
+import dev.weft.agent.testing.MadeUpMesh;
+import dev.weft.agent.testing.SampleLedger;
+import dev.weft.agent.testing.Samples;
+import dev.weft.controlplane.TrustChange;
+import dev.weft.controlplane.routing.Guest;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class DecisionsTest {
+    private final MadeUpMesh mesh = new MadeUpMesh("lab", "node1", SampleLedger.START);
+    private final int laptop = mesh.join("laptop");
+    private final FakeControlPlane plane = new FakeControlPlane();
+    private long second = SampleLedger.START.getEpochSecond();
+    private final Decisions decisions =
+            new Decisions(plane, () -> second, new Origins(name -> Optional.empty()), (view, rules) -> Set.of());
+
+    DecisionsTest() {
+        plane.follow(mesh);
+    }
+
+    private Decision guestForAMinute(long from) {
+        Guest guest =
+                new Guest("phone", Samples.key(9), 7, mesh.id(1), Instant.ofEpochSecond(from + 60), List.of(), false);
+        return Decision.of(
+                new TrustChange.State<>(Guest.TOPIC, "phone", guest),
+                view -> Guest.in(view).get(0).value().expires());
+    }
+
+    private Decisions.Terms asShown() {
+        return new Decisions.Terms(
+                Digest.parse(decisions.preview(this::guestForAMinute).digest()), false, null);
+    }
+
+    @Test
+    void expiryThatWasShownIsSigned() {
+        Decisions.Terms terms = asShown();
+        second += 30;
+
+        assertThat(decisions.sign(this::guestForAMinute, terms)).isEqualTo(SampleLedger.START.plusSeconds(60));
+    }
+
+    @Test
+    void guestThatHasExpiredSinceItsPreviewIsNotSigned() {
+        Decisions.Terms terms = asShown();
+        second += 61;
+
+        assertThatThrownBy(() -> decisions.sign(this::guestForAMinute, terms))
+                .isInstanceOf(Decisions.OutdatedException.class);
+        assertThat(Guest.in(mesh.view())).isEmpty();
+    }
+
+    @Test
+    void requestThatWasAdmittedBeforeItsDeviceWasRevokedSignsNothing() {
+        Decisions.Terms terms = new Decisions.Terms(
+                null, false, new Origins.Device(mesh.id(laptop).toString(), "laptop"));
+        mesh.sign(new TrustChange.Revoke(mesh.id(laptop)));
+        plane.follow(mesh);
+
+        assertThatThrownBy(() -> decisions.sign(this::guestForAMinute, terms))
+                .hasMessageContaining("laptop has been removed");
+        assertThat(Guest.in(mesh.view())).isEmpty();
+    }
+}
