@@ -91,6 +91,14 @@
         <groupId>org.xerial</groupId>
         <artifactId>sqlite-jdbc</artifactId>
         <version>${sqlite.version}</version>
+        <classifier>without-natives</classifier>
+      </dependency>
+      <dependency>
+        <!-- Weft runs on Linux alone; the libraries for other systems are half of SQLite's whole jar. -->
+        <groupId>org.xerial</groupId>
+        <artifactId>sqlite-jdbc</artifactId>
+        <version>${sqlite.version}</version>
+        <classifier>natives-linux</classifier>
       </dependency>
       <dependency>
         <groupId>ch.qos.logback</groupId>
@@ -375,6 +383,13 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- For ./run demo where no lab can be made: builds the example against these sources, and installs nothing. -->
+      <id>example</id>
+      <modules>
+        <module>examples/membership</module>
+      </modules>
     </profile>
     <profile>
       <!-- A class that -Dtest names runs whole. -->

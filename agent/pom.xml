@@ -119,16 +119,7 @@
                 </transformer>
               </transformers>
               <filters>
-                <!-- The agent runs on Linux alone; the libraries for other systems are most of SQLite's jar. -->
-                <filter>
-                  <artifact>org.xerial:sqlite-jdbc</artifact>
-                  <excludes>
-                    <exclude>org/sqlite/native/Windows/**</exclude>
-                    <exclude>org/sqlite/native/Mac/**</exclude>
-                    <exclude>org/sqlite/native/FreeBSD/**</exclude>
-                    <exclude>org/sqlite/native/Linux-Android/**</exclude>
-                  </excludes>
-                </filter>
+                <!-- The agent runs on Linux alone. -->
                 <filter>
                   <artifact>net.java.dev.jna:jna</artifact>
                   <excludes>

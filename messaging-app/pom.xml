@@ -73,22 +73,6 @@
                 </transformer>
               </transformers>
               <filters>
-                <!-- Weft runs on Linux alone; the libraries for other systems are most of SQLite's jar. -->
-                <filter>
-                  <artifact>org.xerial:sqlite-jdbc</artifact>
-                  <excludes>
-                    <exclude>org/sqlite/native/Windows/**</exclude>
-                    <exclude>org/sqlite/native/Mac/**</exclude>
-                    <exclude>org/sqlite/native/FreeBSD/**</exclude>
-                    <exclude>org/sqlite/native/Linux-Android/**</exclude>
-                  </excludes>
-                </filter>
-                <filter>
-                  <artifact>net.java.dev.jna:jna</artifact>
-                  <excludes>
-                    <exclude>%regex[com/sun/jna/(aix|darwin|dragonfly|freebsd|openbsd|sunos|win32).*]</exclude>
-                  </excludes>
-                </filter>
                 <filter>
                   <artifact>*:*</artifact>
                   <excludes>

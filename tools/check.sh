@@ -56,6 +56,7 @@ for each in commands agent reconcile rules endurance; do add_part "bench-$each" 
 # A file that no line names counts as the product, which every part reads.
 find_area() { # path; sets area
     case $1 in
+        examples/*) area=tests ;;
         */pom.xml | packaging/notices/* | */src/main/*.md) area=product ;;
         bench/* | tools/bench.sh) area=bench ;;
         simulator/* | tools/soak.sh | tools/simulate.sh) area=simulator ;;

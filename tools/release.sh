@@ -52,7 +52,8 @@ make_bill_of_materials() {
     {
         for each in "$home"/weft{,-chat}.jar; do libraries_of "$each"; done | LC_ALL=C sort -u |
             jq -R 'split("\t") | {type: "library", group: .[0], name: .[1], version: .[2], author: .[5],
-                purl: "pkg:maven/\(.[0])/\(.[1])@\(.[2])", licenses: [{license: {id: .[3]}}], hashes: [{alg: "SHA-256", content: .[4]}],
+                purl: ("pkg:maven/\(.[0])/\(.[1])@\(.[2])" + if .[6] == "" then "" else "?classifier=\(.[6])" end),
+                licenses: [{license: {id: .[3]}}], hashes: [{alg: "SHA-256", content: .[4]}],
                 in: "packages, tarball, image"}'
         for each in "${architectures[@]}"; do
             jq -n --arg version "$(<"$release_work/jdk-$each.version")" --arg arch "$each" --arg java "$runtime_java" '{type: "platform",
@@ -64,6 +65,19 @@ make_bill_of_materials() {
     } | jq -s --arg version "$version" '{bomFormat: "CycloneDX", specVersion: "1.5", version: 1,
         metadata: {component: {type: "application", name: "weft", $version, licenses: [{license: {id: "Apache-2.0"}}]}},
         components: map(.properties = [{name: "weft:contained-in", value: .in}] | del(.in))}' >"$downloads/weft-$version.cdx.json"
+}
+
+# The module controlplane with its sources and Javadoc, in the layout of a Maven repository.
+make_maven_folder() {
+    local number each
+    number=$(sed -n 's,^  <version>\(.*\)</version>,\1,p' pom.xml)
+    local parent=$downloads/maven/dev/weft/weft/$number library=$downloads/maven/dev/weft/weft-controlplane/$number
+    maven -pl controlplane -am -Dmaven.test.skip=true verify
+    mkdir -p "$parent" "$library"
+    cp pom.xml "$parent/weft-$number.pom"
+    cp controlplane/pom.xml "$library/weft-controlplane-$number.pom"
+    cp "controlplane/target/weft-controlplane-$number"{,-sources,-javadoc}.jar "$library"
+    for each in "$parent"/* "$library"/*; do sha1sum <"$each" | cut -d ' ' -f 1 >"$each.sha1"; done
 }
 
 make_apt_folder() {
@@ -130,9 +144,10 @@ make_downloads() {
     done
     step "Making the image's index" image-index "see the lines above" strictly make_image_index
     step "Making the bill of materials" bill "see the lines above" strictly make_bill_of_materials
+    locked step "Making the Maven folder" maven-folder "see the lines above" strictly make_maven_folder
     step "Making the apt folder" apt-folder "see the lines above" strictly make_apt_folder
     step "Making the page, and signing" signing "see the lines above" strictly sign_downloads
-    find "$downloads" -path "$downloads/manual/*" ! -name index.html -prune -o -type f -print | sort
+    find "$downloads" -path "$downloads/manual/*" ! -name index.html -prune -o -type f ! -name '*.sha1' -print | sort
     for architecture in "${architectures[@]}"; do
         say "The runtime for $architecture is $(<"$release_work/tarball-$architecture/root/usr/lib/weft/runtime/legal/BUILD")."
         warn_of_newer_java "$architecture"

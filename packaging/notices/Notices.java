@@ -16,12 +16,14 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
- * Writes the licence notices and the list of libraries that a program's jar carries. Maven runs it before it packs the jar.
+ * Writes the licence notices and the list of libraries that a program's jar carries. Maven runs it before it packs the
+ * jar.
  *
  * <p>Arguments: the project's root, Maven's local repository, the program's class path, the folder to write to.
  */
 final class Notices {
-    private static final Pattern LEGAL_FILE = Pattern.compile("(?i)(?!.*\\.class$).*(licen[cs]e|notice|copying).*(?<!/)");
+    private static final Pattern LEGAL_FILE =
+            Pattern.compile("(?i)(?!.*\\.class$).*(licen[cs]e|notice|copying).*(?<!/)");
     private static final String RULE = "=".repeat(100);
     private static final String INTRODUCTION = """
             Weft is under the Apache License 2.0, the first text below. It bundles these libraries, some of them in part and none of
@@ -39,8 +41,15 @@ final class Notices {
                     folder.getFileName().toString());
         }
 
+        /** Empty unless the library comes in several jars. */
+        String classifier() {
+            return jar.getFileName()
+                    .toString()
+                    .replaceAll("^" + Pattern.quote(artifact + "-" + version) + "-?|\\.jar$", "");
+        }
+
         String name() {
-            return group + ":" + artifact + ":" + version;
+            return group + ":" + artifact + ":" + version + (classifier().isEmpty() ? "" : ":" + classifier());
         }
     }
 
@@ -67,9 +76,11 @@ final class Notices {
         Map<String, List<String>> usersOfText = new LinkedHashMap<>();
         add(usersOfText, Files.readString(root.resolve("LICENSE")), "Weft, and every library marked Apache-2.0");
         for (Library library : libraries(Path.of(arguments[1]), arguments[2])) {
-            Terms terms = known.stream().filter(each -> each.cover(library)).findFirst()
-                    .orElseThrow(() -> new IllegalStateException(
-                            "the licence of " + library.name() + " is unknown: add a line to packaging/notices/libraries"));
+            Terms terms = known.stream()
+                    .filter(each -> each.cover(library))
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalStateException("the licence of " + library.name()
+                            + " is unknown: add a line to packaging/notices/libraries"));
             Map<String, String> texts = legalFiles(library.jar());
             for (String file : terms.files()) {
                 texts.put(file, Files.readString(here.resolve(file)));
@@ -80,8 +91,17 @@ final class Notices {
             }
             texts.forEach((file, text) -> add(usersOfText, text, library.name() + " (" + file + ")"));
             notices.append("  %s\n      %s, by %s\n".formatted(library.name(), terms.licence(), terms.authors()));
-            String hash = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(library.jar())));
-            table.append(String.join("\t", library.group(), library.artifact(), library.version(), terms.licence(), hash, terms.authors()))
+            String hash = HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(library.jar())));
+            table.append(String.join(
+                            "\t",
+                            library.group(),
+                            library.artifact(),
+                            library.version(),
+                            terms.licence(),
+                            hash,
+                            terms.authors(),
+                            library.classifier()))
                     .append('\n');
         }
         usersOfText.forEach((text, users) ->
@@ -93,7 +113,8 @@ final class Notices {
 
     /** Leaves out Weft's own modules, which are in the repository too once somebody has installed them. */
     private static List<Library> libraries(Path repository, String classPath) {
-        return Pattern.compile(File.pathSeparator).splitAsStream(classPath)
+        return Pattern.compile(File.pathSeparator)
+                .splitAsStream(classPath)
                 .sorted()
                 .map(Path::of)
                 .filter(jar -> jar.startsWith(repository))
@@ -107,7 +128,9 @@ final class Notices {
         try (ZipFile zip = new ZipFile(jar.toFile())) {
             for (ZipEntry entry : Collections.list(zip.entries())) {
                 if (LEGAL_FILE.matcher(entry.getName()).matches()) {
-                    texts.put(entry.getName(), new String(zip.getInputStream(entry).readAllBytes(), StandardCharsets.UTF_8));
+                    texts.put(
+                            entry.getName(),
+                            new String(zip.getInputStream(entry).readAllBytes(), StandardCharsets.UTF_8));
                 }
             }
         }
@@ -115,6 +138,8 @@ final class Notices {
     }
 
     private static void add(Map<String, List<String>> usersOfText, String text, String user) {
-        usersOfText.computeIfAbsent(text.replace("\r", "").stripTrailing(), any -> new ArrayList<>()).add(user);
+        usersOfText
+                .computeIfAbsent(text.replace("\r", "").stripTrailing(), any -> new ArrayList<>())
+                .add(user);
     }
 }

@@ -7,6 +7,8 @@ check "the page gives the fingerprint of that key" \
     says "$(sed -n 's/.*id="fingerprint">\([0-9A-F]*\)<.*/key \1/p' "$work/page.html" | grep . || echo 'no fingerprint')" is_signed
 check "the bill of materials names libraries, Java and Debian's packages" \
     jq -e '["jna", "jline-reader", "openjdk", "nftables"] - [.components[].name] == []' "$downloads"/*.cdx.json
+check "the Maven folder has the library with its sources and Javadoc" \
+    ls "$downloads"/maven/dev/weft/weft-controlplane/*/*{.pom,-sources.jar,-javadoc.jar}
 links_lead_somewhere() {
     local link
     for link in $(grep -o 'href="[^"#:]*"' "$work/page.html" | cut -d '"' -f 2); do curl -fsSI "$site/$link" || return; done

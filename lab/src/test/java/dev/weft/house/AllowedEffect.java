@@ -15,7 +15,7 @@ record AllowedEffect(Effect effect, String type, String reason) {
             allow(Effect.PROCESS, "agent.os.ProcessExec", "lets a program take this process over"),
             allow(Effect.CLOCK, "agent.os.Clock", "the time that the reconciler is given"),
             allow(Effect.NATIVE, "agent.os.LibC", "the calls that Java does not offer"),
-            allow(Effect.NATIVE, "controlplane.identity.NativeLibraries", "binds the C library"),
+            allow(Effect.NATIVE, "agent.os.NativeLibraries", "binds the C library"),
             allow(Effect.SOCKET, "agent.os.machine.DatagramNudger", "one datagram into a tunnel"),
             allow(Effect.SOCKET, "agent.dns.DnsServer", "the resolver's port on the mesh addresses"),
             allow(Effect.SOCKET, "agent.tcp.TcpListener", "accepts members whose UDP is blocked"),

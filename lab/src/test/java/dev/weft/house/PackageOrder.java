@@ -47,6 +47,7 @@ public final class PackageOrder {
             "controlplane.nodeplane.admission",
             "controlplane.nodeplane.core",
             "controlplane.nodeplane",
+            "controlplane.embedded",
             "controlplane.account",
             "controlplane.planes",
             "program.log",

@@ -84,9 +84,25 @@ class RunScriptTest {
         assertThat(own).hasSizeGreaterThan(5).isSubsetOf(checked.split("\\s+", -1));
     }
 
+    @Test
+    void demoWithoutALabBeginsWithWhatItLacks() throws IOException {
+        String said = bash(NO_NAMESPACES + """
+                install -D /dev/stdin examples/membership/demo <<<'echo the example fails; exit 3'
+                install /dev/stdin bin/mvn <<<true
+                WEFT_TEST_STRICT=false ./run demo; echo exit $?
+                """);
+
+        assertThat(said)
+                .startsWith("This demo has NO TUNNELS")
+                .containsSubsequence(
+                        "Operation not permitted", "a privileged container", "the example fails", "exit 3");
+    }
+
     @ParameterizedTest
     @CsvSource({
-        "./run demo,                       ./run simulate mesh",
+        "WEFT_TEST_STRICT=true ./run demo, ./run simulate mesh",
+        "./run demo --planes,              ./run simulate mesh",
+        "./run lab up,                     ./run simulate mesh",
         "./run test --all,                 ./run test --quick",
         "WEFT_TEST_STRICT=true ./run test, ./run test --quick",
     })

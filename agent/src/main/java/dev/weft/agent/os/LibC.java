@@ -3,7 +3,6 @@ package dev.weft.agent.os;
 import com.sun.jna.Native;
 import com.sun.jna.NativeLong;
 import com.sun.jna.Pointer;
-import dev.weft.controlplane.identity.NativeLibraries;
 import org.jspecify.annotations.Nullable;
 
 /**

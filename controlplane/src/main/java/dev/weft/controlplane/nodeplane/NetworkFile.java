@@ -3,15 +3,16 @@ package dev.weft.controlplane.nodeplane;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The format of network.json. Missing, wrongly typed and unknown fields are rejected. */
 record NetworkFile(int version, String network, List<ContactFile> contacts) {
@@ -36,57 +37,81 @@ record NetworkFile(int version, String network, List<ContactFile> contacts) {
      * @throws IllegalArgumentException if it does not match the format
      */
     static NetworkFile read(byte[] text) throws IOException {
-        JsonNode root;
+        Object whole;
         try (JsonParser parser = JSON.createParser(text)) {
-            root = new ObjectMapper()
-                    .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                    .readValue(parser, JsonNode.class);
+            whole = value(parser, parser.nextToken());
+            if (parser.nextToken() != null) {
+                throw new IllegalArgumentException("more text follows the object");
+            }
         }
-        requireFields(root, Set.of(VERSION, NETWORK, CONTACTS));
-        if (!root.get(VERSION).isInt()) {
+        Map<?, ?> root = fields(whole, Set.of(VERSION, NETWORK, CONTACTS));
+        if (!(root.get(VERSION) instanceof Integer version)) {
             throw new IllegalArgumentException(VERSION + " is not a whole number");
         }
         List<ContactFile> contacts = new ArrayList<>();
-        for (JsonNode contact : list(root, CONTACTS)) {
-            requireFields(contact, Set.of(NODE, CONTROL_KEY, ENDPOINTS));
+        for (Object each : list(root, CONTACTS)) {
+            Map<?, ?> contact = fields(each, Set.of(NODE, CONTROL_KEY, ENDPOINTS));
             List<String> endpoints = new ArrayList<>();
-            for (JsonNode endpoint : list(contact, ENDPOINTS)) {
+            for (Object endpoint : list(contact, ENDPOINTS)) {
                 endpoints.add(text(endpoint, ENDPOINTS));
             }
             contacts.add(new ContactFile(
                     text(contact.get(NODE), NODE), text(contact.get(CONTROL_KEY), CONTROL_KEY), endpoints));
         }
-        return new NetworkFile(root.get(VERSION).intValue(), text(root.get(NETWORK), NETWORK), contacts);
+        return new NetworkFile(version, text(root.get(NETWORK), NETWORK), contacts);
     }
 
-    private static void requireFields(JsonNode object, Set<String> names) {
-        if (!object.isObject()) {
+    /** Reads maps, lists and plain values. Jackson's own tree would cost an embedding program another library. */
+    private static @Nullable Object value(JsonParser parser, @Nullable JsonToken first) throws IOException {
+        if (first == JsonToken.START_OBJECT) {
+            Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+            while (parser.nextToken() != JsonToken.END_OBJECT) {
+                fields.put(parser.currentName(), value(parser, parser.nextToken()));
+            }
+            return fields;
+        } else if (first == JsonToken.START_ARRAY) {
+            List<@Nullable Object> items = new ArrayList<>();
+            while (parser.nextToken() != JsonToken.END_ARRAY) {
+                items.add(value(parser, parser.currentToken()));
+            }
+            return items;
+        } else if (first == null || first == JsonToken.VALUE_NULL) {
+            return null;
+        } else if (first == JsonToken.VALUE_STRING) {
+            return parser.getText();
+        }
+        return first.isNumeric() ? parser.getNumberValue() : parser.getBooleanValue();
+    }
+
+    private static Map<?, ?> fields(@Nullable Object value, Set<String> names) {
+        if (!(value instanceof Map<?, ?> object)) {
             throw new IllegalArgumentException("expected an object");
         }
-        object.fieldNames().forEachRemaining(name -> {
+        for (Object name : object.keySet()) {
             if (!names.contains(name)) {
                 throw new IllegalArgumentException("'" + name + "' is unknown");
             }
-        });
+        }
         for (String name : names) {
-            if (!object.hasNonNull(name)) {
+            if (object.get(name) == null) {
                 throw new IllegalArgumentException("'" + name + "' is missing");
             }
         }
+        return object;
     }
 
-    private static JsonNode list(JsonNode object, String name) {
-        if (!object.get(name).isArray()) {
+    private static List<?> list(Map<?, ?> object, String name) {
+        if (!(object.get(name) instanceof List<?> list)) {
             throw new IllegalArgumentException("'" + name + "' is not a list");
         }
-        return object.get(name);
+        return list;
     }
 
-    private static String text(JsonNode value, String name) {
-        if (!value.isTextual()) {
+    private static String text(@Nullable Object value, String name) {
+        if (!(value instanceof String text)) {
             throw new IllegalArgumentException("'" + name + "' is not a string");
         }
-        return value.textValue();
+        return text;
     }
 
     byte[] write() throws IOException {

@@ -1,9 +1,9 @@
-package dev.weft.controlplane.identity;
+package dev.weft.agent.os;
 
 import com.sun.jna.Native;
 
 /** Binds the native methods of a class to a C library of this machine. */
-public final class NativeLibraries {
+final class NativeLibraries {
     static {
         // By default JNA unpacks its library into the home folder, which a service does not have.
         if (System.getProperty("jna.tmpdir") == null) {
@@ -18,7 +18,7 @@ public final class NativeLibraries {
     private NativeLibraries() {}
 
     /** @throws LinkageError when the library, one of its functions, or JNA's own library cannot be loaded */
-    public static void bind(Class<?> methods, String library) {
+    static void bind(Class<?> methods, String library) {
         Native.register(methods, library);
     }
 }
