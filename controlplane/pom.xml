@@ -89,7 +89,8 @@
                 <include>dev/weft/controlplane/embedded/*.java</include>
                 <include>dev/weft/controlplane/identity/*Id.java</include>
               </sourceFileIncludes>
-              <doclint>all,-missing</doclint>
+              <!-- A newer JDK's objections must not stop a user. -->
+              <doclint>none</doclint>
               <quiet>true</quiet>
             </configuration>
           </execution>

@@ -7,6 +7,7 @@ import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MembershipEvent;
+import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.Snapshot.Standing;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.identity.NodeName;
@@ -108,16 +109,13 @@ public final class EmbeddedMember implements AutoCloseable {
         NodePlane plane = NodePlane.open(folder, NodePlaneConfig.of(address.toSocketAddress()));
         EmbeddedMember member = new EmbeddedMember(plane, maxWait);
         try {
-            LocalFacts facts = new LocalFacts(name, plane.wireguardPublicKey(), List.of(), List.of(address), List.of());
-            plane.start(facts);
-            Standing standing = member.awaitStanding();
+            plane.start(new LocalFacts(name, plane.wireguardPublicKey(), List.of(), List.of(address), List.of()));
+            Standing standing = member.awaitStanding(address);
             if (standing != Standing.MEMBER) {
                 throw new ControlPlaneException("the member in " + folder
                         + (standing == Standing.LEFT ? " has left" : " was revoked")
                         + ": join with a new invite and another folder");
             }
-            // The start is carried out on the plane's thread. This returns when the view shows its result.
-            member.await(plane.announce(facts));
             return member;
         } catch (RuntimeException e) {
             plane.close();
@@ -125,17 +123,29 @@ public final class EmbeddedMember implements AutoCloseable {
         }
     }
 
-    private Standing awaitStanding() {
+    private Standing awaitStanding(Endpoint address) {
         CompletableFuture<Standing> settled = new CompletableFuture<>();
         plane.failure().thenAccept(reason -> settled.completeExceptionally(new ControlPlaneException(reason)));
         ControlPlane.Subscription subscription = plane.subscribe((snapshot, events) -> {
-            if (snapshot.standing() != Standing.JOINING) {
+            if (isSettled(snapshot, address)) {
                 settled.complete(snapshot.standing());
             }
         });
         try (subscription) {
             return await(settled);
         }
+    }
+
+    /** A node announces itself a moment after its start, and is missing from {@link #members} until then. */
+    private static boolean isSettled(Snapshot snapshot, Endpoint address) {
+        if (snapshot.standing() != Standing.MEMBER) {
+            return snapshot.standing() != Standing.JOINING;
+        }
+        return snapshot.view()
+                .member(snapshot.self())
+                .filter(self ->
+                        self.status().isUndoubted() && self.controlEndpoints().contains(address))
+                .isPresent();
     }
 
     /**

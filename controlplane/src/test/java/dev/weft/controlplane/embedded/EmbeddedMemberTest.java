@@ -54,6 +54,7 @@ class EmbeddedMemberTest {
     @Test
     void newcomersAreReportedByNameAndThoseWhoLeftAreNoNews() throws Exception {
         try (EmbeddedMember ann = found("ann")) {
+            assertThat(ann.members()).extracting(Member::name).containsExactly("ann");
             BlockingQueue<String> events = watch(ann);
             assertThat(events.take()).isEqualTo("JOINED ann");
 
