@@ -113,7 +113,7 @@ class ConsoleLabTest {
         console.sign("Approve");
 
         sites.awaitPage(1, "192.168.1.20", "nas");
-        browser.awaitText("#routes", "Carries it");
+        browser.awaitText("#routes", "In use");
     }
 
     private void nameTheNas() throws IOException {
@@ -148,7 +148,7 @@ class ConsoleLabTest {
         console.pictures("console-dns-preview", "#sheet");
         console.sign("Set the servers");
         browser.awaitText("#dns", "node2, 192.168.1.20");
-        assertThat(browser.text("#dns")).contains("Not in acceptDomains");
+        assertThat(browser.text("#dns")).contains("Not accepted");
         lookUp(network.identity(ROUTER).meshIp4() + ":443", "node2");
         console.pictures("console-dns", "#dns");
 
@@ -207,7 +207,7 @@ class ConsoleLabTest {
         sites.awaitPage(PHONE, "192.168.1.20:445", "nas");
         String secret = configuration.replaceAll("(?s).*PrivateKey = (\\S+).*", "$1");
         assertThat(network.log(1) + browser.text("body")).doesNotContain(secret);
-        browser.awaitText("#guests", "Valid");
+        browser.awaitText("#guests", "Connected");
     }
 
     /**
@@ -265,8 +265,8 @@ class ConsoleLabTest {
         Map<String, String> texts = Map.of(
                 "machines", "node2.weft",
                 "map", "in use",
-                "phones", "Valid",
-                "routes", "Carries it",
+                "phones", "10.254.",
+                "routes", "In use",
                 "names", "nas.weft",
                 "rules", "Signed by node1",
                 "activity", "added the guest phone");

@@ -63,7 +63,8 @@ class PhoneConsoleLabTest {
             browser.window(390, 800, true);
             browser.open(link);
             browser.awaitText("#session", "Owner for");
-            browser.awaitText("#members", "cloud");
+            browser.awaitText("#members .guest", "Through cloud");
+            assertThat(browser.text("#members")).contains("serves this page").doesNotContain("this machine");
             assertThat(browser.run("return isSecureContext").asBoolean()).isFalse();
             picture(console, "machines");
 

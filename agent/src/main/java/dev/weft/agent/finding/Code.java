@@ -501,7 +501,7 @@ public enum Code {
     MEMBERS_TOO_OLD(
             Symptom.RULES,
             Severity.WARNING,
-            "These members run a version that ignores some of the owners' decisions, or  reads them differently.",
+            "These members run a version that ignores some of the owners' decisions, or reads them differently.",
             "Upgrade Weft on the members that are named."),
 
     PHRASE_ON_DISK(

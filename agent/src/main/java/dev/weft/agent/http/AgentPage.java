@@ -14,6 +14,7 @@ public final class AgentPage {
             "changes.js",
             "console.css",
             "detail.js",
+            "duties.js",
             "editor.js",
             "fields.js",
             "findings.js",

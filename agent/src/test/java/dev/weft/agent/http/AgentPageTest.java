@@ -4,16 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.cli.CommandRun;
 import dev.weft.agent.finding.Code;
+import dev.weft.agent.routing.ForwardingFaults;
+import dev.weft.agent.testing.FakeRules;
 import dev.weft.agent.testing.MadeUpMesh;
 import dev.weft.agent.testing.SampleFacts;
 import dev.weft.agent.testing.Samples;
 import dev.weft.chat.browser.Browser;
+import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.GuestContact;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.MembershipEvent;
 import dev.weft.controlplane.Service;
+import dev.weft.controlplane.naming.DomainName;
+import dev.weft.controlplane.naming.OwnDomain;
+import dev.weft.controlplane.routing.Gateway;
+import dev.weft.controlplane.routing.Guest;
+import dev.weft.controlplane.routing.Offer;
+import dev.weft.controlplane.routing.Ranges;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
@@ -90,9 +99,138 @@ class AgentPageTest extends PageInBrowser {
                 Map.of(Samples.key(9), new GuestContact(Instant.now().getEpochSecond(), true));
         open("?view=phones");
         browser.awaitText("#guests", "phone");
-        assertThat(browser.text("#guests tbody")).contains("Valid", "10.254.").containsPattern("\\d:\\d\\d");
+        assertThat(browser.text("#guests tbody"))
+                .contains("Connected", "10.254.")
+                .containsPattern("\\d:\\d\\d");
         browser.picture("agent-guests");
         assertThat(browser.console()).isEmpty();
+    }
+
+    /** Gate is the gateway of a phone, wiki an exit, mail a relay, and backup a router with one more offer. */
+    private void showDuties(MadeUpMesh mesh) {
+        mesh.announce(2, "mail", List.of(new Service(Service.RELAY, 51820, Map.of())));
+        mesh.route(5, lan("192.168.1.0/24"));
+        mesh.state(5, Offer.OFFERED, "10.9.0.0/24", lan("10.9.0.0/24"));
+        mesh.state(3, Offer.OFFERED, "10.8.0.0/24", lan("10.8.0.0/24"));
+        show(mesh, Map.of());
+        agent.controlPlane.snapshot = SampleFacts.withExitAndGuest(agent.controlPlane.snapshot, "wiki");
+    }
+
+    private static Offer lan(String range) {
+        return new Offer(Ranges.parse(range), Ranges.parse(range), true);
+    }
+
+    private static List<String> marks() {
+        return browser.run("""
+                        return [...document.querySelectorAll('#members .duty')]
+                          .map(mark => `${mark.closest('th').querySelector('bdi').textContent} ${mark.textContent}`).join('\\n')
+                        """).asText().lines().toList();
+    }
+
+    @Test
+    void machinesListsGuestsAndMarksWhatEachMemberDoesForTheOthers() {
+        showDuties(office());
+        open("");
+
+        assertThat(marks())
+                .as("the offer of build-1 is not approved")
+                .containsExactly("backup router", "gate gateway", "mail relay", "wiki exit", "phone guest");
+        assertThat(browser.text("#members .guest")).contains("tag:visitors", "phone.weft", "Through gate");
+        assertThat(browser.text("#headline")).isEqualTo("1 of 8 members has a problem");
+
+        browser.type("/192.168.1.");
+        assertThat(names()).containsExactly("backup");
+        browser.click("#members .state");
+        browser.awaitText("#detail", "Router for");
+        assertThat(browser.text("#detail dl.more")).contains("192.168.1.0/24\n", "10.9.0.0/24 (awaits approval)");
+
+        open("");
+        browser.click("#members .guest .state");
+        browser.awaitText("#guests", "phone");
+        assertThat(browser.console()).isEmpty();
+    }
+
+    @Test
+    void aGuestOfAnOfflineGatewaySaysSo() {
+        MadeUpMesh mesh = office();
+        mesh.state(4, Gateway.TOPIC, Gateway.KEY, new Gateway(Samples.key(7), 51825, null));
+        mesh.add(new Guest("phone", Samples.key(9), 7, mesh.id(4), null, List.of(), false));
+        show(mesh, Map.of());
+        open("");
+
+        assertThat(browser.text("#members .guest")).contains("Gateway offline", "Through build-2");
+    }
+
+    @Test
+    void aHealthyNetworkBeginsHighOnAPhoneAndHasNothingInAmber() throws Exception {
+        MadeUpMesh mesh = new MadeUpMesh("family", "cloud", Instant.now().minusSeconds(60));
+        int home = mesh.join("home");
+        mesh.run(FeatureLevel.CURRENT, 1, home);
+        mesh.confirm(FeatureLevel.CURRENT, 1, home);
+        mesh.state(1, OwnDomain.TOPIC, OwnDomain.KEY, DomainName.parse("home.example.org"));
+        ForwardingFaults noIpv6 =
+                new ForwardingFaults(Map.of("exit6", ForwardingFaults.OFF, "guests6", ForwardingFaults.OFF));
+        mesh.state(1, ForwardingFaults.TOPIC, ForwardingFaults.KEY, noIpv6);
+        mesh.state(home, ForwardingFaults.TOPIC, ForwardingFaults.KEY, noIpv6);
+        show(mesh, Map.of());
+        agent.controlPlane.snapshot = SampleFacts.withExitAndGuest(agent.controlPlane.snapshot, "home");
+        agent.findings = List.of(Code.ONLY_OWNER.found("cloud is the only owner"));
+        FakeRules permanent = new FakeRules();
+        permanent.trialSecondsLeft = 0;
+        agent.rules = permanent;
+        browser.window(390, 780, true);
+        open("");
+        browser.picture("agent-well-phone");
+
+        assertThat(browser.run("return document.querySelector('#members tbody').getBoundingClientRect().top")
+                        .asInt())
+                .isLessThanOrEqualTo(200);
+        Map.of("machines", "only owner", "phones", "IPv4 only", "routes", "IPv4 only", "names", "has agreed")
+                .forEach((view, note) -> {
+                    browser.click("#tabs [data-view=" + view + "]");
+                    browser.awaitText("#view-" + view, note);
+                    assertThat(amber()).as(view).isEmpty();
+                });
+
+        agent.findings = List.of(Code.DISK_FULL.found("5 KiB are left"));
+        open("");
+        assertThat(amber()).contains("5 KiB are left");
+    }
+
+    /** The text of all that is visible and has an amber edge. */
+    private static String amber() {
+        return browser.run("""
+                        const sample = document.body.appendChild(document.createElement('i'));
+                        sample.style.color = 'var(--doubt)';
+                        const amber = getComputedStyle(sample).color;
+                        return [...document.querySelectorAll('#app *')]
+                          .filter(one => one.checkVisibility() && getComputedStyle(one).borderLeftColor === amber)
+                          .map(one => one.textContent).join();
+                        """).asText();
+    }
+
+    @Test
+    void aRemedyNamesItsMachine() {
+        show(office(), Map.of());
+        agent.findings = List.of(Code.EXIT_UNUSABLE.found("nothing reaches the internet"));
+        open("");
+        browser.click("#notices summary");
+
+        assertThat(browser.text("#notices")).contains("on gate: sudo weft exit off");
+    }
+
+    @Test
+    void historyDoesNotTakeThisMachinesOwnTimeForAChange() {
+        show(office(), Map.of());
+        open("");
+        String changes = browser.await("""
+                        const { changes } = await import('/assets/changes.js');
+                        const past = { id: 'a', name: 'home', status: 'dead', services: [], since: '1', entryTime: '1' };
+                        return [{ since: '2' }, { since: '3', entryTime: '3' }]
+                          .map((now) => changes([past], [{ ...past, ...now }]).map(({ what }) => what)).join('|');
+                        """).asText();
+
+        assertThat(changes).isEqualTo("|offline again");
     }
 
     @Test
@@ -196,7 +334,7 @@ class AgentPageTest extends PageInBrowser {
         agent.findings = List.of(Code.DISK_FULL.found("5 KiB are left"));
         open("");
         browser.awaitText("#headline", "1 problem found");
-        assertThat(browser.text("#views")).doesNotContain("Problems");
+        assertThat(browser.text(".tools")).contains("History").doesNotContain("Problems");
         browser.click("#notices summary");
         assertThat(browser.text("#notices")).contains("5 KiB are left [disk-full]", "Free some space on that disk.");
         assertThat(browser.run("return document.querySelector('#notices details a').href")

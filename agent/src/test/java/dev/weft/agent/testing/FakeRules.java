@@ -21,6 +21,8 @@ public final class FakeRules implements RulesControl {
     private static final String ENTRY = Samples.node(1) + "/12";
     private static final String SINCE = "2026-01-02T03:04:05Z";
 
+    public volatile int trialSecondsLeft = 299;
+
     @Override
     public Rulebook rulebook(Snapshot snapshot) {
         return RulesInForce.lasting(snapshot.view());
@@ -34,7 +36,7 @@ public final class FakeRules implements RulesControl {
                         "node1",
                         ENTRY,
                         SINCE,
-                        299,
+                        trialSecondsLeft,
                         List.of("node2"),
                         "allow node1 to node2 port 22\n",
                         true,

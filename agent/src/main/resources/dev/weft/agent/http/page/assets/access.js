@@ -7,6 +7,12 @@ export const session = new Session('weft-console', 'X-Weft-Console');
 /** A page at a loopback address is this machine's, or comes through an ssh forward. */
 export const isOnMesh = !/^(localhost|127(\.\d+){3}|\[::1\])$/.test(location.hostname);
 
+/** The machine that serves the page. To somebody at a phone or behind an ssh forward, "here" is another. */
+export const server = { name: 'this machine' };
+
+/** Marks that machine among the members. */
+export const SELF = isOnMesh ? 'serves this page' : 'this machine';
+
 /** @returns {Record<string, string>} */
 export const headersToRead = () =>
   isOnMesh && session.token !== null ? { Authorization: `Bearer ${session.token}` } : {};

@@ -1,6 +1,6 @@
 // An admin's session, which 'weft page --admin' opens. The agent decides what it may do; the page only hides what would be refused.
 
-import { isOnMesh, session } from './access.js';
+import { isOnMesh, server, session } from './access.js';
 import { button, byId, say } from './dom.js';
 import { Refused } from './session.js';
 import { otherSessions } from './sessions.js';
@@ -82,14 +82,14 @@ const end = (id) => send('DELETE', `/v1/console/sessions/${id}`);
 export function explainSession() {
   if (role() === 'none') {
     explanation = openSheet('Make changes from this page',
-      paragraph('This page is read-only. To invite machines, add phones, approve routes and sign rules, run this on the machine that serves it, which must be an owner' + (isOnMesh ? ':' : ' or an admin:')),
+      paragraph(`This page is read-only. To invite machines, add phones, approve routes and sign rules, run this on ${server.name}, which must be an owner${isOnMesh ? '' : ' or an admin'}:`),
       pasteable(linkCommand()),
       paragraph('Then open the link that it prints. The link works once, and the session ends by itself.'));
     return;
   }
   const sheet = openSheet('Admin session',
-    paragraph(role() === 'owner' ? 'This browser acts for the machine that serves this page, which is an owner of the network.'
-      : 'This browser acts for this machine, which is an admin: it can invite machines, and revoke those that it invited. Phones, routes, names, tags and roles need an owner.'),
+    paragraph(role() === 'owner' ? `This browser acts for ${server.name}, which is an owner of the network.`
+      : `This browser acts for ${server.name}, which is an admin: it can invite machines, and revoke those that it invited. Phones, routes, names, tags and roles need an owner.`),
     otherSessions(own.id, end));
   sheet.offer('End this session', async () => {
     await end(own.id);

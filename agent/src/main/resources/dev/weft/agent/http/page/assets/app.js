@@ -1,10 +1,11 @@
 // Puts the page together: what the agent tells goes to each part of it.
 
-import { isOnMesh } from './access.js';
+import { isOnMesh, server } from './access.js';
 import * as activity from './activity.js';
 import { resume } from './admin.js';
 import { Detail } from './detail.js';
 import { byId, say } from './dom.js';
+import { duties } from './duties.js';
 import { showFindings } from './findings.js';
 import * as guestsView from './guests.js';
 import * as invites from './invites.js';
@@ -26,6 +27,7 @@ import { showDisputes, showNoVerdict, showVerdict } from './verdict.js';
 import * as words from './words.js';
 
 let members = [];
+let guests = [];
 let status = null;
 let lastNews = null;
 
@@ -40,7 +42,7 @@ function explain(id) {
 }
 
 const detail = new Detail(() => moveTo({ member: null }));
-const table = new MemberTable(explain);
+const table = new MemberTable(explain, () => tabs.open('phones'));
 const overview = new Overview(explain);
 const reach = new ReachMatrix(explain);
 const past = new Past(show, explain);
@@ -64,7 +66,7 @@ function show() {
   showDisputes(shown());
   showFindings(status.findings, explain);
   if (at === null && byId('app').classList.contains('stale')) showNoVerdict();
-  table.show(shown());
+  table.show(shown(), at === null ? guests : []);
   overview.show(shown());
   reach.show(members);
   past.compare(members);
@@ -85,12 +87,15 @@ async function restore() {
 if (isOnMesh) await resume();
 
 follow({
-  fresh(toldMembers, toldStatus, rules, guests) {
+  fresh(toldMembers, toldStatus, rules, toldGuests, routes) {
+    guests = toldGuests;
+    server.name = toldStatus.node.name ?? server.name;
     const lagging = laggards(toldMembers, rules?.unconfirmed ?? []);
     members = toldMembers.map((member) => ({
       ...member,
       version: member.self ? toldStatus.version : words.version(member),
       access: rulesView.access(member, rules),
+      duties: duties(member, routes.routes, guests),
       lagging: lagging.has(member.id),
       warnings: toldStatus.warnings.filter((warning) => warning.id === member.id).map((warning) => warning.text),
     }));
@@ -101,9 +106,9 @@ follow({
     byId('app').classList.remove('stale');
     say(byId('freshness'), 'Live');
     say(byId('network'), status.network.name || 'Weft');
-    say(byId('node'), `seen from ${status.node.name ?? 'this machine'}`);
+    say(byId('node'), `seen from ${server.name}`);
     show();
-    tabs.show({ members, status, rules, guests });
+    tabs.show({ members, status, rules, guests, routes });
     const offers = status.findings.filter(({ code }) => code === 'route-unapproved').length;
     tabs.mark('routes', offers > 0 ? `${offers}` : '', 'Waiting for approval');
     if (rules !== null) {

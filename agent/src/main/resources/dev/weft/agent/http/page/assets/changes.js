@@ -20,9 +20,10 @@ function change(before, after) {
   const status = (member) => words.statusLabel(member.status).toLowerCase();
   if (!before) return [after.status === 'alive' ? 'joined' : `joined → ${status(after)}`];
   const services = (member) => JSON.stringify(words.offered(member));
+  // The present `since` is what this machine saw, and that of the past is the ledger's, so they differ without a change.
   return [
     before.status !== after.status && `${status(before)} → ${status(after)}`,
-    before.status === after.status && before.since !== after.since && (after.status === 'alive' ? 'announced itself again' : `${status(after)} again`),
+    before.status === after.status && before.entryTime !== after.entryTime && (after.status === 'alive' ? 'announced itself again' : `${status(after)} again`),
     before.name !== after.name && `renamed from ${before.name}`,
     before.meshIp4 !== after.meshIp4 && `address changed from ${before.meshIp4 ?? 'IPv6 only'}`,
     before.wireguardKey !== after.wireguardKey && 'new WireGuard key',

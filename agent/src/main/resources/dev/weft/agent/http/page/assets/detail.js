@@ -2,6 +2,7 @@
 
 import { copyable } from './copy.js';
 import { button, byId, el, isolated, say } from './dom.js';
+import { NO_DUTIES } from './duties.js';
 import { read } from './live.js';
 import { redraw } from './parts.js';
 import { memberActions } from './trust.js';
@@ -130,7 +131,11 @@ function facts(member, told) {
 
 /** Rows of a name, its values, and whether they have a copy button. */
 function whereabouts(member) {
+  const { networks, exit, guests } = member.duties ?? NO_DUTIES;
   return [
+    ['Router for', networks],
+    ['Exit to', exit],
+    ['Gateway of', guests],
     ['Host name', [member.hostName], true],
     ['Addresses', [member.meshIp4, member.meshIp6], true],
     ['Endpoints', member.endpoints, true],

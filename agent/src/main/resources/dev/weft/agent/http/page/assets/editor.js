@@ -14,7 +14,6 @@ const CHECK_AFTER_MILLIS = 250;
 const TRIAL_SECONDS = 300;
 const OVERTAKEN = 'The rules have changed since you began. Merge to keep both those changes and yours.';
 const FROM_TRIAL = 'You began from a trial that has not been kept. Merge to move your own changes to the permanent rules.';
-const EXAMPLE = '# One rule on each line, for example:\nallow laptop to server port 22\nallow all to nas port 445\ndeny printer to all\nexpect laptop reaches server port 22';
 
 export function accessChanges(changes) {
   return changes.length === 0 ? paragraph("Nobody's access changes.", 'soft')
@@ -44,7 +43,7 @@ const signing = (request) => ({
 const outcome = (answer) => [...answer.broken.map(({ message }) => paragraph(words.sentence(message), 'note refused')), ...effects(answer)];
 
 export class Editor {
-  #text = Object.assign(el('textarea'), { id: 'rules-text', ariaLabel: 'Access rules', placeholder: EXAMPLE, spellcheck: false, autocapitalize: 'off', readOnly: true });
+  #text = Object.assign(el('textarea'), { id: 'rules-text', ariaLabel: 'Access rules', spellcheck: false, autocapitalize: 'off', readOnly: true });
   /** Lies behind the text, with the same lines: it has their numbers and the marks. */
   #lines = Object.assign(el('div', 'lines'), { ariaHidden: 'true' });
   #overtaken = el('div');
@@ -76,6 +75,12 @@ export class Editor {
     addEventListener('session', () => this.#draw());
     addEventListener('storage', ({ key }) => key === this.#storageKey && this.#recall());
     this.#trier.disabled = this.#signer.disabled = this.#discarder.disabled = true;
+  }
+
+  /** The empty editor shows examples with these two names. */
+  suggest(one, other) {
+    this.#text.placeholder = ['# One rule on each line, for example:', `allow ${one} to ${other} port 22`, `allow all to ${other} port 443`,
+      `deny ${other} to ${one}`, `expect ${one} reaches ${other} port 22`].join('\n');
   }
 
   /** `start` and `rules` are the answers of /v1/rules/draft and /v1/rules, and `self` is this machine's id. */

@@ -1,5 +1,6 @@
 // The agent's findings. Where a task can be done on this page, a link to it stands in the place of the command.
 
+import { isOnMesh, server } from './access.js';
 import { button, byId, el } from './dom.js';
 import { PHONE, redraw } from './parts.js';
 import { withCommands } from './sheet.js';
@@ -18,11 +19,12 @@ const ON_PAGE = {
   'route-unapproved': ['routes', 'Review the offer', 'An owner approves it under Routes.'],
   'rules-ineffective': ['rules', 'Open the rules', 'Correct and sign the rules under Rules, or upgrade the members that are named.'],
   'expectation-broken': ['rules', 'Open the rules', 'Under Rules, undo the change that broke it, or edit the rules or the expectation.'],
-  'name-reserved': ['routes', 'Open the names', "Run 'weft config set name NAME' on that member, or remove the name under Routes or the guest under Phones. If the member took the name on purpose, revoke it."],
+  'name-reserved': ['names', 'Open the names', "Run 'weft config set name NAME' on that member, or remove the name under Names or the guest under Phones. If the member took the name on purpose, revoke it."],
 };
 
 export const needsAction = ({ severity }) => severity === 'error' || severity === 'warning';
-const kindOf = (finding) => (finding.severity === 'error' || finding.code === 'interface-broken' ? 'broken' : needsAction(finding) ? 'doubt' : 'minor');
+const isTask = (finding) => needsAction(finding) || finding.code in ON_PAGE;
+const kindOf = (finding) => (finding.severity === 'error' || finding.code === 'interface-broken' ? 'broken' : isTask(finding) ? 'doubt' : 'minor');
 
 /** In a tab of its own, so that the page goes on. */
 function entryOf({ code }) {
@@ -33,25 +35,31 @@ function entryOf({ code }) {
 }
 
 const stepOf = ({ purpose, machine, command }) =>
-  el('p', '', `${purpose ? `${purpose}, run` : 'Run'} on ${machine || 'this machine'}: `, el('code', '', `sudo ${command}`));
+  el('p', '', `${purpose ? `${purpose}, run` : 'Run'} on ${machine || server.name}: `, el('code', '', `sudo ${command}`));
 
 function notice(finding, open) {
   const [view, label, remedy = finding.remedy] = ON_PAGE[finding.code] ?? [];
   return el('li', `notice ${kindOf(finding)}`,
     el('details', '',
-      el('summary', '', ...withCommands(view ? finding.evidence.replace(COMMAND, '') : finding.evidence), ' ', el('span', 'soft', `[${finding.code}]`)),
+      el('summary', '', isOnMesh ? `${server.name} reports: ` : '', ...withCommands(view ? finding.evidence.replace(COMMAND, '') : finding.evidence), ' ', el('span', 'soft', `[${finding.code}]`)),
       el('p', '', ...withCommands(`${finding.cause} ${remedy}`), ' ', entryOf(finding)),
       ...(view ? [] : (finding.commands ?? []).map(stepOf))),
     view && linkTo(view, label),
     finding.id && button('plain', () => open(finding.id), `Show ${finding.name}`));
 }
 
-/** Each opens to its cause and remedy; `open(id)` shows a member's details. */
-export function showFindings(findings, open) {
-  redraw(byId('notices'), [findings, PHONE.matches], () => {
-    const items = findings.filter(({ code }) => !IN_VERDICT.includes(code)).map((finding) => notice(finding, open));
-    const rest = items.splice(PHONE.matches ? 1 : MAX_SHOWN);
+function list(box, findings, maxShown, open) {
+  redraw(box, [findings, maxShown], () => {
+    const items = findings.map((finding) => notice(finding, open));
+    const rest = items.splice(maxShown);
     return [...items, rest.length > 0
       && el('li', 'rest', el('details', '', el('summary', '', words.count(rest.length, 'more finding')), el('ul', 'notices', ...rest)))];
   });
+}
+
+/** What there is to do stands above the machines, and the rest below them. Each opens to its cause and remedy; `open(id)` shows a member's details. */
+export function showFindings(findings, open) {
+  const shown = findings.filter(({ code }) => !IN_VERDICT.includes(code));
+  list(byId('notices'), shown.filter(isTask), PHONE.matches ? 1 : MAX_SHOWN, open);
+  list(byId('minor-notices'), shown.filter((finding) => !isTask(finding)), MAX_SHOWN, open);
 }

@@ -9,7 +9,7 @@ import * as words from './words.js';
 
 /**
  * @typedef {{id: string, name: string, self: boolean, reachable: ?boolean, evidence: string}} Candidate
- * @typedef {{name: string, publicKey: string, state: string, gateway: {name: string}, connected: ?boolean, latestHandshake: ?string}} Guest
+ * @typedef {{name: string, publicKey: string, state: string, gateway: {id: string, name: string}, connected: ?boolean, latestHandshake: ?string}} Guest
  */
 
 /** Scanning the code takes about that long. */
@@ -46,12 +46,28 @@ export function gatewayField(ranked, present) {
   return field;
 }
 
-/** @param {Guest} guest */
-export function connectionState({ connected, latestHandshake, state }) {
-  if (connected) return el('span', 'mark alive', 'Connected');
-  if (state !== 'valid') return '';
-  if (connected === null) return el('span', 'soft', 'Its gateway has not said');
-  return el('span', 'mark', latestHandshake === 'never' ? 'Not seen yet' : 'Not connected');
+/** @type {Record<string, string>} */
+const LAPSES = {
+  expired: 'Expired',
+  outdated: 'Gateway has moved',
+  orphaned: 'Gateway is gone',
+  stranded: 'Gateway lost its key',
+};
+
+/**
+ * The label of a guest, and the class that gives that its colour and shape. An expiry was intended.
+ *
+ * @param {Guest} guest
+ * @param {{id: string}[]} members
+ */
+export function guestStatus({ connected, latestHandshake, state, gateway }, members) {
+  if (state !== 'valid') return { text: LAPSES[state] ?? state, mark: state === 'expired' ? 'unknown' : 'suspect' };
+  if (members.some((member) => member.id === gateway.id && words.mark(member) === 'dead')) {
+    return { text: 'Gateway offline', mark: 'dead' };
+  }
+  if (connected) return { text: 'Connected', mark: 'alive' };
+  if (connected === null) return { text: 'Not reported', mark: 'unknown' };
+  return { text: latestHandshake === 'never' ? 'Not seen yet' : 'Not connected', mark: 'unknown' };
 }
 
 /** @param {Guest} guest */

@@ -3,14 +3,13 @@
 import { el } from './dom.js';
 import { checkbox, choice, items, moreOptions, tagsField, textField } from './fields.js';
 import { configure } from './guest-configuration.js';
-import { connectionState, gatewayField, lastSeen } from './guest-connection.js';
+import { gatewayField, guestStatus, lastSeen } from './guest-connection.js';
 import { read } from './live.js';
 import { action, heading, locked, notes, redraw, table } from './parts.js';
 import { openSheet, paragraph } from './sheet.js';
 import { decision, review, reviewAtOnce } from './signing.js';
 import * as words from './words.js';
 
-const STATES = { valid: 'Valid', expired: 'Expired', outdated: 'Gateway has moved', orphaned: 'Gateway is gone', stranded: 'Gateway lost its key' };
 const EXPIRIES = [['86400', 'After a day'], ['604800', 'After 7 days'], ['2592000', 'After 30 days'], ['31536000', 'After a year']];
 
 const complain = (title) => (error) => openSheet(title).complain(error);
@@ -75,10 +74,10 @@ export function mount(root) {
   const box = Object.assign(el('div'), { id: 'guests' });
   root.append(heading('Phones and other guests', 'Devices with the stock WireGuard app. Each reaches the network through one machine, its gateway.',
     action('owner', 'Add a phone', '', () => add().catch(complain('Add a phone')), 'primary'), locked('owner', 'Add a phone')), box);
-  const row = (guest) => [
+  const status = ({ text, mark }) => el('span', `mark ${mark}`, text);
+  const row = (guest, members) => [
     [guest.name, ' ', el('span', 'tag', words.tags(guest).join(' '))],
-    el('span', guest.state === 'valid' ? '' : 'refused', STATES[guest.state] ?? guest.state),
-    connectionState(guest),
+    status(guestStatus(guest, members)),
     lastSeen(guest),
     guest.addresses[0],
     guest.gateway.name + (guest.exit ? ' (exit)' : ''),
@@ -87,9 +86,9 @@ export function mount(root) {
       action('owner', 'Renew or move', guest.name, () => renew(guest).catch(complain(`Renew or move ${guest.name}`))),
       action('owner', 'Remove', guest.name, () => remove(guest), 'quiet refused')],
   ];
-  return async () => {
+  return async ({ members }) => {
     const answer = await read('/v1/guests');
-    redraw(box, answer, () => (answer.guests.length === 0 ? [el('p', 'empty', 'There are no guests yet.')] : [
-      table(['Name', 'State', 'Connection', 'Last seen', 'Address', 'Gateway', 'Expires', ''], answer.guests.map(row)), ...notes(answer.notes)]));
+    redraw(box, [answer, answer.guests.map((guest) => guestStatus(guest, members))], () => (answer.guests.length === 0 ? [el('p', 'empty', 'There are no guests yet.')] : [
+      table(['Name', 'Status', 'Last seen', 'Address', 'Gateway', 'Expires', ''], answer.guests.map((guest) => row(guest, members))), ...notes(answer.notes, answer.remarks)]));
   };
 }

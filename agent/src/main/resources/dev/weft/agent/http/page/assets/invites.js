@@ -1,5 +1,6 @@
 // Invites: issuing one, seeing its machine arrive, and withdrawing it.
 
+import { server } from './access.js';
 import { role } from './admin.js';
 import { byId, el, isolated } from './dom.js';
 import { choice, items, moreOptions, tagsField, textField } from './fields.js';
@@ -47,7 +48,7 @@ export function showToken({ token, name, validitySeconds, uses }, open) {
     // From standard input, so that other users of that machine do not see it among the processes.
     pasteable(`sudo weft join - <<END\n${token}\nEND`),
     paragraph(`Whoever has these lines can join, so they are shown only once. Invite ${name} is valid for ${words.span(validitySeconds)}, for ${words.count(uses, 'machine')}.`, 'soft'),
-    paragraph("The machine must be able to reach a member by UDP. If this network is behind a router, a machine outside it needs a port forward and the setting 'publicEndpoint' here.", 'soft'),
+    paragraph(`The machine must be able to reach a member by UDP. If this network is behind a router, a machine outside it needs a port forward and the setting 'publicEndpoint' on ${server.name}.`, 'soft'),
     arrival,
   ]);
   poll(step, async () => {
@@ -78,7 +79,9 @@ export function mount(root) {
   const box = el('section', 'part');
   box.id = 'invites';
   root.append(box);
-  byId('shown').after(el('div', 'end', action('admin', 'Invite a machine', '', invite, 'primary'), locked('admin', 'Invite a machine')));
+  const inviter = action('admin', 'Invite', 'a machine', invite, 'primary');
+  inviter.append(el('span', 'roomy', ' a machine'));
+  byId('tasks').append(inviter, locked('admin', 'Invite a machine'));
   let digest = '';
   let invites = [];
   return async ({ status }) => {

@@ -24,7 +24,7 @@ export async function read(path, signal = AbortSignal.timeout(ANSWER_WITHIN_MILL
   throw Object.assign(new Error(problem.detail ?? `the agent answered with status ${answer.status}`), { status: answer.status });
 }
 
-/** Calls `fresh(members, status, rules, guests)` whenever there is news, after the page has signed something, and every few seconds, or `stale(error)`. */
+/** Calls `fresh(members, status, rules, guests, routes)` whenever there is news, after the page has signed something, and every few seconds, or `stale(error)`. */
 export function follow({ fresh, stale }) {
   let stream = null;
   let timer = 0;
@@ -48,9 +48,9 @@ export function follow({ fresh, stale }) {
     }
     asking = true;
     try {
-      const [{ members, hostNames, guests = [] }, status, rules] = await Promise.all([read('/v1/members'), read('/v1/status'),
-        read('/v1/rules').catch(() => null)]);
-      fresh(members.map((member) => ({ ...member, hostName: hostNames[member.id] })), status, rules, guests);
+      const [{ members, hostNames, guests = [] }, status, rules, routes] = await Promise.all([read('/v1/members'), read('/v1/status'),
+        read('/v1/rules').catch(() => null), read('/v1/routes')]);
+      fresh(members.map((member) => ({ ...member, hostName: hostNames[member.id] })), status, rules, guests, routes);
       listen();
       schedule(PAUSE_MILLIS);
     } catch (error) {

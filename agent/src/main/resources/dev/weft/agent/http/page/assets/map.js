@@ -1,6 +1,7 @@
 // The map: members, the tunnels that they report, and the networks, exits and guests behind them.
 // Lines are SVG. Members are buttons on top of it, so that the browser cuts long names short and keeps the focus.
 
+import { SELF } from './access.js';
 import { button, defused, el, isolated, say } from './dom.js';
 import { read } from './live.js';
 import { layOut } from './map-layout.js';
@@ -64,7 +65,7 @@ class NetworkMap {
   #reports = new Map();
   /** Those who were online at the last survey: a report's usual state says nothing about others. */
   #surveyed = new Set();
-  #failures = {};
+  #failure = '';
   #isSurveying = false;
   #selected = null;
 
@@ -81,21 +82,18 @@ class NetworkMap {
     new ResizeObserver(() => requestAnimationFrame(() => this.#draw())).observe(root);
   }
 
-  show({ members, guests }) {
+  show({ members, guests, routes }) {
     this.#members = members.filter((member) => !words.isGone(member)).sort((a, b) => b.self - a.self || words.byName(a, b));
     this.#guests = guests;
+    this.#routes = routes.routes;
     this.#draw();
-    this.#ask('routes').then(({ routes = [] }) => {
-      this.#routes = routes;
-      this.#draw();
-    });
     if (!this.#isSurveying) this.#survey();
   }
 
   async #survey() {
     this.#isSurveying = true;
     for (let round = 0; !document.hidden && this.#stage.checkVisibility(); round++) {
-      const { reports = [] } = await this.#ask('tunnels');
+      const { reports = [] } = await this.#ask();
       this.#surveyed = new Set(this.#members.filter((member) => member.status !== 'dead').map((member) => member.id));
       this.#reports = new Map(reports.map((report) => [report.id, report]));
       this.#draw();
@@ -105,13 +103,13 @@ class NetworkMap {
   }
 
   /** After a failure the answer is empty, so that nothing old passes for the present. */
-  async #ask(what) {
+  async #ask() {
     try {
-      const answer = await read(`/v1/${what}`);
-      delete this.#failures[what];
+      const answer = await read('/v1/tunnels');
+      this.#failure = '';
       return answer;
     } catch (error) {
-      this.#failures[what] = `Could not load the ${what}: ${error.message}.`;
+      this.#failure = `Could not load the tunnels: ${error.message}.`;
       return {};
     }
   }
@@ -188,7 +186,7 @@ class NetworkMap {
       .filter(([number]) => number > 0).map(([number, word]) => `${number.toLocaleString('en')} ${word}`);
     say(this.#headline, words.count(this.#members.length, 'member') + (this.#guests.length > 0 ? `, ${words.count(this.#guests.length, 'guest')}` : ''));
     say(this.#told, [counts.length > 0 && `Tunnels: ${counts.join(', ')}.`, `${reported} of ${words.count(this.#members.length, 'member')} reported.`,
-      ...Object.values(this.#failures)].filter(Boolean).join(' '));
+      this.#failure].filter(Boolean).join(' '));
     const sentences = selected ? describe(selected, this.#hasReported(selected), wanted, behind[this.#members.indexOf(selected)], this.#members.length - 1)
       : overview(isMeshed, this.#guests.filter((guest) => !this.#buttons.has(guest.gateway.id)));
     if (lines.length > MAX_LINES) sentences.push(` Only ${MAX_LINES} of ${lines.length} lines are drawn.`);
@@ -204,7 +202,7 @@ class NetworkMap {
       const element = this.#buttons.get(member.id) ?? this.#newButton(member.id);
       const mark = member.status === 'alive' ? '' : words.mark(member);
       const isUntold = member.status !== 'dead' && !this.#hasReported(member);
-      const note = [member.self && 'this machine', mark && words.label(member).toLowerCase(), relays.has(member) && 'relay',
+      const note = [member.self && SELF, mark && words.label(member).toLowerCase(), relays.has(member) && 'relay',
         isUntold && !mark && 'no report'].filter(Boolean).join(', ');
       element.className = ['map-member', seats[place].side < 0 && 'left', member.self && 'self', mark, isUntold && 'untold',
         involved && !involved.has(member) && 'faded'].filter(Boolean).join(' ');

@@ -1,46 +1,47 @@
-// The table of members: sorted, filtered, and changed in place, so that whoever reads or tabs through it is not disturbed.
+// The table of members and guests: sorted, filtered, and changed in place, so that whoever reads or tabs through it is not disturbed.
 
+import { SELF } from './access.js';
 import { copyable } from './copy.js';
 import { aside, button, byId, el, isolated, say } from './dom.js';
+import { NO_DUTIES } from './duties.js';
+import { guestStatus, lastSeen } from './guest-connection.js';
+import { redraw } from './parts.js';
 import * as words from './words.js';
 
-const LEVELS = ['bad', 'doubt', 'fine', 'gone'];
-const level = (member) => LEVELS.indexOf(words.concern(member).level);
-const ipv4 = (member) => (member.meshIp4 ?? '').split('.').reduce((number, part) => number * 256 + Number(part), 0);
+const LEVELS = ['bad', 'doubt', 'fine', 'guest', 'gone'];
+const ipv4 = (line) => line.ip4.split('.').reduce((number, part) => number * 256 + Number(part), 0);
 
 /** What a column is sorted by; numbers begin with the greatest. */
 const ORDERS = {
   name: { of: () => 0 },
-  status: { of: level },
-  tunnel: { of: (member) => words.tunnel(member) },
-  trip: { of: (member) => member.tunnel?.roundTripMillis ?? -1, down: true },
-  received: { of: (member) => member.tunnel?.receivedBytes ?? -1, down: true },
-  sent: { of: (member) => member.tunnel?.sentBytes ?? -1, down: true },
+  status: { of: (line) => LEVELS.indexOf(line.level) },
+  tunnel: { of: (line) => line.path },
+  trip: { of: (line) => line.tunnel?.roundTripMillis ?? -1, down: true },
+  received: { of: (line) => line.tunnel?.receivedBytes ?? -1, down: true },
+  sent: { of: (line) => line.tunnel?.sentBytes ?? -1, down: true },
   address: { of: ipv4 },
-  version: { of: (member) => member.version },
-  access: { of: (member) => member.access },
-  since: { of: (member) => (member.status === 'alive' ? Infinity : Date.parse(member.since)), down: true },
+  version: { of: (line) => line.version },
+  access: { of: (line) => line.access },
+  since: { of: (line) => line.seen.millis, down: true },
 };
 
 const VIEWS = {
-  here: { title: 'All', fits: (member) => !words.isGone(member) },
-  trouble: { title: 'Problems', fits: (member) => ['bad', 'doubt'].includes(words.concern(member).level) },
-  gone: { title: 'Left or revoked', fits: words.isGone },
+  here: { title: 'All', fits: (line) => line.level !== 'gone' },
+  trouble: { title: 'Problems', fits: (line) => ['bad', 'doubt'].includes(line.level) },
+  gone: { title: 'Left or revoked', fits: (line) => line.level === 'gone' },
 };
 
 export class MemberTable {
   #body = document.querySelector('#members tbody');
   #rows = new Map();
-  #members = [];
+  #lines = [];
   #order = 'status';
   #turned = false;
   #view = 'here';
   #buttons = {};
-  #open;
 
-  /** `open(id)` when somebody wants to know why a member is what it is. */
-  constructor(open) {
-    this.#open = open;
+  /** `open(id)` when somebody wants to know why a member is what it is, and `openGuests()` for a guest. */
+  constructor(open, openGuests) {
     byId('query').addEventListener('input', () => this.#draw());
     for (const [key, view] of Object.entries(VIEWS)) {
       this.#buttons[key] = button('view', () => this.#look(key), view.title, ' ', el('span', 'count'));
@@ -50,14 +51,15 @@ export class MemberTable {
       head.addEventListener('click', () => this.#sort(head.dataset.sort));
     }
     this.#body.addEventListener('click', (event) => {
+      const row = event.target.closest('tr');
       // Who marks an address to copy it wants nothing explained.
-      if (getSelection().isCollapsed) this.#open(event.target.closest('tr').dataset.id);
+      if (getSelection().isCollapsed) (row.className === 'guest' ? openGuests : open)(row.dataset.id);
     });
     this.#body.addEventListener('keydown', (event) => this.#walk(event));
   }
 
-  show(members) {
-    this.#members = members;
+  show(members, guests) {
+    this.#lines = [...members.map(memberLine), ...guests.map((guest) => guestLine(guest, members))];
     this.#draw();
   }
 
@@ -74,16 +76,17 @@ export class MemberTable {
 
   #draw() {
     // A filter that nobody fits is hidden: "Problems 0" would contradict a finding that concerns no member.
-    if (!this.#members.some(VIEWS[this.#view].fits)) this.#view = 'here';
+    if (!this.#lines.some(VIEWS[this.#view].fits)) this.#view = 'here';
     for (const [key, view] of Object.entries(VIEWS)) {
-      const number = this.#members.filter(view.fits).length;
+      const number = this.#lines.filter(view.fits).length;
       say(this.#buttons[key].querySelector('.count'), `${number}`);
       this.#buttons[key].ariaPressed = `${key === this.#view}`;
       this.#buttons[key].hidden = number === 0 && key !== 'here';
     }
+    byId('views').hidden = !this.#lines.some((line) => VIEWS.trouble.fits(line) || VIEWS.gone.fits(line));
     const asked = byId('query').value.trim().toLowerCase();
-    const inView = this.#members.filter(VIEWS[this.#view].fits);
-    const shown = inView.filter((member) => asked === '' || textOf(member).includes(asked)).sort(this.#comparator());
+    const inView = this.#lines.filter(VIEWS[this.#view].fits);
+    const shown = inView.filter((line) => asked === '' || textOf(line).includes(asked)).sort(this.#comparator());
     say(byId('shown'), shown.length === inView.length ? '' : `${shown.length} of ${inView.length}`);
     for (const head of document.querySelectorAll('#members [data-sort]')) {
       const down = Boolean(ORDERS[head.dataset.sort].down) !== this.#turned;
@@ -103,9 +106,9 @@ export class MemberTable {
   }
 
   #place(shown) {
-    const rows = shown.map((member) => {
-      const row = this.#rows.get(member.id) ?? new Row(member.id);
-      row.show(member);
+    const rows = shown.map((line) => {
+      const row = this.#rows.get(line.id) ?? new Row(line.id);
+      row.show(line);
       return row;
     });
     const old = this.#body.rows;
@@ -127,14 +130,56 @@ export class MemberTable {
   }
 }
 
-function textOf(member) {
-  const services = words.offered(member).map((service) => service.name);
-  return [member.name, member.hostName, member.id, member.meshIp4, member.meshIp6, ...member.endpoints, ...services, ...words.tags(member)].join(' ').toLowerCase();
+function memberLine(member) {
+  const { id, name, tunnel, version, access, dispute, duties = NO_DUTIES } = member;
+  const isAlive = member.status === 'alive';
+  return {
+    id, name, tunnel, version, access,
+    level: words.concern(member).level,
+    marks: duties.marks,
+    tags: [member.self && SELF, member.admin && member.role, ...words.tags(member)].filter(Boolean),
+    status: { text: words.status(member), mark: words.mark(member) },
+    dispute: dispute ? `${words.statusLabel(dispute.status)} for ${dispute.by}` : '',
+    ip4: member.meshIp4 ?? '',
+    addresses: [member.meshIp4 ?? member.meshIp6, member.hostName].filter(Boolean),
+    path: words.tunnel(member),
+    seen: {
+      text: words.lastSeen(member),
+      title: isAlive ? '' : `${words.status(member)} since ${words.time(member.since)}`,
+      millis: isAlive ? Infinity : Date.parse(member.since),
+    },
+    keywords: [id, member.meshIp6, ...member.endpoints, ...words.offered(member).map((service) => service.name), ...duties.networks],
+  };
 }
 
-/** One member's line. */
+/** A phone that is switched off is no problem, so a guest never counts as one. */
+function guestLine(guest, members) {
+  const title = guest.connected ? '' : lastSeen(guest);
+  return {
+    id: guest.publicKey,
+    name: guest.name,
+    level: 'guest',
+    version: '',
+    access: '',
+    marks: ['guest'],
+    tags: words.tags(guest),
+    status: guestStatus(guest, members),
+    dispute: '',
+    ip4: guest.addresses[0],
+    addresses: [guest.addresses[0], `${guest.name}.weft`],
+    path: `Through ${guest.gateway.name}`,
+    seen: guest.connected ? { text: 'Now', title, millis: Infinity }
+      : { text: title && `${words.ago(guest.latestHandshake)} ago`, title, millis: Date.parse(guest.latestHandshake) || 0 },
+    keywords: guest.addresses,
+  };
+}
+
+const textOf = (line) => [line.name, ...line.addresses, ...line.marks, ...line.tags, ...line.keywords].join(' ').toLowerCase();
+
+/** One line of the table. */
 class Row {
   #name = isolated('');
+  #marks = el('span');
   #tags = el('span', 'tag');
   #state = el('span');
   #dispute = el('span', 'tag');
@@ -143,7 +188,7 @@ class Row {
   constructor(id) {
     this.element = el('tr');
     this.element.dataset.id = id;
-    const name = el('th', 'name', this.#name, ' ', this.#tags);
+    const name = el('th', 'name', this.#name, ' ', this.#marks, this.#tags);
     name.scope = 'row';
     const state = el('button', 'state', this.#state, aside(', show details'));
     state.type = 'button';
@@ -151,30 +196,23 @@ class Row {
     this.element.append(name, el('td', 'status', state, this.#dispute), ...Object.values(this.#cells));
   }
 
-  show(member) {
-    const { level: judged } = words.concern(member);
-    const traffic = member.tunnel && member.tunnel.state !== 'none' ? member.tunnel : null;
-    say(this.#name, member.name);
-    say(this.#tags, [member.self && 'this machine', member.admin && member.role, ...words.tags(member)].filter(Boolean).join(' · '));
-    say(this.#state, words.status(member), `mark ${words.mark(member)}`);
-    say(this.#dispute, member.dispute ? `${words.statusLabel(member.dispute.status)} for ${member.dispute.by}` : '');
-    this.#addresses([member.meshIp4 ?? member.meshIp6, member.hostName].filter(Boolean));
+  show(line) {
+    const traffic = line.tunnel && line.tunnel.state !== 'none' ? line.tunnel : null;
+    say(this.#name, line.name);
+    redraw(this.#marks, line.marks, () => line.marks.flatMap((mark) => [el('span', 'duty', mark), ' ']));
+    say(this.#tags, line.tags.join(' · '));
+    say(this.#state, line.status.text, `mark ${line.status.mark}`);
+    say(this.#dispute, line.dispute);
+    redraw(this.#cells.address, line.addresses, () => line.addresses.map(copyable));
     const set = (key, text, className) => say(this.#cells[key], text, className);
-    set('tunnel', words.tunnel(member), `tunnel link ${member.tunnel?.state ?? ''}`);
-    set('trip', words.trip(member), 'trip number');
-    set('version', member.version || '–');
-    set('access', member.access, `access ${member.access === 'Not enforced' ? 'refused' : ''}`);
+    set('tunnel', line.path, `tunnel link ${line.tunnel?.state ?? 'none'}`);
+    set('trip', words.trip(line), 'trip number');
+    set('version', line.version || '–');
+    set('access', line.access, `access ${line.access === 'Not enforced' ? 'refused' : ''}`);
     set('received', traffic ? words.bytes(traffic.receivedBytes) : '', 'traffic number');
     set('sent', traffic ? words.bytes(traffic.sentBytes) : '', 'traffic number');
-    set('since', words.lastSeen(member), 'since number');
-    this.#cells.since.title = member.status === 'alive' ? '' : `${words.status(member)} since ${words.time(member.since)}`;
-    if (this.element.className !== judged) this.element.className = judged;
-  }
-
-  #addresses(addresses) {
-    const cell = this.#cells.address;
-    if (cell.dataset.shown === addresses.join()) return;
-    cell.dataset.shown = addresses.join();
-    cell.replaceChildren(...addresses.map(copyable));
+    set('since', line.seen.text, 'since number');
+    this.#cells.since.title = line.seen.title;
+    if (this.element.className !== line.level) this.element.className = line.level;
   }
 }

@@ -1,5 +1,6 @@
 // The view of the network's domain, given names, aliases and DNS servers, and of who is behind an address.
 
+import { server } from './access.js';
 import { el } from './dom.js';
 import { choice, items, textField } from './fields.js';
 import { read } from './live.js';
@@ -11,7 +12,7 @@ import * as words from './words.js';
 /**
  * @typedef {{id: string, name: string}} Named
  * @typedef {{name: string, addresses: string[], member: ?Named, givenBy: Named}} GivenName
- * @typedef {{domain: string, servers: {member: ?Named, address: ?string}[], accepted: boolean}} Zone
+ * @typedef {{domain: string, servers: {member: ?Named, address: ?string}[], accepted: boolean, obstacle: ?string}} Zone
  */
 
 /** @type {(name: string, label: string, hint: string, value?: string) => HTMLElement} */
@@ -43,7 +44,7 @@ const forOwners = (label, act) => [action('owner', label, '', () => act()), lock
 
 /** @param {boolean} accepted */
 const acceptance = (accepted) =>
-  el('span', accepted ? 'mark alive' : 'mark', accepted ? 'Accepted' : 'Not in acceptDomains');
+  el('span', accepted ? 'mark alive' : 'mark', accepted ? 'Accepted' : 'Not accepted');
 
 const nameField = (name = '') => required('name', 'Name', 'It becomes NAME.weft on every machine.', name);
 
@@ -101,7 +102,7 @@ function setServers(zone) {
 function domainTable({ domain, accepted }) {
   if (domain === null) return el('p', 'empty', 'Names end only in .weft.');
   return table(
-    ['Domain', 'On this machine', ''],
+    ['Domain', `On ${server.name}`, ''],
     [[domain, acceptance(accepted), removeButton(`the domain ${domain}`, '/v1/domain')]],
   );
 }
@@ -136,14 +137,14 @@ function serversTable(zones) {
     return [
       name,
       zone.servers.map(({ member, address }) => (member ? memberText(member, address !== null) : address)).join(', '),
-      acceptance(zone.accepted),
+      zone.accepted && zone.obstacle ? el('span', 'mark', `Not used: ${zone.obstacle}`) : acceptance(zone.accepted),
       [
         action('owner', 'Edit', subject, () => setServers(zone)),
         removeButton(subject, `/v1/dns?domain=${encodeURIComponent(zone.domain)}`),
       ],
     ];
   });
-  return table(['For', 'Servers', 'On this machine', ''], rows);
+  return table(['For', 'Servers', `On ${server.name}`, ''], rows);
 }
 
 /** @param {Named & {tags: string[], gateway: ?Named}} caller */
@@ -176,18 +177,18 @@ export function mount(root) {
     [heading('Domain', 'Every name also works under it.', ...forOwners('Set the domain', setDomain)), domainBox],
     [heading('Names', 'Aliases for members, and names for hosts that run no agent.', ...nameButtons), namesBox],
     [heading('DNS servers', 'For one domain, or for all names.', ...forOwners('Add servers', setServers)), dnsBox],
-    [heading('Who is calling?', 'What a service on this machine is told about an address.'), ...lookupForm()],
+    [heading('Who is calling?', `What a service on ${server.name} is told about an address.`), ...lookupForm()],
   ];
   root.append(...parts.map((part) => el('section', 'part', ...part)));
   return async (/** @type {{members: (Named & {status: string})[]}} */ { members }) => {
     current = members.filter(({ status }) => !['left', 'revoked'].includes(status)).sort(words.byName);
     const [domain, given, dns] = await Promise.all([read('/v1/domain'), read('/v1/names'), read('/v1/dns')]);
-    redraw(domainBox, domain, () => [domainTable(domain), ...notes(domain.notes)]);
+    redraw(domainBox, domain, () => [domainTable(domain), ...notes(domain.notes, domain.remarks)]);
     redraw(namesBox, given, () => [
       namesTable(given.names, (alias) => setAlias(current, alias)),
       ...notes(given.names.length > 0 && given.tooOld ? [given.tooOld] : []),
       ...notes(given.notes),
     ]);
-    redraw(dnsBox, dns, () => [serversTable(dns.domains), ...notes(dns.notes)]);
+    redraw(dnsBox, dns, () => [serversTable(dns.domains), ...notes(dns.notes, dns.remarks)]);
   };
 }

@@ -45,7 +45,8 @@ export function table(headings, rows) {
   })))));
 }
 
-export const notes = (texts = []) => texts.map((text) => paragraph(words.sentence(text), 'note'));
+/** Amber means that there is something to do. `remarks` are those of the texts that call for no action. */
+export const notes = (texts = [], remarks = []) => texts.map((text) => paragraph(words.sentence(text), remarks.includes(text) ? 'note minor' : 'note'));
 
 /** Notes that would push the rest of a view off a phone's screen. */
 export function foldedNotes(texts) {

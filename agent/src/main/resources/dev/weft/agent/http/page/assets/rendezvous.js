@@ -57,10 +57,9 @@ function section(state) {
     ),
     paragraph(state.on ? `It is on. Members look for ${names}.` : 'It is off.', state.on ? '' : 'empty'),
     el('div', 'actions', ...buttons),
-    ...notes([
-      ...(state.suggested ? ['no member announces a public address, so members in different places may need it'] : []),
-      ...(state.on && state.tooOld ? [`these members are too old to take part: ${state.tooOld}`] : []),
-    ]),
+    state.suggested &&
+      paragraph('No member announces a public address, so members in different places may need it.', 'note minor'),
+    ...notes(state.on && state.tooOld ? [`these members are too old to take part: ${state.tooOld}`] : []),
   ];
 }
 

@@ -1,23 +1,23 @@
 // The view of routes and exits. What waits for an owner stands first.
 
+import { server } from './access.js';
 import { el } from './dom.js';
-import { read } from './live.js';
 import { action, heading, locked, notes, redraw, table } from './parts.js';
 import { mountRendezvous } from './rendezvous.js';
 import { paragraph } from './sheet.js';
 import { decision, reviewAtOnce } from './signing.js';
 import * as words from './words.js';
 
-/** What an approved offer means for this machine. */
+/** What an approved offer means for the machine that serves the page. */
 const STATES = {
-  carrying: 'Carries it',
+  carrying: 'In use',
   standby: 'Stands by',
   available: 'Available',
-  pending: 'Not set up here yet',
+  pending: 'Not in use',
   blocked: 'Blocked',
-  own: 'This machine carries it',
-  local: 'Unused: this machine is in that network',
-  declined: 'Unused: this machine has declined it',
+  own: 'Carries it',
+  local: 'Unused: it is in that network',
+  declined: 'Unused: declined',
 };
 
 const isExit = (route) => route.range === 'exit';
@@ -51,7 +51,7 @@ function offers(waiting) {
 
 function approved(routes, members) {
   return routes.length === 0 ? el('p', 'empty', 'No route or exit is approved.')
-    : table(['Leads to', 'Router', 'State here', 'Approved by', ''], routes.map((route) => [
+    : table(['Leads to', 'Router', `State on ${server.name}`, 'Approved by', ''], routes.map((route) => [
       destination(route), route.router.name, state(route, members), route.approvedBy.name,
       action('owner', 'Withdraw', subject(route), () => withdraw(route), 'quiet refused')]));
 }
@@ -62,11 +62,11 @@ export function mount(root) {
     el('section', 'part', heading('Routes and exits', 'The networks behind members, and the members through which others can reach the internet.'), routesBox,
       paragraph("A machine makes its own offers. There, run 'sudo weft route add 192.168.1.0/24' or 'sudo weft exit offer', and the offer appears here.", 'soft')));
   const showRendezvous = mountRendezvous(root);
-  return async ({ members }) => {
-    const [{ routes, notes: remarks }] = await Promise.all([read('/v1/routes'), showRendezvous()]);
+  return ({ members, routes: { routes, notes: texts, remarks } }) => {
     const waiting = routes.filter((route) => !route.approvedBy);
     const rest = routes.filter((route) => route.approvedBy);
     redraw(waitingBox, waiting, () => offers(waiting));
-    redraw(routesBox, [rest, remarks, rest.map((route) => state(route, members).textContent)], () => [approved(rest, members), ...notes(remarks)]);
+    redraw(routesBox, [rest, texts, rest.map((route) => state(route, members).textContent)], () => [approved(rest, members), ...notes(texts, remarks)]);
+    return showRendezvous();
   };
 }

@@ -1,5 +1,6 @@
 // The view of the access rules with their history and their trial, and whether each member enforces those that apply to it.
 
+import { server } from './access.js';
 import { explainSession } from './admin.js';
 import { button, el, isolated, say } from './dom.js';
 import { accessChanges, diff, Editor } from './editor.js';
@@ -26,7 +27,7 @@ export function access(member, rules) {
 }
 
 function origin({ id, entry, author, since, binds }, members) {
-  if (entry === '') return "From this machine's settings. They apply only to this machine.";
+  if (entry === '') return `From the settings of ${server.name}. They apply only to that machine.`;
   // The agent gives the whole id of a signer that is gone, or whose name is ambiguous.
   const signer = author === id ? `${members.find((member) => member.id === id)?.name ?? 'a former member'} (${id.slice(0, 8)})` : author;
   return `Signed by ${signer} on ${words.time(since)}.${binds.length > 0 ? ` They limit who reaches ${words.some(binds)}.` : ''}`;
@@ -35,7 +36,7 @@ function origin({ id, entry, author, since, binds }, members) {
 function inForce(rules, members) {
   const unconfirmed = members.filter((member) => member.access === 'Not confirmed').map((member) => member.name);
   return [
-    rules.trouble && el('p', 'problem', 'Not enforced on this machine: ', isolated(rules.trouble)),
+    rules.trouble && el('p', 'problem', `Not enforced on ${server.name}: `, isolated(rules.trouble)),
     rules.rules.length === 0 && el('p', 'empty', 'There are no access rules: every member can reach every port of every other.'),
     ...rules.rules.flatMap((signed) => [el('p', 'soft', isolated(origin(signed, members))), el('pre', '', signed.text || '(no lines)'), foldedNotes(signed.notes)]),
     ...notes([
@@ -116,7 +117,9 @@ export function mount(root) {
       question.forget();
       return inForce(rules, members);
     });
-    question.show([...members.filter((member) => !words.isGone(member)), ...guests].map(({ name }) => name).sort());
+    const names = [...members.filter((member) => !words.isGone(member)), ...guests].map(({ name }) => name).sort();
+    question.show(names);
+    editor.suggest(names.find((name) => name !== server.name) ?? 'laptop', server.name);
     // Names and guests also bear on a draft, and a trial lapses without an entry in the ledger.
     const state = `${rules.version} ${status.ledger.digest}`;
     if (state === shown) return;

@@ -34,11 +34,15 @@ export class Tabs {
       const link = event.target.closest('a[data-view]');
       if (!link || event.ctrlKey || event.metaKey || event.shiftKey) return;
       event.preventDefault();
-      history.pushState(null, '', location.href);
-      moveTo({ view: link.dataset.view === HOME ? null : link.dataset.view });
-      this.#follow();
+      this.open(link.dataset.view);
     });
     addEventListener('popstate', () => this.#follow());
+    this.#follow();
+  }
+
+  open(view) {
+    history.pushState(null, '', location.href);
+    moveTo({ view: view === HOME ? null : view });
     this.#follow();
   }
 
