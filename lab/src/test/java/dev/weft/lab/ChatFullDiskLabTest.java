@@ -33,7 +33,6 @@ class ChatFullDiskLabTest {
     private static final Path SMALL = Path.of("/run/small");
     private static final Duration SOON = Duration.ofSeconds(45);
     private static final int MAX_TRIES = 50;
-    private static final int MAX_STARTS = 10;
 
     @TempDir
     private static Path folder;
@@ -176,44 +175,33 @@ class ChatFullDiskLabTest {
                 .formatted(millis, counters.path("store.failed").asLong()));
     }
 
-    /**
-     * The store may find room in its own log, and the next file none; or all finds room, and then the first texts none.
-     */
-    private static void startRefused() throws Exception {
-        for (int tries = 0; tries < MAX_STARTS; tries++) {
-            LabChat started;
-            try {
-                started = startCramped();
-            } catch (IOException refused) {
-                assertThat(refused)
-                        .hasMessageContaining("weft-chat: cannot write to " + SMALL)
-                        .hasMessageContaining("Is the disk full")
-                        .hasMessageNotContaining("at dev.weft");
-                return;
-            }
-            writeUntilRefused();
-            started.kill();
-            Files.deleteIfExists(small.resolve("chat/daemon.json"));
-            fillUp();
-        }
-        throw new AssertionError("a full disk lets every start succeed");
+    /** Whatever room the last run has given back is taken before the start. */
+    private static void startAndRead() throws IOException {
+        fillUp();
+        cramped = startCramped();
+        assertThat(cramped.run("log", "--limit", "500")).contains("before to node1");
+        assertThat(Deadline.of(SOON).until(() -> {
+                    writeUntilRefused();
+                    return posts.status(2).path("failure").asText().contains("full");
+                }))
+                .isTrue();
     }
 
     @Test
     @Order(2)
-    void chatKilledAndRestartedOnAFullDiskLosesNothing() throws Exception {
+    void chatRestartedOnAFullDiskCanBeReadAndLosesNothing() throws Exception {
         writeUntilRefused();
         cramped.kill();
         judge.take(posts.post(1, texts(2, "to who is down")));
         judge.delivered(1, 2);
-        Files.deleteIfExists(small.resolve("chat/daemon.json"));
-        startRefused();
+        startAndRead();
+        cramped.close();
+        assertThat(small.resolve("chat/daemon.json")).doesNotExist();
+        startAndRead();
 
         makeRoom();
-        cramped = startCramped();
         long millis = judge.awaitSettled();
         judge.judge(true);
-        Figures.report(
-                "full disk: does not start, and %d ms after it was started with room all was well".formatted(millis));
+        Figures.report("full disk: starts, and %d ms after there was room again all was well".formatted(millis));
     }
 }

@@ -54,9 +54,11 @@ final class LabChat implements AutoCloseable {
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
                         folder.resolve("chat" + node + ".log").toFile()));
         builder.environment().putAll(lab.environment());
+        // A daemon that was killed has left its file.
+        String former = daemonFile(seenState);
         LabChat chat = new LabChat(lab, node, state, seenState, builder.start());
         boolean listens = Deadline.of(LabWait.SOON)
-                .eventually(() -> Files.exists(seenState.resolve("daemon.json")) || !chat.runs());
+                .eventually(() -> !List.of("", former).contains(daemonFile(seenState)) || !chat.runs());
         if (!listens || !chat.runs()) {
             String cause = chat.runs()
                     ? "does not answer after %d s, in which it got %d ms of processor time"
@@ -73,6 +75,14 @@ final class LabChat implements AutoCloseable {
             throw new IOException("the chat of node%d %s; the end of its log:%n%s".formatted(node, cause, log));
         }
         return chat;
+    }
+
+    private static String daemonFile(Path state) {
+        try {
+            return Files.readString(state.resolve("daemon.json"));
+        } catch (IOException missing) {
+            return "";
+        }
     }
 
     private static List<String> command(String verb, Path state) {

@@ -82,8 +82,20 @@ final class ChatLoop {
 
     /** Opens an existing store first, so that an unusable one is reported immediately. */
     void start() {
-        folder.network().ifPresent(this::open);
+        folder.network().ifPresent(this::openFirst);
         thread.start();
+    }
+
+    /** A sound store that cannot be written is read, and tried again, as if the disk had filled up after the start. */
+    private void openFirst(NetworkId network) {
+        try {
+            open(network);
+        } catch (StoreException e) {
+            if (!SqliteChatStore.isReadable(folder.store(), network, identity.chatId())) {
+                throw e;
+            }
+            failed(e);
+        }
     }
 
     void listen(ChatListener newListener) {

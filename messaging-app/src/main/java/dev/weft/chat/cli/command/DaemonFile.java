@@ -10,15 +10,20 @@ import dev.weft.program.command.Remedy;
 import dev.weft.program.json.Json;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
 import java.util.Optional;
 
 /** Stores the daemon's address and access token in its state folder, readable only by the owner. */
 public final class DaemonFile {
     static final String FILE = "daemon.json";
+    private static final String FORMER_FILE = ".daemon.json.former";
     private static final String TOKEN_FILE = "token";
     private static final int MAX_BYTES = 4_096;
     private static final int TOKEN_BYTES = 24;
@@ -59,19 +64,49 @@ public final class DaemonFile {
     }
 
     public void write(URI url, String token) {
-        SecretFiles.write(
-                folder.resolve(FILE),
-                Json.bytes(Json.object()
-                        .put("url", url.toString())
-                        .put("token", token)
-                        .put("pid", ProcessHandle.current().pid())));
+        byte[] content = Json.bytes(Json.object()
+                .put("url", url.toString())
+                .put("token", token)
+                .put("pid", ProcessHandle.current().pid()));
+        try {
+            SecretFiles.write(folder.resolve(FILE), content);
+        } catch (KeyFileException noRoom) {
+            try {
+                overwriteFormer(content);
+            } catch (IOException e) {
+                noRoom.addSuppressed(e);
+                throw noRoom;
+            }
+        }
     }
 
+    /** Needs no new block of the disk. Readers never see a part of the content, since the file has another name. */
+    private void overwriteFormer(byte[] content) throws IOException {
+        retire();
+        Path former = folder.resolve(FORMER_FILE);
+        try (FileChannel channel = FileChannel.open(former, StandardOpenOption.WRITE)) {
+            Channels.newOutputStream(channel).write(content);
+            channel.truncate(content.length);
+        }
+        Files.move(former, folder.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Says that no daemon runs. The file stays under another name, for a start on a full disk. */
     public void delete() {
         try {
-            Files.deleteIfExists(folder.resolve(FILE));
+            try {
+                retire();
+            } catch (IOException noRoomForTheName) {
+                Files.deleteIfExists(folder.resolve(FILE));
+            }
         } catch (IOException e) {
             throw new CliException("cannot remove " + folder.resolve(FILE) + ": " + e, e);
+        }
+    }
+
+    private void retire() throws IOException {
+        if (Files.exists(folder.resolve(FILE))) {
+            Files.move(folder.resolve(FILE), folder.resolve(FORMER_FILE), StandardCopyOption.ATOMIC_MOVE);
         }
     }
 

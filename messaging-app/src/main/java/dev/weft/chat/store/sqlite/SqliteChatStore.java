@@ -100,7 +100,19 @@ public final class SqliteChatStore implements ChatStore {
         }
     }
 
-    /** Opens a store that {@link #open} has accepted before, without needing any room on the disk. */
+    /** Whether the store passes the checks of {@link #open}, and can be read without any room on the disk. */
+    public static boolean isReadable(Path file, NetworkId network, NodeId self) {
+        try (SqliteChatStore store = openToRead(file, self)) {
+            Schema.check(file, store.sql, network.toString(), self.toString());
+            SearchIndexMigration.renew(store.sql);
+            StoredState unusedState = store.load();
+            return true;
+        } catch (SQLException | StoreException e) {
+            return false;
+        }
+    }
+
+    /** Opens a store that {@link #open} or {@link #isReadable} has accepted, without needing any room on the disk. */
     public static SqliteChatStore openToRead(Path file, NodeId self) {
         StoreFile.prepare(file);
         SQLiteConfig config = new SQLiteConfig();
