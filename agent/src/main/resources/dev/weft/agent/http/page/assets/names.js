@@ -43,8 +43,7 @@ const removeButton = (subject, path) =>
 const forOwners = (label, act) => [action('owner', label, '', () => act()), locked('owner', label)];
 
 /** @param {boolean} accepted */
-const acceptance = (accepted) =>
-  el('span', accepted ? 'mark alive' : 'mark', accepted ? 'Accepted' : 'Not accepted');
+const acceptance = (accepted) => el('span', accepted ? 'mark alive' : 'mark', accepted ? 'Accepted' : 'Not accepted');
 
 const nameField = (name = '') => required('name', 'Name', 'It becomes NAME.weft on every machine.', name);
 
