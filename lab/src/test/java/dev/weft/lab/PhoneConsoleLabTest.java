@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -48,6 +49,11 @@ class PhoneConsoleLabTest {
         family = new Family("pocket", scratch);
         network = family.network;
         sites = family.sites;
+    }
+
+    /** If the constructor failed at this, nothing would close the lab. */
+    @BeforeEach
+    void connectThePhone() {
         family.connect(PHONE, family.addGuest("phone"));
         family.awaitPing(PHONE, "home.weft");
     }
