@@ -148,6 +148,9 @@ public final class Origins {
     private static boolean removes(TrustChange change, Member node) {
         if (change instanceof TrustChange.Replace replacement) {
             return removes(replacement.revocation(), node);
+        } else if (change instanceof TrustChange.State<?> state && state.value() instanceof Guest guest) {
+            // A new key shuts out the device that has the former one.
+            return guest.id().equals(node.id()) && !guest.key().equals(node.wireguardKey());
         }
         return change instanceof TrustChange.Revoke revocation
                 ? revocation.member().equals(node.id())
