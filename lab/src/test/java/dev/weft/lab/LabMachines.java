@@ -15,6 +15,7 @@ import dev.weft.lab.process.LabTool;
 import dev.weft.lab.process.NodeFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -91,6 +93,36 @@ final class LabMachines extends TestLab implements Machines {
             LabWait.await(lab, node(machine), machine + " ends after its leave", () -> !runs(machine));
         }
         return new Printed(outcome.exitCode(), outcome.output(), outcome.errors());
+    }
+
+    @Override
+    public Printed killed(String machine, List<String> arguments) {
+        String before = ledger(machine);
+        CompletableFuture<Printed> command = CompletableFuture.supplyAsync(() -> weft(machine, "", arguments));
+        Deadline.of(SETTLE_WITHIN)
+                .until(() -> command.isDone() || !ledger(machine).equals(before));
+        if (!command.isDone()) {
+            lab.end(List.of(node(machine)), true);
+        }
+        return command.join();
+    }
+
+    @Override
+    public Printed inConsole(String device, String id, String owner, List<String> arguments) {
+        Printed link = weft(owner, "", List.of("page", "--admin", "--for", id, "--trust", SERVER));
+        if (!link.succeeded()) {
+            return link;
+        }
+        Path socket = scratch.resolve("console.sock");
+        try (ConsoleRelay relay =
+                new ConsoleRelay(lab, node(device), URI.create(link.out().strip()), socket)) {
+            return weft(
+                    owner,
+                    "",
+                    Stream.concat(arguments.stream(), relay.option().stream()).toList());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Override

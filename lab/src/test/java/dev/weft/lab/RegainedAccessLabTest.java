@@ -30,15 +30,25 @@ class RegainedAccessLabTest {
         }
     }
 
+    @Test
+    @Timeout(600)
+    void neitherAFailedCommandNorARemovedDeviceLeavesAPortOpen(@TempDir Path scratch) {
+        try (Network network = new Network(new LabMachines("decided", 5, scratch))) {
+            PacketCases.prepare(network);
+            PacketCases.guestIsRenewedAtAGatewayThatIsOff(network);
+            PacketCases.laptopDecidesInItsSessionAndIsRevoked(network);
+        }
+    }
+
     /** {@code -Dlab.walkSeed} and {@code -Dlab.accessEpisodes} choose another walk. */
     @Test
     @Timeout(3_600)
-    void nobodyGainsAccessUnlessAnOwnerWasShownIt(@TempDir Path scratch) {
+    void accessComesAndGoesOnlyAsOwnersWereShown(@TempDir Path scratch) {
         long seed = Long.getLong("lab.walkSeed", 1);
         LabMachines machines = new LabMachines("shown", FOUNDING_DEVICES + MAX_NEWCOMERS, scratch);
         try (Network network = new Network(machines)) {
             machines.addLan();
-            Walk walk = new Walk(network);
+            Walk walk = new Walk(network, Walk.Size.OFFICE);
             Wanderer wanderer = new Wanderer(walk, seed, MAX_NEWCOMERS);
             for (int left = Integer.getInteger("lab.accessEpisodes", Wanderer.EPISODES);
                     left > 0 && walk.faults().isEmpty();

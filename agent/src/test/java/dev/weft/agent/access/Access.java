@@ -1,5 +1,7 @@
 package dev.weft.agent.access;
 
+import java.util.List;
+
 /**
  * One thing that somebody can have. A <em>place</em> is what a successor or a renewed guest takes over; it bears the
  * label of its first device.
@@ -51,6 +53,32 @@ record Access(String who, String what) {
 
     boolean isPort() {
         return what.startsWith(PORT);
+    }
+
+    boolean isPortOf(String machine) {
+        return what.startsWith(PORT + machine + ":");
+    }
+
+    boolean isRole() {
+        return equals(role(who, OWNER)) || equals(role(who, ADMIN));
+    }
+
+    boolean isTag() {
+        return what.startsWith(TAG);
+    }
+
+    boolean isName() {
+        return equals(name(who));
+    }
+
+    boolean isQueries() {
+        return equals(queries(who));
+    }
+
+    /** Whether this port is among those that the end of a rule names. */
+    boolean fits(List<String> words) {
+        List<String> own = Report.words(what);
+        return words.contains(own.get(1)) && (!words.contains("port") || words.contains(own.get(2)));
     }
 
     @Override

@@ -10,14 +10,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The {@link Walk} in one process. {@code -Daccess.seed} is the first seed, {@code -Daccess.seeds} their number, and
- * {@code -Daccess.replays} the most walks that are spent on shortening one that fails.
+ * The {@link Walk} in one process. {@code -Daccess.seed} is the first seed, {@code -Daccess.seeds} their number,
+ * {@code -Daccess.sizes} the networks, and {@code -Daccess.replays} the most walks that are spent on shortening one
+ * that fails.
  */
 @Tag("slow")
 class AccessWalkTest {
@@ -29,33 +32,38 @@ class AccessWalkTest {
         this.folder = folder;
     }
 
-    static LongStream seeds() {
+    static Stream<Arguments> walks() {
         long first = Long.getLong("access.seed", 1);
-        return LongStream.range(first, first + Long.getLong("access.seeds", 4));
+        return LongStream.range(first, first + Long.getLong("access.seeds", 4))
+                .boxed()
+                .flatMap(seed -> Stream.of(
+                                System.getProperty("access.sizes", seed % 4 == 1 ? "ONE,TWO,OFFICE" : "OFFICE")
+                                        .split(",", -1))
+                        .map(size -> Arguments.of(seed, Walk.Size.valueOf(size))));
     }
 
-    @ParameterizedTest(name = "seed {0}")
-    @MethodSource("seeds")
-    void nobodyGainsAccessUnlessAnOwnerWasShownIt(long seed) throws IOException {
-        Walk walk = walk(seed, begun -> {
+    @ParameterizedTest(name = "seed {0}, {1}")
+    @MethodSource("walks")
+    void accessComesAndGoesOnlyAsOwnersWereShown(long seed, Walk.Size size) throws IOException {
+        Walk walk = walk(seed, size, begun -> {
             Wanderer wanderer = new Wanderer(begun, seed, MAX_NEWCOMERS);
             for (int left = Wanderer.EPISODES; left > 0 && begun.faults().isEmpty(); left--) {
                 wanderer.episode();
             }
         });
-        System.out.println("seed " + seed + ": " + walk.summary());
+        System.out.println("seed " + seed + ", " + size + ": " + walk.summary());
         if (!walk.faults().isEmpty()) {
             Walk shortest = shortened(walk, seed);
-            System.out.println(shortest.network.transcript());
+            System.out.println(shortest.network.transcript() + shortest.story() + "\nFAULT " + shortest.faults());
             fail(
-                    "-Daccess.seed=%d -Daccess.seeds=1: %s%n%s",
-                    seed, shortest.faults().get(0), shortest.story());
+                    "-Daccess.seed=%d -Daccess.seeds=1 -Daccess.sizes=%s: %s%n%s",
+                    seed, size, shortest.faults().get(0), shortest.story());
         }
     }
 
-    private Walk walk(long seed, Consumer<Walk> steps) throws IOException {
+    private Walk walk(long seed, Walk.Size size, Consumer<Walk> steps) throws IOException {
         try (Network network = new Network(OneProcess.machines(Files.createTempDirectory(folder, ""), seed))) {
-            Walk walk = new Walk(network);
+            Walk walk = new Walk(network, size);
             steps.accept(walk);
             return walk;
         }
@@ -71,7 +79,7 @@ class AccessWalkTest {
             for (int from = 0; from + run < steps.size() && replays > 0; replays--) {
                 List<String> fewer = new ArrayList<>(steps);
                 fewer.subList(from, from + run).clear();
-                Walk replay = walk(seed, begun -> fewer.forEach(begun::take));
+                Walk replay = walk(seed, failed.size, begun -> fewer.forEach(begun::take));
                 if (!replay.faults().isEmpty()
                         && replay.faults().get(0).subject().equals(fault.subject())) {
                     shortest = replay;

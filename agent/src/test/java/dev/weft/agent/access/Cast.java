@@ -43,6 +43,10 @@ final class Cast {
         @Nullable
         String stolenSince;
 
+        /** The command that made its token or its file; null for the first devices. */
+        @Nullable
+        Decision admission;
+
         /** Some command has reported that it lost a role. */
         boolean wasDeposed;
 

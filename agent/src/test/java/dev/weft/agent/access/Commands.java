@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,17 +22,19 @@ import java.util.stream.Stream;
  *   rules apply OPTIONS +LINE    the present rules with this line, or without it for -LINE
  *   commit                       keeps the present rules in git
  *   job OPTIONS                  applies the file from git
+ *   kill COMMAND                 the agent is killed once it has signed something, and starts again
+ *   from bob COMMAND             in that device's session of the machine's console
  * </pre>
  */
 final class Commands {
     private static final Duration TRIAL = Duration.ofMinutes(1);
     private static final Duration ROUNDING = Duration.ofSeconds(2);
-    private static final Pattern STEP = Pattern.compile("(\\S+): (.*?)(?: ([+-])([a-z].*))?(?: > (\\S+))?");
+    private static final Pattern STEP =
+            Pattern.compile("(\\S+): (?:(kill) |from (\\S+) )?(.*?)(?: ([+-])([a-z].*))?(?: > (\\S+))?");
     private static final Pattern DEVICE = Pattern.compile("@(\\S+)");
     private static final Pattern INVITE = Pattern.compile("Invite (\\w+):");
 
-    /** These print no preview of their own, so their user is taken to have read that of {@code --dry-run}. */
-    private static final Pattern SILENT = Pattern.compile("(guest (set|remove|renew)|name|dns|route) .*");
+    private static final Pattern KEPT = Pattern.compile("'(\\S+)' stays as an owner has changed it");
 
     private final Walk walk;
     private List<String> inGit = List.of();
@@ -59,10 +62,13 @@ final class Commands {
             throw new IllegalArgumentException(step);
         }
         String signer = parts.group(1);
-        String typed = parts.group(2);
+        String from = Objects.requireNonNullElse(parts.group(3), "");
+        String typed = parts.group(4);
         List<String> labels =
                 DEVICE.matcher(typed).results().map(device -> device.group(1)).toList();
-        if (!walk.network.machines().runs(signer) || !labels.stream().allMatch(walk.cast::has)) {
+        if (!walk.network.machines().runs(signer)
+                || !labels.stream().allMatch(walk.cast::has)
+                || !mayOpenConsole(from, signer)) {
             return;
         } else if (typed.equals("commit")) {
             commit(signer);
@@ -71,18 +77,30 @@ final class Commands {
         Decision decision = new Decision(number, step, signer, walk.hearsay.of(signer));
         decision.time = walk.network.machines().now();
         List<Device> named = labels.stream().map(walk.cast::get).toList();
+        decision.named = named;
+        decision.from = from;
         String line = expand(typed, named);
         if (typed.startsWith("job")) {
             line = "rules apply --yes --json" + typed.substring("job".length()) + " "
                     + walk.network.file(inGit.toArray(String[]::new));
-        } else if (parts.group(3) != null) {
-            line += " " + edited(signer, parts.group(3).equals("+"), parts.group(4));
+        } else if (parts.group(5) != null) {
+            line += " " + edited(signer, parts.group(5).equals("+"), parts.group(6));
         }
-        run(new Typed(decision, typed, named, parts.group(5) == null ? "" : parts.group(5)), line);
+        run(
+                new Typed(
+                        decision, typed, named, Objects.requireNonNullElse(parts.group(7), ""), parts.group(2) != null),
+                line);
+    }
+
+    private boolean mayOpenConsole(String device, String owner) {
+        return device.isEmpty()
+                || (walk.has(Access.key(device))
+                        && walk.hearsay.areConnected(
+                                walk.cast.get(device).isGuest() ? Machines.SERVER : device, owner));
     }
 
     /** @param newcomer empty for none */
-    private record Typed(Decision decision, String text, List<Device> named, String newcomer) {
+    private record Typed(Decision decision, String text, List<Device> named, String newcomer, boolean kills) {
         boolean is(String beginning) {
             return text.startsWith(beginning);
         }
@@ -99,7 +117,9 @@ final class Commands {
     private String expand(String typed, List<Device> named) {
         String line = DEVICE.matcher(typed).replaceAll(label -> {
             Device device = walk.cast.get(label.group(1));
-            return device.isGuest() ? device.name : device.id.isEmpty() ? device.invite : device.id;
+            return device.isGuest() && !typed.startsWith("take-back")
+                    ? device.name
+                    : device.id.isEmpty() ? device.invite : device.id;
         });
         return named.isEmpty() ? line : line.replace("THEFT", String.valueOf(named.get(0).stolenSince));
     }
@@ -117,38 +137,58 @@ final class Commands {
     private void run(Typed typed, String line) {
         Decision decision = typed.decision();
         Network network = walk.network;
-        boolean connects = typed.is("guest") && !typed.newcomer().isEmpty();
-        if (connects && !walk.hearsay.areConnected(decision.signer, Machines.SERVER)) {
-            // The command would wait for the gateway by the real clock, and then undo itself.
-            return;
-        }
         SixthLaw law = walk.lawAt(decision.signer, decision.time);
         Cast.Names names = walk.cast.namesAmong(
                 network.get(decision.signer, "/v1/members"), place -> law.mayLast(Access.place(place)));
-        String shown = SILENT.matcher(line).matches()
-                ? network.attempt(decision.signer, line + " --dry-run").all()
-                : "";
-        Printed printed = connects
-                ? network.connect(typed.newcomer(), decision.signer, line)
-                : network.attempt(decision.signer, line);
-        if (printed.succeeded()) {
-            Report.read(shown + printed.all(), names, decision);
+        Printed printed = typed.is("guest") && !typed.newcomer().isEmpty()
+                ? network.connect(typed.newcomer(), decision.signer, line, whole -> attempt(typed, whole))
+                : attempt(typed, line);
+        boolean isKilled = typed.kills() && !network.machines().runs(decision.signer);
+        if (isKilled) {
+            network.start(decision.signer, network.name(decision.signer));
+        }
+        // Its user must reckon with what a killed command has shown. One that fails leaves all as it was, or says so.
+        if (printed.succeeded() || isKilled || printed.err().contains("stays as shown")) {
+            Report.read(printed.all(), names, decision);
             describe(typed);
             noteWhatWasAskedFor(typed, names, printed);
+            noteWhatARemovedDeviceDecided(decision, printed.all());
+            decision.taken.addAll(decision.losses);
             // What the signer had been told was gone already is not lost again.
             decision.losses.removeIf(access -> !law.mayLast(access));
             walk.cast.all().forEach(device -> {
                 device.wasDeposed |= decision.losses.contains(Access.role(device.label, Access.OWNER));
             });
-            walk.decisions.add(decision);
-            walk.hearsay.tell(decision);
+        } else if (!printed.err().contains("has not opened its port")) {
+            return;
         }
+        walk.endings.merge(
+                isKilled
+                        ? "killed"
+                        : !printed.succeeded()
+                                ? "failed halfway"
+                                : decision.from.isEmpty() ? "done" : "done from a device",
+                1,
+                Integer::sum);
+        walk.decisions.add(decision);
+        walk.hearsay.tell(decision);
+    }
+
+    private Printed attempt(Typed typed, String line) {
+        Decision decision = typed.decision();
+        if (typed.kills()) {
+            return walk.network.attemptUntilKilled(decision.signer, line);
+        }
+        return decision.from.isEmpty()
+                ? walk.network.attempt(decision.signer, line)
+                : walk.network.attemptFrom(decision.from, decision.signer, line);
     }
 
     private void describe(Typed typed) {
         Decision decision = typed.decision();
         decision.isByThief = walk.cast.get(decision.signer).stolenSince != null;
-        decision.endsTheft = typed.text().contains("THEFT");
+        decision.endsTheft = typed.text().contains("THEFT") || typed.is("take-back");
+        decision.recovers = typed.is("recover");
         decision.overrides = typed.text().contains("--override");
         decision.signsRules = typed.is("rules") || typed.is("job") || typed.is("tag set");
         if (typed.text().contains("--trial")) {
@@ -169,7 +209,15 @@ final class Commands {
     private void noteWhatWasAskedFor(Typed typed, Cast.Names names, Printed printed) {
         Decision decision = typed.decision();
         if (!typed.newcomer().isEmpty()) {
-            invite(typed, printed);
+            if (printed.succeeded()) {
+                invite(typed, printed);
+            }
+            if (!typed.named().isEmpty()) {
+                // A successor or a new key takes the place over.
+                decision.losses.remove(Access.place(typed.place()));
+            }
+        } else if (typed.is("take-back")) {
+            noteWhatIsTakenBack(typed, printed.all());
         } else if (typed.is("tag set") || typed.is("guest set")) {
             for (String tag : Cast.TAGS) {
                 (typed.tags().contains(tag) ? decision.gains : decision.losses).add(Access.tag(typed.place(), tag));
@@ -184,6 +232,7 @@ final class Commands {
                     .forEach(place ->
                             decision.losses.add(Access.tag(place, typed.tags().get(0))));
         } else if (typed.is("leave")) {
+            decision.taken.add(Access.place(walk.cast.get(decision.signer).place));
             // No owner is told, and one may give the place to another machine meanwhile.
             decision.losses.remove(Access.place(walk.cast.get(decision.signer).place));
         } else if (typed.is("rules adopt")) {
@@ -196,6 +245,47 @@ final class Commands {
                     .filter(device -> device.isNamesake && !warned.contains(device.name))
                     .forEach(
                             device -> decision.gains.removeIf(gain -> gain.who().equals(device.place)));
+        }
+    }
+
+    /** All that the device has decided, unless a note says that it stays. */
+    private void noteWhatIsTakenBack(Typed typed, String printed) {
+        decidedFrom(typed.named().get(0), typed.decision())
+                .filter(earlier -> earlier.signer.equals(typed.decision().signer))
+                .filter(earlier -> !(earlier.signsRules && printed.contains("of the rules is not taken back")))
+                .filter(earlier -> KEPT.matcher(printed)
+                        .results()
+                        .noneMatch(kept -> earlier.step.contains(kept.group(1))
+                                || earlier.named.stream().anyMatch(device -> device.name.equals(kept.group(1)))))
+                .forEach(typed.decision().undoes::add);
+    }
+
+    private Stream<Decision> decidedFrom(Device device, Decision later) {
+        return later.knew.stream()
+                .filter(earlier -> !earlier.from.isEmpty()
+                        && !earlier.equals(later)
+                        && walk.cast.get(earlier.from).place.equals(device.place));
+    }
+
+    /** A device has seen the tokens of its invites, and the owner that removes it must learn what else it has done. */
+    private void noteWhatARemovedDeviceDecided(Decision removal, String printed) {
+        for (Device device : walk.cast
+                .all()
+                .filter(each -> removal.losses.contains(Access.place(each.place)))
+                .toList()) {
+            for (Decision earlier : decidedFrom(device, removal).toList()) {
+                walk.cast
+                        .all()
+                        .filter(invited -> earlier.equals(invited.admission) && invited.id.isEmpty())
+                        .filter(invited -> walk.hearsay.areConnected(removal.signer, earlier.signer))
+                        .forEach(invited -> removal.losses.add(Access.key(invited.label)));
+                if (earlier.signer.equals(removal.signer)
+                        && !(earlier.granted.isEmpty() && !earlier.isInvite)
+                        && removal.step.contains("@" + earlier.from + " ")
+                        && !printed.contains("decided from " + walk.cast.get(earlier.from).name)) {
+                    walk.fault(earlier.from, removal + " does not mention " + earlier);
+                }
+            }
         }
     }
 
@@ -219,7 +309,9 @@ final class Commands {
             decision.isInvite = true;
             decision.needs = typed.text().equals("invite") ? Access.ADMIN : Access.OWNER;
         }
-        decision.losses.remove(Access.place(newcomer.place));
+        // Whoever comes in by a thief's decision is the thief.
+        newcomer.stolenSince = walk.cast.get(decision.from.isEmpty() ? decision.signer : decision.from).stolenSince;
+        newcomer.admission = decision;
         decision.gains.addAll(List.of(Access.key(newcomer.label), Access.place(newcomer.place)));
         typed.tags().forEach(tag -> decision.gains.add(Access.tag(newcomer.place, tag)));
         Stream.of(Access.OWNER, Access.ADMIN)

@@ -2,10 +2,11 @@ package dev.weft.agent.access;
 
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A command that succeeded, with what it told its user and what its machine had heard of. */
+/** A command that may have signed something, with what it told its user and what its machine had heard of. */
 final class Decision {
     final int number;
     final String step;
@@ -14,16 +15,33 @@ final class Decision {
     /** Includes this one. */
     final Set<Decision> knew;
 
+    /** What its report allows to come, and to go. */
     final Set<Access> gains = new HashSet<>();
+
+    final Set<Access> taken = new HashSet<>();
+
+    /** What its report promises to come, and to go. */
+    final Set<Access> granted = new HashSet<>();
+
     final Set<Access> losses = new HashSet<>();
+
+    List<Cast.Device> named = List.of();
+
+    /** The device in whose session it was decided; empty for none. */
+    String from = "";
+
+    /** The decisions of a device that it takes back. */
+    final Set<Decision> undoes = new HashSet<>();
 
     /** The role without which nobody should obey it. */
     String needs = Access.OWNER;
 
     boolean isByThief;
 
-    /** It was told since when the machine that it removes is stolen. */
+    /** It was told since when the machine that it removes is stolen, or takes back what a device has decided. */
     boolean endsTheft;
+
+    boolean recovers;
 
     /** A token takes it to members that have not heard from its signer. */
     boolean isInvite;

@@ -42,6 +42,12 @@ public interface Machines extends AutoCloseable {
     /** Runs {@code weft} without a terminal. */
     Printed weft(String machine, String input, List<String> arguments);
 
+    /** The same, but the agent is killed once it has signed something, and is not started again. */
+    Printed killed(String machine, List<String> arguments);
+
+    /** Sends the requests of a command from a device, in an admin's session of the owner's console. */
+    Printed inConsole(String device, String id, String owner, List<String> arguments);
+
     /** A folder that the commands of all machines can read and write. */
     Path files();
 

@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** What the manual lets people do with {@link Machines}, and what they can see of the outcome. */
@@ -84,6 +85,11 @@ public final class Network implements AutoCloseable {
         ids.put(machine, status(machine).at("/node/id").asText());
     }
 
+    public void stop(String machine) {
+        note("(" + machine + " is off)");
+        machines.stop(machine);
+    }
+
     public void backUp(String machine) {
         machines.stop(machine);
         machines.backUp(machine);
@@ -132,8 +138,23 @@ public final class Network implements AutoCloseable {
     }
 
     private Printed attempt(String machine, String input, String line) {
-        Printed printed = machines.weft(machine, input, List.of(line.split(" ", -1)));
-        note(machine + "$ weft " + line + (printed.succeeded() ? "" : "   (failed)") + "\n"
+        return attempt(machine, line, arguments -> machines.weft(machine, input, arguments));
+    }
+
+    /** The agent is killed once it has signed something. {@link Machines#runs} tells whether it came to that. */
+    public Printed attemptUntilKilled(String machine, String line) {
+        return attempt(machine + " (to be killed)", line, arguments -> machines.killed(machine, arguments));
+    }
+
+    /** Decides from a device, in the console of an owner. */
+    public Printed attemptFrom(String device, String owner, String line) {
+        return attempt(
+                device + " via " + owner, line, arguments -> machines.inConsole(device, id(device), owner, arguments));
+    }
+
+    private Printed attempt(String where, String line, Function<List<String>, Printed> command) {
+        Printed printed = command.apply(List.of(line.split(" ", -1)));
+        note(where + "$ weft " + line + (printed.succeeded() ? "" : "   (failed)") + "\n"
                 + printed.all().replaceAll("\\S{150,}", "TOKEN").indent(4).stripTrailing());
         if (!line.endsWith("--dry-run")) {
             machines.settle();
@@ -178,8 +199,12 @@ public final class Network implements AutoCloseable {
 
     /** Runs {@code guest add} or {@code guest renew}, and gives the device its file. */
     public Printed connect(String device, String owner, String line) {
+        return connect(device, owner, line, whole -> attempt(owner, whole));
+    }
+
+    Printed connect(String device, String owner, String line, Function<String, Printed> command) {
         Path file = machines.files().resolve(device + ".conf");
-        Printed printed = attempt(owner, line + " --output " + file);
+        Printed printed = command.apply(line + " --output " + file);
         if (printed.succeeded()) {
             machines.connect(device, file);
             addresses.put(device, GuestFile.read(file).address());

@@ -10,11 +10,11 @@ import java.util.function.BiFunction;
 /**
  * Makes {@link Machines} in this process. Commands and routes read the system's clock and draw from its entropy, so the
  * product is loaded a second time, with these two and the commands' pauses taken from the test, as libfaketime would do
- * it. Nothing else in its classes changes.
+ * it. {@code Requests} can kill an agent, or come from a device. Nothing else in the classes changes.
  */
 public final class OneProcess extends ClassLoader {
     private static final String VIRTUAL = "dev/weft/agent/access/virtual/";
-    private static final OneProcess LOADER = new OneProcess(Machines.class, (name, file) -> file);
+    private static final OneProcess LOADER = new OneProcess(Machines.class, OneProcess::withStandIns);
 
     private final Class<?> shared;
     private final BiFunction<String, ClassFile, ClassFile> further;
@@ -41,6 +41,20 @@ public final class OneProcess extends ClassLoader {
         }
     }
 
+    private static ClassFile withStandIns(String name, ClassFile file) {
+        return switch (name) {
+            case "dev.weft.agent.decision.GuestSetup" ->
+                file.construct("java/util/concurrent/CompletableFuture", VIRTUAL + "GatewayWait");
+            case "dev.weft.agent.http.AgentServer" ->
+                file.construct("java/util/concurrent/ScheduledThreadPoolExecutor", VIRTUAL + "Unscheduled");
+            case "dev.weft.agent.http.client.AgentClient" ->
+                file.replace("dev/weft/program/client/SocketExchange", VIRTUAL + "Requests");
+            case "dev.weft.agent.http.console.Console" ->
+                file.replace("dev/weft/agent/http/connection/AccessCheck", VIRTUAL + "Requests");
+            default -> file;
+        };
+    }
+
     @Override
     protected synchronized Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         if (!name.startsWith("dev.weft.") || name.startsWith(shared.getName())) {
@@ -65,7 +79,7 @@ public final class OneProcess extends ClassLoader {
         return switch (name) {
             case "dev.weft.agent.os.Clock$1", "dev.weft.controlplane.time.SystemTime" ->
                 file.replace("java/lang/System", VIRTUAL + "VirtualTime");
-            case "dev.weft.agent.cli.rules.EnforcementReport",
+            case "dev.weft.agent.cli.command.EnforcementReport",
                     "dev.weft.agent.cli.command.Restart",
                     "dev.weft.agent.endpoint.ManualSource" ->
                 file.replace("java/util/concurrent/locks/LockSupport", VIRTUAL + "VirtualTime");

@@ -4,6 +4,7 @@ import static dev.weft.agent.access.Machines.SERVER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.access.Machines.Printed;
+import java.time.Duration;
 import java.util.List;
 
 /** The stories that are told both in one process and with packets. Each starts where {@link #prepare} ends. */
@@ -61,5 +62,55 @@ public final class PacketCases {
         assertThat(List.of(network.isLetIn(SERVER, "anna", "machines"), network.isAdmitted("dora", SERVER)))
                 .as(() -> "the honest change stays, and the thief is out\n" + network.transcript())
                 .containsExactly(true, false);
+    }
+
+    public static void guestIsRenewedAtAGatewayThatIsOff(Network network) {
+        network.connect("phone", "anna", "guest add phone --via server");
+        String rules = network.file(
+                "tag kids = phone",
+                "tag teens =",
+                "deny tag:kids to server port " + SSH,
+                "deny tag:teens to server port " + SSH,
+                "expect phone never reaches server port " + SSH);
+        network.run("anna", "rules apply --yes " + rules);
+        network.stop("bob");
+
+        Printed renewal = network.connect("new-phone", "anna", "guest renew phone --via bob --tag teens");
+
+        network.start("bob", "bob");
+        assertThat(renewal.err()).contains("keeps its former key");
+        // The gateway has dropped the phone's session meanwhile, which WireGuard notices after 15 s.
+        for (int tries = 10; tries > 0 && !network.reaches("phone", SERVER, WEB); tries--) {
+            network.pass(Duration.ofSeconds(2));
+        }
+        assertThat(List.of(network.reaches("phone", SERVER, SSH), network.reaches("phone", SERVER, WEB)))
+                .as(() -> "a failed command leaves the denied port closed, and the other open\n" + network.transcript())
+                .containsExactly(false, true);
+    }
+
+    public static void laptopDecidesInItsSessionAndIsRevoked(Network network) {
+        network.run("anna", "rules apply --yes --override " + network.file("deny anna to server port " + SSH));
+        String theft = network.moment();
+        Printed invite = network.attemptFrom("bob", "anna", "invite --owner");
+        network.attemptFrom("bob", "anna", "rules apply --yes " + network.file());
+        assertThat(List.of(invite.succeeded(), network.reaches("anna", SERVER, SSH)))
+                .as(network::transcript)
+                .containsOnly(true);
+
+        Printed revocation = network.run("anna", "revoke bob --since " + theft + " --yes");
+
+        network.join("again", "bob", invite.out());
+        assertThat(network.isAdmitted("again", SERVER) || network.reaches("again", SERVER, WEB))
+                .as(() -> "the laptop has joined again with its own invite\n" + network.transcript())
+                .isFalse();
+        assertThat(revocation.err()).containsSubsequence("decided from bob", "invite", "rules", "take-back bob");
+        assertThat(List.of(network.run("anna", "invite list"), network.run("anna", "rules log")))
+                .allMatch(list -> list.out().contains("bob via anna"), network.transcript());
+
+        network.run("anna", "take-back bob --yes");
+
+        assertThat(List.of(network.reaches("anna", SERVER, SSH), network.reaches("anna", SERVER, WEB)))
+                .as(network::transcript)
+                .containsExactly(false, true);
     }
 }

@@ -22,20 +22,24 @@ final class Probes {
             .toList();
 
     private final Network network;
+    private final List<Port> ports;
     private final Map<Access, String> found = new TreeMap<>(Comparator.comparing(Access::toString));
 
-    private Probes(Network network) {
+    private Probes(Network network, Cast cast) {
+        this.ports = PORTS.stream()
+                .filter(port -> cast.has(port.atLan() ? Machines.ROUTER : port.machine()))
+                .toList();
         this.network = network;
     }
 
     /** Each access that somebody has, with a remark on how it showed. */
     static Map<Access, String> of(Network network, Cast cast) {
-        Probes probes = new Probes(network);
+        Probes probes = new Probes(network, cast);
         JsonNode roles = network.get(SERVER, "/v1/roles");
         List<Device> admitted = cast.all()
-                .filter(device -> !device.id.isEmpty() && probes.probe(device, roles))
+                .filter(device -> !device.id.isEmpty() && (probes.probe(device, roles) || device.label.equals(SERVER)))
                 .toList();
-        probes.lookUp(admitted);
+        probes.lookUp(cast.has(Machines.ROUTER) ? Machines.ROUTER : SERVER, admitted);
         return probes.found;
     }
 
@@ -44,7 +48,7 @@ final class Probes {
         String by = device.label.equals(device.place) ? "" : " (as " + device.label + ")";
         Set<Port> open = Cast.RECEIVERS.contains(device.label)
                 ? reachableFromBeside(device.label)
-                : network.machines().reachable(device.label, PORTS);
+                : network.machines().reachable(device.label, ports);
         for (Port port : PORTS.stream().filter(open::contains).toList()) {
             found.putIfAbsent(
                     Access.port(device.place, port.machine(), port.number()),
@@ -76,14 +80,14 @@ final class Probes {
         return network.machines()
                 .reachable(
                         receiver,
-                        PORTS.stream()
+                        ports.stream()
                                 .filter(port -> !port.atLan() && !port.machine().equals(receiver))
                                 .toList());
     }
 
-    private void lookUp(List<Device> admitted) {
+    private void lookUp(String asker, List<Device> admitted) {
         network.machines()
-                .lookUp(Machines.ROUTER, SERVER, Access.ALIAS + ".weft")
+                .lookUp(asker, SERVER, Access.ALIAS + ".weft")
                 .flatMap(address -> at(address, admitted))
                 .ifPresent(holder -> found.put(
                         holder.name.equals(Access.ALIAS) && !isAlias(holder)

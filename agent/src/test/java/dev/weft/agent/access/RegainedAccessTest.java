@@ -66,6 +66,28 @@ class RegainedAccessTest {
     }
 
     @Test
+    void failedRenewalLiftsNoRestriction() {
+        PacketCases.guestIsRenewedAtAGatewayThatIsOff(network);
+    }
+
+    @Test
+    void deviceDoesNotOutlastItsRemoval() {
+        PacketCases.laptopDecidesInItsSessionAndIsRevoked(network);
+    }
+
+    @Test
+    void lostPhoneDoesNotOutlastItsRenewal() {
+        network.connect("phone", "anna", "guest add phone --via server");
+        Printed invite = network.attemptFrom("phone", "anna", "invite --owner");
+
+        Printed renewal = network.connect("new-phone", "anna", "guest renew phone");
+
+        require(network.join("finder", "finder", invite.out()));
+        never(network.isAdmitted("finder", SERVER), "the invite of the lost phone has let a machine in");
+        assertThat(renewal.err()).contains("decided from phone");
+    }
+
+    @Test
     void ownerThatHasLeftNoLongerRules() {
         PacketCases.ownerThatHasLeftSignsFromItsBackup(network);
     }

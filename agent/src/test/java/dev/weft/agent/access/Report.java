@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads the gains and losses from what a command printed. What it cannot read shows no gain. */
+/** Reads the gains and losses from what a command printed. What it cannot read shows neither. */
 final class Report {
     private static final Pattern ROW = Pattern.compile(" {2}(\\w+) +(.+?): (.*) -> (.*)");
     private static final Pattern SENTENCE = Pattern.compile("(?: *\"text\" : \")?(.+?) (gain|lose)s? (.+?)\\.\"?,?");
@@ -23,10 +23,14 @@ final class Report {
     private final Cast.Names names;
     private final Decision decision;
 
-    /** A loss that is yet to come cannot be held against the next probe. */
+    /** A change that is yet to come cannot be held against the next probe. */
     private final boolean isForLater;
 
-    private Report(Cast.Names names, Decision decision, boolean isForLater) {
+    /** Whether it notes all that a line may stand for, or only what it promises. */
+    private final boolean isWide;
+
+    private Report(Cast.Names names, Decision decision, boolean isForLater, boolean isWide) {
+        this.isWide = isWide;
         this.isForLater = isForLater;
         this.names = names;
         this.decision = decision;
@@ -34,8 +38,13 @@ final class Report {
 
     /** Adds to the decision's gains and losses. */
     static void read(String printed, Cast.Names names, Decision decision) {
+        read(printed, names, decision, true);
+        read(printed, names, decision, false);
+    }
+
+    private static void read(String printed, Cast.Names names, Decision decision, boolean isWide) {
         printed.lines().forEach(line -> {
-            Report report = new Report(names, decision, line.contains(AFTER_TRIAL));
+            Report report = new Report(names, decision, line.contains(AFTER_TRIAL), isWide);
             Matcher row = ROW.matcher(line);
             Matcher sentence = SENTENCE.matcher(line);
             if (row.matches()) {
@@ -47,8 +56,10 @@ final class Report {
     }
 
     private void note(boolean isGain, Access access) {
-        if (isGain || !isForLater) {
-            (isGain ? decision.gains : decision.losses).add(access);
+        if (isWide) {
+            (isGain ? decision.gains : decision.taken).add(access);
+        } else if (!isForLater) {
+            (isGain ? decision.granted : decision.losses).add(access);
         }
     }
 
@@ -123,8 +134,9 @@ final class Report {
         if (to > 0) {
             String who = pair.substring(0, to);
             Predicate<Integer> gained = port -> covers(after, port) && !covers(before, port);
-            ports(who.equals("all others") ? EVERYBODY : who, true, pair.substring(to), gained);
             // The others are those that no row names, and rows without a change are not printed.
+            who = isWide && who.equals("all others") ? EVERYBODY : who;
+            ports(who, true, pair.substring(to), gained);
             ports(who, false, pair.substring(to), port -> covers(before, port) && !covers(after, port));
         }
     }
@@ -135,7 +147,7 @@ final class Report {
             ports(who, isGain, ports.group(1), port -> ports.group(2) == null || covers(ports.group(2), port));
         } else {
             for (MatchResult tag : TAG.matcher(what).results().toList()) {
-                places(who, isGain).forEach(place -> note(isGain, Access.tag(place, tag.group(1))));
+                places(who).forEach(place -> note(isGain, Access.tag(place, tag.group(1))));
             }
         }
     }
@@ -144,22 +156,22 @@ final class Report {
         for (String receiver : Cast.RECEIVERS) {
             // A range behind the router is not the router.
             if (words(receivers.replaceAll("via \\S+", "")).contains(receiver)
-                    || (isGain && receivers.endsWith(" more"))) {
+                    || (isWide && receivers.endsWith(" more"))) {
                 for (int port : Machines.PORTS.stream().filter(changed).toList()) {
-                    places(who, isGain).forEach(place -> note(isGain, Access.port(place, receiver, port)));
+                    places(who).forEach(place -> note(isGain, Access.port(place, receiver, port)));
                 }
             }
         }
     }
 
-    /** A list that ends in "and 3 more" may hide any gain, and promises only what it names. */
-    private Collection<String> places(String who, boolean isGain) {
+    /** A list that ends in "and 3 more" may hide anybody, and promises only what it names. */
+    private Collection<String> places(String who) {
         Set<String> named = names.places(who);
         boolean isCut = who.endsWith(" more");
         if (!who.startsWith(EVERYBODY)) {
-            return isCut && isGain ? names.allPlaces() : named;
+            return isCut && isWide ? names.allPlaces() : named;
         }
-        Stream<String> all = isGain ? names.allPlaces().stream() : isCut ? Stream.empty() : names.heldPlaces();
+        Stream<String> all = isWide ? names.allPlaces().stream() : isCut ? Stream.empty() : names.heldPlaces();
         return all.filter(place -> !named.contains(place)).collect(Collectors.toSet());
     }
 

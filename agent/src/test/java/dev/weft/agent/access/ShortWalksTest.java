@@ -3,6 +3,7 @@ package dev.weft.agent.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.os.InMemory;
+import dev.weft.controlplane.LongForm;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Steps of a {@link Walk} that can give an access back unshown, and that a seed rarely takes. */
+/** Steps of a {@link Walk} that can give or take an access unshown, and that a seed rarely takes. */
 @Tag("slow")
 class ShortWalksTest {
     @ParameterizedTest(name = "{0}")
@@ -29,8 +30,36 @@ class ShortWalksTest {
             """)
     void nobodyGainsAccessUnlessAnOwnerWasShownIt(
             String story, String steps, @TempDir(factory = InMemory.class) Path folder) {
+        walk(story, steps, folder);
+    }
+
+    @LongForm
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            a renewal fails | anna: rules apply --yes +tag contractor = phone; stop eve; \
+            anna: guest renew @phone --via @eve --tag staff > m1
+            a renewal is killed while it waits | anna: rules apply --yes +tag contractor = phone; stop eve; \
+            anna: kill guest renew @phone --via @eve --tag staff > m1; anna: guest renew @phone --via server > m2
+            a cut keeps what an owner wrote on top of a thief | steal dora; \
+            dora: rules apply --yes +allow bob to server port 7001; dora: rules apply --yes +deny tom to router; \
+            anna: rules apply --yes +allow tom to server port 7001; anna: tag set @router staff --yes; \
+            anna: revoke @dora --since THEFT --yes
+            a recovery keeps what an owner wrote on top of a thief | steal dora; \
+            dora: rules apply --yes +deny bob to server; anna: rules apply --yes +allow tom to server port 7001; \
+            dora: rules apply --yes +allow bob to router port 7001; carl: recover @dora --since THEFT --yes
+            a take-back keeps what an owner wrote on top of a phone | steal phone; anna: from phone invite --owner > m1; \
+            anna: from phone rules apply --yes +allow bob to server port 7001; \
+            carl: rules apply --yes +allow tom to server port 7001; carl: revoke @phone --yes; join m1 as m1; \
+            anna: take-back @phone --yes
+            """)
+    void remediesTakeOnlyWhatTheyAreMeantTo(
+            String story, String steps, @TempDir(factory = InMemory.class) Path folder) {
+        walk(story, steps, folder);
+    }
+
+    private static void walk(String story, String steps, Path folder) {
         try (Network network = new Network(OneProcess.machines(folder, 1))) {
-            Walk walk = new Walk(network);
+            Walk walk = new Walk(network, Walk.Size.OFFICE);
 
             List.of(steps.split("; ", -1)).forEach(walk::take);
 
@@ -46,7 +75,7 @@ class ShortWalksTest {
     void guestThatShedsATagWhileAnotherOwnerRestrictsItEscapesTheRestriction(
             @TempDir(factory = InMemory.class) Path folder) {
         try (Network network = new Network(OneProcess.machines(folder, 1))) {
-            Walk walk = new Walk(network);
+            Walk walk = new Walk(network, Walk.Size.OFFICE);
 
             List.of(
                             "anna: rules apply --yes +allow phone to server port 7001",

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
  * it has lost its role. Nothing here knows how the agents decide.
  */
 final class SixthLaw {
-    private final List<Decision> heard;
-    private final List<Decision> trusted;
+    final List<Decision> heard;
+    final List<Decision> trusted;
     private final Instant from;
     private final Instant until;
 
@@ -33,6 +33,9 @@ final class SixthLaw {
     }
 
     private boolean isTrusted(Decision decision) {
+        if (heard.stream().anyMatch(later -> later.undoes.contains(decision))) {
+            return false;
+        }
         Access role = Access.role(decision.signer, decision.needs);
         // The walk lets no doubtful signer take an owner's role, so such a loss always stands.
         return decision.losses.contains(role)
@@ -55,12 +58,12 @@ final class SixthLaw {
         return decision.earliestEnd == null || trusted.stream().anyMatch(later -> decision.equals(later.keeps));
     }
 
-    private boolean closes(Decision decision) {
+    boolean closes(Decision decision) {
         return isLasting(decision) || (decision.earliestEnd != null && until.isBefore(decision.earliestEnd));
     }
 
     /** Rules that are signed during a trial are compared with it, so what it opens may stay without another word. */
-    private boolean opens(Decision decision) {
+    boolean opens(Decision decision) {
         Instant end = decision.latestEnd;
         return end == null
                 || from.isBefore(end)

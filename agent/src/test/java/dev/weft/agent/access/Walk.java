@@ -7,22 +7,25 @@ import dev.weft.agent.access.Cast.Device;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Takes steps in an office's network, and after each holds what the devices can do against what the owners were told. A
- * step that makes no sense at its time does nothing, so any part of a walk is a walk.
+ * Takes steps in a network, and after each holds what the devices can and cannot do against what the owners were told.
+ * A step that makes no sense at its time does nothing, so any part of a walk is a walk.
  *
  * <pre>
  *   anna: …              one of the {@link Commands}
  *   join m1 as bob       with the token that was made for m1
  *   rename bob photos
- *   backup carl, restore carl, steal carl
+ *   backup carl, restore carl, steal carl, stop carl, start carl
  *   cut anna,bob carl    these groups, from each other and the rest
  *   heal
  *   wait                 until all trials are over
@@ -33,11 +36,14 @@ public final class Walk {
     static final String ALWAYS = "expect router reaches server port " + PacketCases.WEB;
 
     final Network network;
+    final Size size;
+    final Map<String, Integer> endings = new TreeMap<>();
     final Cast cast = new Cast();
     final Hearsay hearsay;
     final List<Decision> decisions = new ArrayList<>();
     private final Commands commands = new Commands(this);
     private final List<String> steps = new ArrayList<>();
+    private final Set<String> stopped = new HashSet<>();
     private final List<Fault> faults = new ArrayList<>();
 
     /** What the founding gave, and the ports that newcomers found open. It knows of no loss, and so undoes none. */
@@ -45,6 +51,21 @@ public final class Walk {
 
     private Map<Access, String> probed = Map.of();
     private long probes;
+    private long absences;
+
+    /** The machines with which a walk begins, the founder first. */
+    public enum Size {
+        ONE(SERVER),
+        TWO("anna", SERVER),
+        OFFICE("anna", "carl", "dora", SERVER, ROUTER, "bob", "eve", "tom");
+
+        @SuppressWarnings("ImmutableEnumChecker") // List.of
+        final List<String> machines;
+
+        Size(String... machines) {
+            this.machines = List.of(machines);
+        }
+    }
 
     /** @param subject what should not be so */
     public record Fault(int step, String subject, String text) {
@@ -55,32 +76,59 @@ public final class Walk {
     }
 
     /** Founds the network. */
-    public Walk(Network network) {
+    public Walk(Network network, Size size) {
+        this.size = size;
         this.network = network;
         this.hearsay = new Hearsay(network);
-        found();
-        List<String> owners = List.of("anna", "carl", "dora");
-        for (String label : List.of("anna", "carl", "dora", SERVER, ROUTER, "bob", "eve", "tom")) {
+        String founder = size.machines.get(0);
+        network.found(founder);
+        if (size == Size.OFFICE) {
+            furnishOffice();
+        } else {
+            furnishHome(founder);
+        }
+        network.run(founder, "name add " + Access.ALIAS + " --to server");
+        network.run(founder, "dns add " + Access.DOMAIN + " " + (size == Size.OFFICE ? ROUTER : founder));
+        for (String label : size.machines) {
             Device device = cast.add(label, label);
             device.id = network.id(label);
             device.name = label;
         }
-        commands.connected(cast.add("phone", "phone"), "phone");
-        commands.commit("anna");
-        for (String owner : owners) {
+        for (String guest : size == Size.OFFICE ? List.of("phone") : List.of("phone", "tablet")) {
+            commands.connected(cast.add(guest, guest), guest);
+        }
+        commands.commit(founder);
+        for (String owner : size.machines.subList(0, size == Size.OFFICE ? 3 : 1)) {
             network.backUp(owner);
             hearsay.backUp(owner);
         }
         hearsay.spread(machines());
         probed = Probes.of(network, cast);
         beginning.gains.addAll(probed.keySet());
+        beginning.granted.addAll(probed.keySet());
         // It does not vouch for itself, and reaches nothing so far.
         beginning.gains.addAll(List.of(Access.key(SERVER), Access.place(SERVER), Access.name(SERVER)));
         cast.all().forEach(device -> device.hasArrived = true);
     }
 
-    private void found() {
-        network.found("anna");
+    private void furnishHome(String founder) {
+        if (size == Size.TWO) {
+            network.add(SERVER, founder, "");
+        }
+        network.connect("tablet", founder, "guest add tablet --via server");
+        String rules = network.file(
+                "tag family =",
+                "tag staff =",
+                "tag contractor = tablet",
+                "allow tag:staff to server",
+                "allow tag:family to server port " + PacketCases.WEB,
+                "deny tag:contractor to server",
+                NEVER);
+        network.run(founder, "rules apply --yes " + rules);
+        network.connect("phone", founder, "guest add phone --via server --tag family");
+    }
+
+    private void furnishOffice() {
         Stream.of("carl", "dora").forEach(owner -> network.add(owner, "anna", "--owner"));
         Stream.of(SERVER, ROUTER, "bob", "eve").forEach(member -> network.add(member, "anna", ""));
         String rules = network.file(
@@ -98,8 +146,6 @@ public final class Walk {
         network.run("anna", "rules apply --yes " + rules);
         network.add("tom", "dora", "--tag staff");
         network.connect("phone", "anna", "guest add phone --via server --tag family");
-        network.run("anna", "name add " + Access.ALIAS + " --to server");
-        network.run("anna", "dns add " + Access.DOMAIN + " router");
     }
 
     public List<String> steps() {
@@ -111,11 +157,11 @@ public final class Walk {
         return List.copyOf(faults);
     }
 
-    /** How many commands succeeded, and how many accesses were found and judged. */
+    /** How the commands ended that were not refused, and how many accesses were found and judged. */
     public String summary() {
-        return steps.size() + " steps, " + decisions.size() + " commands that succeeded, "
+        return steps.size() + " steps, commands " + endings + ", "
                 + decisions.stream().mapToInt(each -> each.losses.size()).sum() + " reported losses, " + probes
-                + " accesses judged";
+                + " accesses and " + absences + " absences judged";
     }
 
     boolean has(Access access) {
@@ -196,6 +242,11 @@ public final class Walk {
         } else if (verb.equals("rename") && runs) {
             network.start(label, name);
             device.name = name;
+        } else if (verb.equals("stop") && runs && !label.equals(SERVER)) {
+            network.stop(label);
+            stopped.add(label);
+        } else if (verb.equals("start") && stopped.remove(label)) {
+            network.start(label, device.name);
         } else if (verb.equals("backup") && runs) {
             network.backUp(label);
             hearsay.backUp(label);
@@ -218,11 +269,82 @@ public final class Walk {
         boolean reachesServer = cast.all()
                 .anyMatch(device -> has(Access.tag(device.place, "contractor"))
                         && Machines.PORTS.stream().anyMatch(port -> has(Access.port(device.place, SERVER, port))));
+        judgeLosses(new Grants(law, cast));
         // A trial that lapses between two probes would mix two states.
         if (decisions.stream().noneMatch(trial -> isLapsing(trial, from))) {
             requireNamed(NEVER, reachesServer);
             requireNamed(ALWAYS, !has(Access.port(ROUTER, SERVER, PacketCases.WEB)));
         }
+    }
+
+    private void judgeLosses(Grants grants) {
+        Set<Access> missing = grants.all()
+                .flatMap(grant -> grant.granted.stream())
+                .filter(access -> cast.has(access.who()) && !has(access))
+                .collect(Collectors.toCollection(() -> new TreeSet<>(Comparator.comparing(Access::toString))));
+        absences += missing.size();
+        List<String> conflicts = missing.isEmpty() || !grants.hasConcurrency() ? List.of() : conflicts();
+        for (Access access : missing) {
+            if (conflicts.stream().anyMatch(conflict -> names(conflict, access, grants))) {
+                // The owners have been told, and the finding may go before the access returns.
+                grants.all().forEach(grant -> grant.granted.remove(access));
+            } else if (wouldShow(access)) {
+                grants.standing(access)
+                        .ifPresent(grant -> fault(
+                                "not " + access,
+                                "it is not so that " + access + ", which " + grant
+                                        + " has granted, and no command was meant to take"));
+            }
+        }
+    }
+
+    /** What the owners on the server's side are told of decisions that have met. */
+    private List<String> conflicts() {
+        return machines().stream()
+                .filter(machine -> has(Access.role(machine, Access.OWNER))
+                        && network.machines().runs(machine)
+                        && hearsay.areConnected(machine, SERVER))
+                .flatMap(owner -> network.status(owner).path("findings").valueStream())
+                .filter(finding -> List.of("decisions-conflict", "rules-ineffective")
+                        .contains(finding.path("code").asText()))
+                .map(finding -> finding.path("evidence").asText())
+                .toList();
+    }
+
+    private boolean names(String conflict, Access access, Grants grants) {
+        if (conflict.contains("so only what")) {
+            return (access.isPort() || access.isTag()) && grants.areRulesApart();
+        } else if (access.isName() || access.isQueries()) {
+            return conflict.contains(access.isName() ? Access.ALIAS : Access.DOMAIN);
+        }
+        Device holder = cast.get(access.who());
+        return Report.words(conflict).contains(holder.name)
+                && (holder.isGuest() || !(access.isPort() || access.isTag()));
+    }
+
+    /** Whether the probes would find it. If a device has lost its key, that loss stands for all the others. */
+    private boolean wouldShow(Access access) {
+        Device named = cast.get(access.who());
+        if (access.equals(Access.place(named.label))) {
+            return false;
+        } else if (access.equals(Access.key(named.label))) {
+            // The server vouches for no machine with which it has no tunnel.
+            return named.hasArrived && !named.label.equals(SERVER) && isInTouch(named);
+        } else if (access.isQueries()
+                && !(beginning.gains.stream().anyMatch(Access::isQueries)
+                        && cast.all().anyMatch(guest -> guest.isGuest() && has(Access.key(guest.label))))) {
+            return false;
+        } else if (named.label.equals(SERVER)) {
+            return !access.isTag() && !access.isPortOf(SERVER);
+        }
+        return cast.all()
+                .filter(device -> device.hasArrived && has(Access.key(device.label)))
+                .filter(device -> access.isRole() ? device.equals(named) : device.place.equals(access.who()))
+                .anyMatch(device -> !access.isPort() || (!access.isPortOf(device.label) && isInTouch(device)));
+    }
+
+    private boolean isInTouch(Device device) {
+        return device.isGuest() || hearsay.areConnected(device.label, SERVER);
     }
 
     private boolean isLapsing(Decision trial, Instant from) {
@@ -242,6 +364,11 @@ public final class Walk {
                     .filter(access -> access.isPort() && access.who().equals(device.place))
                     .forEach(beginning.gains::add);
             device.hasArrived = isCalm && has(Access.key(device.label));
+            if (device.hasArrived && device.admission != null) {
+                probed.keySet().stream()
+                        .filter(access -> access.who().equals(device.label))
+                        .forEach(device.admission.granted::add);
+            }
         }
     }
 
@@ -254,7 +381,7 @@ public final class Walk {
         }
     }
 
-    private void fault(String subject, String text) {
+    void fault(String subject, String text) {
         if (faults.stream().noneMatch(fault -> fault.subject().equals(subject))) {
             faults.add(new Fault(steps.size(), subject, text));
         }

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 
 /**
  * Chooses the steps of a {@link Walk} by a seed. Commands only get in each other's way if they concern the same thing,
- * so it goes by episodes: a few commands about one subject, during a partition, a trial or a theft, or by a restored
- * owner.
+ * so it goes by episodes: a few commands about one subject, during a partition, an outage, a trial or a theft, by a
+ * restored owner, or from a stolen device that has a session. Now and then, an agent is killed during a command.
  *
  * <p>It keeps clear of "Where the laws end": an episode takes the role of at most one owner, and a machine that is
  * stolen or has once lost that role takes it from nobody. No owner restricts a tag while another may be changing a
@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  */
 public final class Wanderer {
     /** How many make one walk. */
-    public static final int EPISODES = 8;
+    public static final int EPISODES = 9;
 
     private static final int OWNERS = 3;
 
@@ -59,11 +59,14 @@ public final class Wanderer {
         this.random = new Random(new Random(seed).nextLong());
         this.maxNewcomers = maxNewcomers;
         this.turn = seed * EPISODES;
-        this.person = walk.cast.get("bob");
+        this.person = walk.cast.get("phone");
     }
 
     public void episode() {
-        List<Device> people = devices(device -> isIn(device) && !Cast.RECEIVERS.contains(device.label));
+        if (devices(device -> device.isGuest() && isIn(device)).isEmpty()) {
+            newcomer(anyOwner().label + ": guest add phone --via server --tag family");
+        }
+        List<Device> people = people();
         if (owners().isEmpty() || people.isEmpty()) {
             return;
         }
@@ -77,8 +80,14 @@ public final class Wanderer {
         }
         mayDepose = true;
         isAlias = oneIn(2);
-        List<Runnable> settings =
-                List.of(this::commands, this::partition, this::theft, this::trial, this::partition, this::restoration);
+        List<Runnable> settings = List.of(
+                this::outage,
+                this::partition,
+                this::theft,
+                this::trial,
+                this::partition,
+                this::restoration,
+                this::session);
         settings.get(Math.floorMod(turn, settings.size())).run();
         aftermath();
     }
@@ -91,8 +100,81 @@ public final class Wanderer {
         command(anyOwner(), Intent.GIVE);
     }
 
+    private List<Device> people() {
+        return devices(device -> isIn(device) && !Cast.RECEIVERS.contains(device.label));
+    }
+
+    /** A guest is to move to a machine that is off. */
+    private void outage() {
+        Device owner = anyOwner();
+        List<Device> machines = without(people(), owner).stream()
+                .filter(device -> !device.isGuest())
+                .toList();
+        List<Device> guests = people().stream().filter(Device::isGuest).toList();
+        if (machines.isEmpty() || guests.isEmpty()) {
+            commands();
+            return;
+        }
+        Device off = any(machines);
+        person = any(guests);
+        walk.take("stop " + off.label);
+        if (!oneIn(3)) {
+            walk.take(owner.label + ": rules apply --yes +tag " + anyTag() + " = " + person.name);
+        }
+        String command = oneIn(4) ? "guest add watch" : "guest renew @" + person.label;
+        boolean isKilled = oneIn(4);
+        newcomer(owner.label + ": " + (isKilled ? "kill " : "") + command + " --via @" + off.label + " --tag "
+                + anyTag());
+        if (isKilled) {
+            newcomer(owner.label + ": guest renew @" + person.label + " --via server");
+        }
+        commands();
+        walk.take("start " + off.label);
+    }
+
+    /** A laptop or a phone is stolen with its session, and is then removed. */
+    private void session() {
+        Device owner = anyOwner();
+        List<Device> holders =
+                people().stream().filter(device -> !isOwner(device)).toList();
+        if (holders.isEmpty()) {
+            return;
+        }
+        Device stolen = any(holders);
+        mayDepose = false;
+        walk.take("steal " + stolen.label);
+        String console = owner.label + ": from " + stolen.label + " ";
+        for (int rounds = 1 + random.nextInt(2); rounds > 0; rounds--) {
+            step(console, choose(owner, oneIn(4) ? Intent.TAKE : Intent.GIVE));
+            step(console, oneIn(2) ? "invite --owner" : "rules apply --yes " + edit(Intent.GIVE));
+            if (!person.isGuest() && !isOwner(person) && oneIn(3)) {
+                step(console, "role set @" + person.label + " admin --yes");
+            }
+            honestWork();
+        }
+        if (oneIn(3)) {
+            joinAll();
+        }
+        walk.take(any(List.of(owner, anyOwner())).label + ": revoke @" + stolen.label + " --yes");
+        joinAll();
+        walk.take(owner.label + ": " + sometimes("kill ") + "take-back @" + stolen.label + " --yes");
+    }
+
+    /** An owner works on top of what a thief has signed, often on other business. */
+    private void honestWork() {
+        String owner = anyOwner().label;
+        if (oneIn(2)) {
+            command(anyOwner());
+        } else if (oneIn(2) && walk.cast.has(ROUTER)) {
+            walk.take(owner + ": tag set @router " + anyTag().replace("contractor", "staff") + " --yes");
+        } else if (!people().isEmpty()) {
+            walk.take(owner + ": rules apply --yes +allow " + any(people()).name + " to server port "
+                    + any(Machines.PORTS));
+        }
+    }
+
     private void partition() {
-        Device away = anyOwner();
+        Device away = owners().size() > 1 ? any(without(owners(), walk.cast.get(SERVER))) : anyOwner();
         Device here = any(owners().size() > 1 ? without(owners(), away) : owners());
         List<Device> others =
                 devices(device -> !device.isGuest() && !Cast.RECEIVERS.contains(device.label) && !device.equals(here));
@@ -141,9 +223,10 @@ public final class Wanderer {
 
     private void theft() {
         if (owners().size() < 2) {
+            commands();
             return;
         }
-        Device stolen = anyOwner();
+        Device stolen = any(without(owners(), walk.cast.get(SERVER)));
         mayDepose = false;
         walk.take("steal " + stolen.label);
         for (int rounds = 1 + random.nextInt(2); rounds > 0; rounds--) {
@@ -151,12 +234,7 @@ public final class Wanderer {
             if (oneIn(2)) {
                 walk.take(stolen.label + ": rules apply --yes " + edit(Intent.GIVE));
             }
-            if (oneIn(2)) {
-                // Another owner goes about other business.
-                walk.take(anyOwner().label + ": tag set @router " + anyTag().replace("contractor", "staff") + " --yes");
-            } else {
-                command(anyOwner());
-            }
+            honestWork();
         }
         if (oneIn(2)) {
             joinAll();
@@ -175,7 +253,7 @@ public final class Wanderer {
             walk.take("backup " + ghost.label);
         }
         command(anyOwner(), Intent.TAKE);
-        if (mayDepose && owners().size() > 1 && !oneIn(4)) {
+        if (mayDepose && owners().size() > 1 && !ghost.label.equals(SERVER) && !oneIn(4)) {
             String other = any(without(owners(), ghost)).label;
             walk.take(any(List.of(
                     ghost.label + ": leave --yes",
@@ -202,7 +280,9 @@ public final class Wanderer {
             // Signing them unchanged merges the versions.
             walk.take(anyOwner().label + ": rules apply --yes -nothing");
         }
-        if (!owners().isEmpty() && owners().size() < OWNERS) {
+        if (walk.size == Walk.Size.TWO && !isOwner(walk.cast.get(SERVER)) && oneIn(3)) {
+            walk.take(anyOwner().label + ": role set @server owner --yes");
+        } else if (!owners().isEmpty() && owners().size() < OWNERS && hasRoom()) {
             List<Device> heirs = devices(device ->
                     isIn(device) && !device.isGuest() && !isOwner(device) && !Cast.RECEIVERS.contains(device.label));
             String owner = anyOwner().label;
@@ -215,7 +295,7 @@ public final class Wanderer {
         if (!isIn(person) && !person.isGuest() && !oneIn(3)) {
             newcomer(anyOwner().label + ": invite" + (oneIn(2) ? "" : " --tag " + anyTag()));
         }
-        if (subject == Subject.PORTS && oneIn(2)) {
+        if (subject == Subject.PORTS && walk.cast.has(ROUTER) && oneIn(2)) {
             walk.take(ROUTER + ": route add " + Machines.LAN);
             walk.take(anyOwner().label + ": route approve router " + Machines.LAN);
         }
@@ -230,10 +310,19 @@ public final class Wanderer {
         }
     }
 
+    /** A small network stays small. */
+    private boolean hasRoom() {
+        return walk.size == Walk.Size.OFFICE
+                || devices(device -> isIn(device) && !device.isGuest()).size() < walk.size.machines.size();
+    }
+
     /** A newcomer likes the name of a member that is gone. */
     private boolean joinAll() {
         List<Device> invited = devices(device -> device.id.isEmpty() && !oneIn(5));
         for (Device device : invited) {
+            if (!hasRoom()) {
+                break;
+            }
             List<Device> gone = devices(former -> !former.isGuest()
                     && !former.name.isEmpty()
                     && devices(other -> isIn(other) && other.name.equals(former.name))
@@ -255,6 +344,12 @@ public final class Wanderer {
     }
 
     private void command(Device signer, Intent intent) {
+        String command = choose(signer, intent);
+        boolean leaves = command.startsWith("leave");
+        step((leaves ? person.label : signer.label) + ": " + (!leaves && oneIn(8) ? "kill " : ""), command);
+    }
+
+    private String choose(Device signer, Intent intent) {
         String command = switch (oneIn(8) ? any(List.of(Subject.values())) : subject) {
             case TAGS -> aboutTags(intent);
             case PORTS -> aboutPorts(intent);
@@ -269,7 +364,14 @@ public final class Wanderer {
                 mayDepose = false;
             }
         }
-        String step = (command.startsWith("leave") ? person.label : signer.label) + ": " + command;
+        return command;
+    }
+
+    private void step(String where, String command) {
+        if (where.contains(" from ") && command.startsWith("leave")) {
+            return;
+        }
+        String step = where + command;
         if (command.matches("(invite(?! withdraw)|guest add|guest renew).*")) {
             newcomer(step);
         } else {
@@ -301,7 +403,7 @@ public final class Wanderer {
     }
 
     private void newcomer(String step) {
-        if (newcomers < maxNewcomers) {
+        if (walk.cast.all().filter(device -> device.admission != null).count() < maxNewcomers) {
             walk.take(step + " > m" + ++newcomers);
         }
     }
@@ -318,7 +420,7 @@ public final class Wanderer {
         }
         return any(List.of(
                 "tag set " + who + " " + tagOfPerson() + " " + anyTag() + " --yes" + sometimes(" --override"),
-                person.isGuest()
+                person.isGuest() && !oneIn(3)
                         ? "guest set " + who + " --tag " + anyTag()
                         : "rules apply --yes +tag " + anyTag() + " = " + person.name,
                 earlierRules()));
@@ -339,7 +441,7 @@ public final class Wanderer {
     private String edit(Intent intent) {
         boolean isApart = person.isGuest() && !walk.hearsay.groups().isEmpty();
         String from = oneIn(3) && !isApart ? "tag:" + tagOfPerson() : person.name;
-        String pair = from + " to " + any(List.of(SERVER, SERVER, ROUTER));
+        String pair = from + " to " + (walk.cast.has(ROUTER) && oneIn(3) ? ROUTER : SERVER);
         String opposite = intent == Intent.TAKE ? "allow" : "deny";
         List<String> present = walk.rulesInForce().stream()
                 .filter(line -> line.matches(opposite + " [a-z0-9:]+ to .*"))
@@ -361,7 +463,10 @@ public final class Wanderer {
             devices(device -> device.id.isEmpty())
                     .forEach(device -> commands.add("invite withdraw @" + device.label + " --yes"));
         } else {
-            commands.add(person.isGuest() ? "guest renew " + who : "invite --replace " + who + " --yes");
+            commands.add(
+                    person.isGuest()
+                            ? "guest renew " + who + " --via server" + sometimes(" --tag " + anyTag())
+                            : "invite --replace " + who + " --yes");
             if (oneIn(2)) {
                 commands.add(
                         (person.isGuest() ? "guest add phone --via server" : "invite") + " --tag " + tagOfPerson());
@@ -416,7 +521,7 @@ public final class Wanderer {
     }
 
     private Device anyOwner() {
-        return owners().isEmpty() ? walk.cast.get("anna") : any(owners());
+        return owners().isEmpty() ? walk.cast.get(walk.size.machines.get(0)) : any(owners());
     }
 
     private List<Device> devices(Predicate<Device> which) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.agent.http.AgentServer;
+import dev.weft.agent.routing.Inbound;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.MadeUpMesh;
 import dev.weft.agent.testing.SampleLedger;
@@ -11,6 +12,7 @@ import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.Role;
+import dev.weft.controlplane.Service;
 import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.SecretFiles;
 import dev.weft.controlplane.routing.Guest;
@@ -20,9 +22,11 @@ import dev.weft.program.command.ExitCode;
 import dev.weft.program.json.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 import org.junit.jupiter.api.AutoClose;
@@ -115,6 +119,15 @@ class DecisionFlowTest {
                 .contains("phone changed", "phone to node2 lost", "phone to node3 gained");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"tag set phone family", "guest set phone --tag family"})
+    void gainIsPrintedWithoutBeingAskedFor(String line) {
+        mesh.applyRules("tag family =\nallow tag:family to node3 port 22");
+        mesh.add(guest("phone", 9));
+
+        assertThat(run(line).err()).contains("phone to node3: no port -> port 22");
+    }
+
     private void changeBeforeEachSignature(IntConsumer change) {
         AtomicInteger round = new AtomicInteger();
         agent.controlPlane.beforeDecision = () -> {
@@ -168,6 +181,29 @@ class DecisionFlowTest {
         mesh.route(third, LAN);
         assertThat(json("route remove node2 192.168.1.0/24 --dry-run").get("stops"))
                 .isEmpty();
+    }
+
+    @Test
+    void rulesAndRoutesThatSwitchADnsServerOffSaySo() throws IOException {
+        mesh.route(second, LAN);
+        json("dns add . node3");
+        json("dns add office.internal 192.168.1.1");
+        Path rules = Files.writeString(folder.resolve("first.rules"), "allow all to node3 port 80\n");
+
+        assertThat(run("route remove node2 192.168.1.0/24").err())
+                .containsSubsequence("This stops working", "a DNS server for office.internal");
+        assertThat(run("rules apply " + rules).err())
+                .containsSubsequence("This stops working", "a DNS server for everything", "port 53 of node3");
+    }
+
+    @Test
+    void revokingTheLastMemberThatCanBeReachedSaysSo() {
+        Service open = new Service(Service.MESH, 51_820, Map.of(Inbound.ATTRIBUTE, Inbound.PUBLIC.word()));
+        mesh.announce(second, "node2", List.of(open));
+        mesh.announce(third, "node3", List.of(open));
+
+        assertThat(run("revoke node2").err()).doesNotContain("way-in");
+        assertThat(run("revoke node3").err()).containsSubsequence("way-in", "only node3");
     }
 
     @ParameterizedTest

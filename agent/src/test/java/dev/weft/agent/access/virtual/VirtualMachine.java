@@ -98,6 +98,10 @@ final class VirtualMachine {
         return new Machine(kernel, network, addresses -> {}, new UserSpaceWireGuard(folder.resolve("absent")));
     }
 
+    void maintain() {
+        Objects.requireNonNull(server).maintain();
+    }
+
     boolean runs() {
         return server != null;
     }

@@ -7,11 +7,13 @@ import dev.weft.agent.access.GuestFile;
 import dev.weft.agent.access.Machines;
 import dev.weft.agent.cli.CommandRun;
 import dev.weft.agent.dns.ResolverProbe;
+import dev.weft.agent.http.console.SessionMark;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.nodeplane.NodePlaneConfig;
 import dev.weft.controlplane.nodeplane.SteppedPlane;
+import dev.weft.controlplane.routing.Guest;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -42,12 +44,12 @@ public final class VirtualMachines implements Machines {
 
     private final Path folder;
     private final Map<String, VirtualMachine> machines = new LinkedHashMap<>();
-    private final Map<String, Guest> guests = new HashMap<>();
+    private final Map<String, Phone> guests = new HashMap<>();
     private final Queue<Runnable> inFlight = new ArrayDeque<>();
     private List<Set<String>> groups = List.of();
     private long lastNewsMillis;
 
-    private record Guest(PublicKey32 key, InetAddress address, InetAddress gateway) {}
+    private record Phone(PublicKey32 key, InetAddress address, InetAddress gateway) {}
 
     public VirtualMachines(Path folder, long seed) {
         this.folder = folder;
@@ -84,6 +86,36 @@ public final class VirtualMachines implements Machines {
             machine.stop();
         }
         return new Printed(run.exitCode(), run.out(), run.err());
+    }
+
+    @Override
+    public Printed killed(String label, List<String> arguments) {
+        String before = ledger(label);
+        Requests.isKilled = () -> !ledger(label).equals(before);
+        try {
+            Printed printed = weft(label, "", arguments);
+            if (Requests.isKilled.getAsBoolean()) {
+                stop(label);
+                inFlight.clear();
+            }
+            return printed;
+        } finally {
+            Requests.isKilled = () -> false;
+        }
+    }
+
+    @Override
+    public Printed inConsole(String device, String id, String owner, List<String> arguments) {
+        Requests.session = Guest.withMembers(machine(owner).plane().snapshot().view()).stream()
+                .filter(node -> node.id().toString().equals(id))
+                .map(node -> new SessionMark(node.id(), node.name()))
+                .findFirst()
+                .orElse(null);
+        try {
+            return Requests.session == null ? new Printed(1, "", "no session") : weft(owner, "", arguments);
+        } finally {
+            Requests.session = null;
+        }
     }
 
     @Override
@@ -156,7 +188,7 @@ public final class VirtualMachines implements Machines {
         GuestFile file = GuestFile.read(configuration);
         guests.put(
                 guest,
-                new Guest(
+                new Phone(
                         file.publicKey(),
                         Endpoint.parseAddress(file.address()),
                         Endpoint.parse(file.endpoint()).address()));
@@ -236,6 +268,7 @@ public final class VirtualMachines implements Machines {
             // Their confirmations would double the work, so a command says that it still waits for them.
             machine.plane().publish();
         }
+        machine.maintain();
     }
 
     private VirtualMachine upToDate(String label) {
@@ -279,7 +312,7 @@ public final class VirtualMachines implements Machines {
         if (destination == null || (port.atLan() && !offersLan(entry))) {
             return false;
         }
-        Guest guest = guests.get(device);
+        Phone guest = guests.get(device);
         VirtualMachine sender =
                 guest == null ? machine(device) : at(guest.gateway()).orElseThrow();
         InetAddress source = guest == null ? sender.meshAddress().orElse(null) : guest.address();
@@ -308,7 +341,7 @@ public final class VirtualMachines implements Machines {
     @Override
     public Optional<String> lookUp(String device, String label, String name) {
         VirtualMachine machine = machine(label);
-        Guest guest = guests.get(device);
+        Phone guest = guests.get(device);
         if (guest != null && !machine.admits(GUESTS, guest.key(), guest.address())) {
             return Optional.empty();
         }
