@@ -11,6 +11,10 @@ weft_recovery_file: "{{ inventory_dir | default(playbook_dir, true) }}/{{ weft_n
 weft_tarball: ""
 weft_package: ""
 weft_package_state: present
+weft_version: ""
+weft_chat: false
+weft_chat_package: "{{ weft_package | regex_replace('weft(?=[^/]*$)', 'weft-chat') }}"
+weft_chat_user: "{{ ansible_user | default('root') }}"
 weft_apt_source: ""
 weft_apt_key: ""
 weft_settings: {}

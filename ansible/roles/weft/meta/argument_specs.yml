@@ -64,6 +64,22 @@ argument_specs:
         choices: [present, latest]
         default: present
         description: Whether the package of the apt sources is upgraded, too.
+      weft_version:
+        type: str
+        default: ""
+        description: The version to install from the apt sources, even if it is older than the host's. Empty for any.
+      weft_chat:
+        type: bool
+        default: false
+        description: Whether the chat is installed too, and its daemon runs for weft_chat_user.
+      weft_chat_package:
+        type: str
+        description: >-
+          The chat's package on the controller. Unless it is set, the package comes from where Weft's does: from the file weft-chat_…
+          beside weft_package, or from the apt sources.
+      weft_chat_user:
+        type: str
+        description: The user whose chat it is; ansible_user unless it is set. Through the chat, that user can do whatever the host may.
       weft_apt_source:
         type: str
         default: ""

@@ -10,6 +10,14 @@
       ({{ weft_instance }}) 1 to 31 lower-case letters, digits and '-'.
     quiet: true
 
+- name: Check that each package is one file
+  ansible.builtin.assert:
+    that: query('ansible.builtin.fileglob', item) | length == 1
+    fail_msg: "{{ item }} has to match one file on the controller. In Weft's sources, ./run package makes the packages."
+    quiet: true
+  loop: "{{ [weft_tarball] if weft_tarball else weft_packages.values() | select | list }}"
+  when: weft_state == 'present'
+
 - name: Bring the host to its state
   ansible.builtin.include_tasks: "{{ weft_state }}.yml"
 

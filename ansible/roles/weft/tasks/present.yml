@@ -1,29 +1,6 @@
 ---
-- name: Look for the command
-  ansible.builtin.stat:
-    path: /usr/bin/weft
-    get_checksum: false
-  register: weft_command
-
-- name: Install the package
-  ansible.builtin.include_tasks: "{{ 'tarball.yml' if weft_tarball else 'package.yml' if weft_package else 'apt.yml' }}"
-
-- name: Look for WireGuard in the kernel
-  ansible.builtin.shell: test -d /sys/module/wireguard || modprobe --dry-run --quiet wireguard
-  register: weft_kernel
-  changed_when: false
-  failed_when: false
-  check_mode: false
-
-- name: Install what stands in for it
-  ansible.builtin.apt:
-    name: wireguard-go
-    install_recommends: false
-    lock_timeout: 300
-  when:
-    - weft_kernel.rc != 0
-    - not weft_tarball # its installer sees to that
-    - not (ansible_check_mode and weft_is_new) # apt's lists may be empty
+- name: Install Weft
+  ansible.builtin.include_tasks: "{{ 'tarball.yml' if weft_tarball else 'package.yml' }}"
 
 - name: Ask which network this host is in
   ansible.builtin.import_tasks: ask.yml
@@ -86,3 +63,7 @@
   when:
     - weft_routes | length > 0 or weft_offers_exit | bool or weft_exit | length > 0
     - not ansible_check_mode
+
+- name: Set up the chat
+  ansible.builtin.import_tasks: chat.yml
+  when: weft_chat | bool

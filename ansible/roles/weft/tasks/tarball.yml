@@ -1,13 +1,4 @@
 ---
-- name: Check that there is one tarball
-  ansible.builtin.assert:
-    that: weft_tarball_files | length == 1
-    fail_msg: >-
-      weft_tarball ({{ weft_tarball }}) has to match one file on the controller, and matches {{ weft_tarball_files | length }}.
-    quiet: true
-  vars:
-    weft_tarball_files: "{{ query('ansible.builtin.fileglob', weft_tarball) }}"
-
 - name: Read the tarball's version
   ansible.builtin.command: # noqa: command-instead-of-module
     argv: [tar, -xzOf, "{{ weft_tarball_file }}", --wildcards, --no-wildcards-match-slash, "*/version"]

@@ -10,7 +10,8 @@ weft_ask: >-
 weft_me: >-
   {{ weft_answer.stdout | default('{"standing": null}', true) | from_json }}
 weft_is_installed: "{{ weft_me.isInstalled | default(true) }}"
-weft_is_new: "{{ not weft_command.stat.exists }}"
+# Each package with its file on the controller, if it comes from one.
+weft_packages: "{{ {'weft': weft_package} | combine({'weft-chat': weft_chat_package} if weft_chat | bool else {}) }}"
 weft_tarball_file: "{{ query('ansible.builtin.fileglob', weft_tarball) | first }}"
 weft_all_settings: "{{ weft_settings | combine(weft_host_settings) }}"
 weft_settings_file: /etc/weft/{{ weft_instance }}.toml
