@@ -4,9 +4,10 @@ weft:
   hosts:
     node1:
       ansible_host: 192.0.2.11
+      weft_owner: true
     node2:
       ansible_host: 192.0.2.12
-      weft_admin: true # may invite others, should node1 be lost
+      weft_owner: true # can take the place of node1, and bring it back after a reinstallation
     node3:
       ansible_host: 192.0.2.13
       weft_host_settings:

@@ -42,7 +42,7 @@ add_part package "packaging guides pages" package --check
 add_part container "packaging guides pages container" container
 add_part boot "packaging container" container --boot
 add_part evening "packaging container" container --evening
-add_part ansible "packaging ansible" ansible
+add_part ansible "packaging ansible" ansible --steps 15
 add_part release-amd64 "packaging guides pages ansible release" release --check files install upgrade image
 add_part release-arm64 "packaging release" release --check arm64 arm64-image
 add_part release-arm64-upgrade "packaging release" release --check arm64-upgrade

@@ -7,13 +7,15 @@ argument_specs:
         type: str
         required: true
         description: >-
-          The host that founds the network where there is none, and that invites the others. Once the network is there, any
-          admin can take its place.
+          The host that founds the network where there is none, and that invites the others. It also signs the decisions. Once the
+          network is there, any owner can take its place, and an admin as long as it only has to invite.
       weft_state:
         type: str
         choices: [present, absent]
         default: present
-        description: Whether the host is to be a member. An absent one has left, and keeps the package.
+        description: >-
+          Whether the host is to be a member. An absent one leaves, and keeps the package. If it is off or was wiped, the dead member
+          of its name is revoked.
       weft_group:
         type: str
         default: weft
@@ -32,8 +34,24 @@ argument_specs:
         description: IPv4 addresses inside the mesh. Counts when the network is founded.
       weft_admin:
         type: bool
+        description: Whether the host may invite others. False does not demote an owner. Unless it is set, the role is left alone.
+      weft_owner:
+        type: bool
+        description: Whether the host is an owner, which can take the place of weft_founder. Unless it is set, the role is left alone.
+      weft_prune:
+        type: bool
         default: false
-        description: Whether the host may invite others. Counts when it joins; the founder always may.
+        description: >-
+          Whether the members, roles, offers, exits, names and settings that the inventory does not mention are removed. Access rules
+          never are.
+      weft_at_once:
+        type: int
+        default: 1
+        description: On how many hosts a running agent is upgraded or changed at once. The run stops at the first of them that fails.
+      weft_wait:
+        type: str
+        default: 60s
+        description: How long the run waits for a host to be seen alive or dead, or to confirm the decisions.
       weft_invite_valid:
         type: str
         default: 10m
@@ -43,7 +61,7 @@ argument_specs:
         default: false
         description: >-
           Whether a host that was reinstalled or revoked takes the place of the member with its name: its addresses and its place in
-          the rules. Where weft_founder is no owner, that member is only revoked.
+          the rules. Where weft_founder is an admin, that member is only revoked, and the host does not join unless it can be.
       weft_recovery_file:
         type: str
         description: >-
@@ -70,8 +88,7 @@ argument_specs:
         description: The version to install from the apt sources, even if it is older than the host's. Empty for any.
       weft_chat:
         type: bool
-        default: false
-        description: Whether the chat is installed too, and its daemon runs for weft_chat_user.
+        description: Whether the chat is installed too, and its daemon runs for weft_chat_user. Unless it is set, it is left alone.
       weft_chat_package:
         type: str
         description: >-
@@ -91,7 +108,9 @@ argument_specs:
       weft_settings:
         type: dict
         default: {}
-        description: Settings of the agent, as in its settings file. With neither these nor the host's, the file is left alone.
+        description: >-
+          Settings of the agent, as in its settings file, the table rules included. One that is taken out gets its default again,
+          except for rules. Those that were set on the host are left alone.
       weft_host_settings:
         type: dict
         default: {}
@@ -102,11 +121,10 @@ argument_specs:
         default: []
         description: >-
           The networks that this host routes, which the founder approves. Each is a range, or a dictionary with range and
-          optionally as or site_to_site. A route that is taken out of the list stays until weft route remove.
+          optionally as or site_to_site. A route that is taken out of the list stays until weft_prune.
       weft_offers_exit:
         type: bool
-        default: false
-        description: Whether this host offers itself as an exit, which the founder approves.
+        description: Whether this host offers itself as an exit, which the founder approves. Unless it is set, an offer is left alone.
       weft_exit:
         type: str
         default: ""
@@ -144,4 +162,4 @@ argument_specs:
       weft_rules_override:
         type: bool
         default: false
-        description: Change the rules even if that breaks one of their expect lines.
+        description: Sign the rules, and the other decisions of the founder, even if that breaks an expect line.

@@ -3,7 +3,8 @@
 # it is in none: those of this run have, and here the others are asked.
 - name: Ask the hosts that are not in this run
   ansible.builtin.command:
-    argv: [sh, -c, "{{ weft_ask }}"]
+    argv: "{{ weft_ask + ['--dry-run'] }}"
+    stdin: "{{ {} | to_json }}"
   delegate_to: "{{ item }}"
   loop: "{{ groups[weft_group] | difference(ansible_play_batch) }}"
   register: weft_others
@@ -12,33 +13,27 @@
   failed_when: false
   ignore_unreachable: true
 
-- name: Stop when a host does not say
+- name: Stop unless every host says that it is in no network
   ansible.builtin.assert:
-    that: weft_silent | length == 0
+    that: weft_members | length == 0 and weft_silent | length == 0
     fail_msg: >-
-      Nothing was founded: whether there is a network already cannot be known, because these hosts do not say:
-      {{ weft_silent | sort | join(', ') }}. Bring them back, or take them out of the inventory for good.
+      Nothing was founded:
+      {% if weft_members %}there is a network already, with {{ weft_members | sort | join(', ') }}. Name an owner among them as
+      weft_founder. If {{ inventory_hostname }} was reinstalled, also set weft_replace=true.
+      {% else %}whether there is a network already cannot be known, because these hosts do not say:
+      {{ weft_silent | sort | join(', ') }}. Bring them back, or take them out of the inventory for good.{% endif %}
     quiet: true
   vars:
-    weft_spoken: "{{ weft_others.results | selectattr('rc', 'defined') | selectattr('rc', 'eq', 0) | map(attribute='item') }}"
-    weft_silent: "{{ weft_others.results | map(attribute='item') | difference(weft_spoken) }}"
-
-- name: Stop when there is a network
-  ansible.builtin.assert:
-    that: weft_members | length == 0
-    fail_msg: >-
-      Nothing was founded: there is a network already, with {{ weft_members | sort | join(', ') }}. Name one of them that may invite
-      as weft_founder, and {{ inventory_hostname }} will join.
-    quiet: true
-  vars:
-    weft_hosts: "{{ ansible_play_batch + weft_others.results | map(attribute='item') | list }}"
-    weft_answers: "{{ ansible_play_batch | map('extract', hostvars, ['weft_answer', 'stdout']) | list
-      + weft_others.results | map(attribute='stdout') | list }}"
-    weft_members: "{{ weft_hosts | zip(weft_answers | map('from_json')) | selectattr('1.inNetwork') | map(attribute=0) }}"
+    weft_said: >-
+      {{ (ansible_play_batch + weft_others.results | map(attribute='item') | list)
+      | zip((ansible_play_batch | map('extract', hostvars, 'weft_answer') | list + weft_others.results)
+      | map(attribute='stdout', default='') | map('default', '{}', true) | map('from_json')) | map('list') | list }}
+    weft_silent: "{{ weft_said | rejectattr('1.inNetwork', 'defined') | map(attribute=0) | list }}"
+    weft_members: "{{ weft_said | selectattr('1.inNetwork', 'defined') | selectattr('1.inNetwork') | map(attribute=0) | list }}"
 
 - name: Found the network
   ansible.builtin.command:
-    argv: [weft, --instance, "{{ weft_instance }}", init, --network, "{{ weft_network }}", --range, "{{ weft_range }}"]
+    argv: "{{ weft_argv + ['init', '--network', weft_network, '--range', weft_range] }}"
   changed_when: true
   when: not ansible_check_mode
 

@@ -1,47 +1,51 @@
 ---
-- name: Find what this host was before
-  ansible.builtin.include_tasks: predecessor.yml
-  when: weft_replace | bool and not ansible_check_mode
+- name: Stop when the host was revoked
+  ansible.builtin.assert:
+    that: weft_me.standing | default('') != 'revoked' or weft_replace | bool
+    fail_msg: "{{ inventory_hostname }} was revoked. To let it join again with new keys, run with weft_replace=true."
+    quiet: true
+
+- name: Stop when the founder is too old to replace a member
+  ansible.builtin.assert:
+    that: not weft_replace | bool
+    fail_msg: "{{ weft_founder }} has a Weft before version 0.7, with which this role cannot replace a member. Upgrade it."
+    quiet: true
+  when: weft_founder_is_older
 
 # The token is in no argument, log, fact or file: it goes from one command's output to the next one's input, and the second
 # task's result takes its place in the variable.
 - name: Get an invite
-  ansible.builtin.command:
-    argv: "{{ weft_invite + (['--replace', weft_predecessor] if weft_predecessor | default('') else []) }}"
-    stdin: "no terminal" # on one, --replace would ask; an older weft knows no --yes
-  delegate_to: "{{ weft_founder }}"
-  register: weft_joined
-  changed_when: false
-  failed_when: false
-  ignore_unreachable: true
-  no_log: true
-  throttle: 10 # each is a Java process on one host
-  when: not ansible_check_mode
-
-# An admin cannot replace, nor can an owner while old agents are members.
-- name: Join as a new member where the place cannot be handed over
-  when: weft_predecessor | default('') | length > 0 and weft_joined.rc | default(0) != 0
+  when: not ansible_check_mode or (weft_founder_me.inNetwork | default(true) and not weft_founder_is_older)
+  vars:
+    weft_invite: "{{ weft_joined.stdout | default('{}', true) | from_json }}"
   block:
-    - name: Say why the host gets new addresses
-      ansible.builtin.debug:
-        msg: "{{ inventory_hostname }} joins as a new member, with other addresses: {{ weft_joined.stderr }}"
+    - name: Ask the founder for an invite
+      ansible.builtin.command:
+        argv: >-
+          {{ weft_argv + (['invite'] + (['--admin'] if weft_host.admin else []) if weft_founder_is_older
+          else ['inventory', 'invite', '--wait', weft_wait] + weft_dry_run) + ['--json', '--valid', weft_invite_valid] }}
+        stdin: "{{ weft_host | to_json }}"
+      delegate_to: "{{ weft_founder }}"
+      register: weft_joined
+      changed_when: false
+      check_mode: false
+      failed_when: false
+      ignore_unreachable: true
+      no_log: true
+      throttle: 10 # each is a Java process on one host
 
-    - name: Get a plain invite
-      ansible.builtin.include_tasks: plain_invite.yml
-
-- name: Stop without an invite
-  ansible.builtin.assert:
-    that: weft_joined.rc | default(1) == 0
-    fail_msg: >-
-      {{ weft_founder }} gave no invite: {{ weft_joined.stderr | default(weft_joined.msg, true) }}.
-      Any member who may invite can take its place as weft_founder.
-    quiet: true
-  when: not ansible_check_mode
+    - name: Stop without an invite
+      ansible.builtin.assert:
+        that: weft_joined.rc | default(1) == 0
+        fail_msg: >-
+          {{ weft_founder }} gave no invite:
+          {{ weft_invite.differences | default([]) | join('; ') or weft_joined.stderr | default(weft_joined.msg, true) }}
+        success_msg: "{{ (weft_invite.changes | default(['invite']) + weft_invite.warnings | default([])) | join('; ') }}"
 
 - name: Join
   ansible.builtin.command:
-    argv: [weft, --instance, "{{ weft_instance }}", join, "-"]
-    stdin: "{{ weft_joined.stdout }}"
+    argv: "{{ weft_argv + ['join', '-'] }}"
+    stdin: "{{ (weft_joined.stdout | from_json).token }}"
   register: weft_joined
   changed_when: true
   failed_when: false
@@ -62,7 +66,3 @@
     msg: "{{ inventory_hostname }} would join with an invite from {{ weft_founder }}."
   changed_when: true
   when: ansible_check_mode
-
-- name: Run the agent
-  ansible.builtin.include_tasks: run.yml
-  when: not ansible_check_mode

@@ -18,20 +18,39 @@
   loop: "{{ [weft_tarball] if weft_tarball else weft_packages.values() | select | list }}"
   when: weft_state == 'present'
 
+# A host that is off must not keep the others from their state, so the run fails for it only at its end.
+- name: Ask what differs on this host
+  ansible.builtin.command:
+    argv: "{{ weft_ask + ['--dry-run'] }}"
+    stdin: "{{ ({} if weft_leaves_last else weft_host) | to_json }}"
+  register: weft_answer
+  changed_when: false
+  check_mode: false
+  ignore_unreachable: true
+
+- name: Ask which network the founder is in # noqa: run-once[task]
+  ansible.builtin.command:
+    argv: "{{ weft_ask + ['--dry-run'] }}"
+    stdin: "{{ {} | to_json }}"
+  delegate_to: "{{ weft_founder }}"
+  run_once: true
+  register: weft_founder_answer
+  changed_when: false
+  check_mode: false
+  ignore_unreachable: true
+  when: weft_founder not in ansible_play_batch
+
 - name: Bring the host to its state
-  ansible.builtin.include_tasks: "{{ weft_state }}.yml"
+  ansible.builtin.include_tasks: host.yml
+  when: weft_answer is reachable
 
-# Once, and after the last host of the last batch, because aliases and rules can name only those that have joined.
-- name: Bring the names to their state
-  ansible.builtin.include_tasks: names.yml
-  when:
-    - "[weft_domain, weft_aliases, weft_dns] is any"
-    - inventory_hostname == ansible_play_hosts | last
-    - not ansible_check_mode or weft_have_all_joined | bool
+- name: Note the outcome
+  ansible.builtin.set_fact:
+    weft_outcome: >-
+      {{ {'host': weft_host, 'argv': weft_argv, 'unlisted': weft_me.unlisted | default([]),
+      'is_unfinished': weft_me.pending | default([]) | length > 0 or (weft_leaves_last and 'changes' in weft_me)} }}
 
-- name: Bring the rules to their state
-  ansible.builtin.include_tasks: rules.yml
-  when:
-    - weft_rules_file | length > 0
-    - inventory_hostname == ansible_play_hosts | last
-    - not ansible_check_mode or weft_have_all_joined | bool
+# Once, and after the last host of the last batch, because a decision can name only those that have joined.
+- name: Bring the network to its state
+  ansible.builtin.include_tasks: network.yml
+  when: inventory_hostname == ansible_play_hosts | last

@@ -31,16 +31,13 @@
     mode: "0644"
   when: weft_apt_source | length > 0 and not weft_package
 
-- name: Install the packages
+- name: Ask which packages are missing
   ansible.builtin.command:
-    argv: "{{ ['sh', '-s', 'check' if ansible_check_mode else 'install', weft_package_state] + weft_wanted | from_yaml }}"
+    argv: "{{ ['sh', '-s', 'check', weft_package_state] + weft_apt_names | from_yaml }}"
     stdin: "{{ lookup('ansible.builtin.file', 'install-packages') }}"
-  vars:
-    weft_wanted: |
-      {% for name, file in weft_packages.items() %}
-      - {{ '/var/cache/apt/' ~ name ~ '.deb' if file else name ~ ('=' ~ weft_version if weft_version else '') }}
-      {% endfor %}
-  register: weft_installation
+  register: weft_missing
+  changed_when: false
   check_mode: false
-  changed_when: "'weft-changed: ' in weft_installation.stdout"
-  when: not (ansible_check_mode and weft_copied is changed) # the file is not there yet
+  when:
+    - weft_is_installed
+    - not (ansible_check_mode and weft_copied is changed)

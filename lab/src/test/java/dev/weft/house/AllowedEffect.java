@@ -42,6 +42,7 @@ record AllowedEffect(Effect effect, String type, String reason) {
             allow(Effect.CLOCK, "agent.cli.command.Restart", "waits for an agent that starts again"),
             allow(Effect.CLOCK, "agent.cli.command.Startup", "waits for a service that it started"),
             allow(Effect.CLOCK, "agent.cli.command.EnforcementReport", "waits for the members to confirm"),
+            allow(Effect.CLOCK, "agent.cli.inventory.MatchCommand", "waits for what is pending"),
             allow(Effect.CONSOLE, "agent.cli.Weft", "a command's pages are its standard output"),
             allow(Effect.CONSOLE, "agent.cli.AgentCommand", "the daemon's log is its standard error"),
             allow(Effect.CONSOLE, "agent.cli.plane.CoordinatorCommand", "the coordinator's log is its standard error"),

@@ -42,6 +42,7 @@ class GrammarTest {
             "plane check",
             "export",
             "help",
+            "inventory",
             "completion",
             // They set up or run this machine, and give nobody else a right.
             "init",

@@ -103,6 +103,7 @@ public final class PackageOrder {
             "agent.cli.membership",
             "agent.cli.plane",
             "agent.cli.machine",
+            "agent.cli.inventory",
             "agent.cli",
             "lab.process",
             "lab.network",

@@ -1,5 +1,6 @@
 package dev.weft.agent.cli;
 
+import dev.weft.agent.cli.inventory.InventoryCommand;
 import dev.weft.agent.cli.machine.AcceptForkCommand;
 import dev.weft.agent.cli.machine.BackupCommand;
 import dev.weft.agent.cli.machine.ConfigCommand;
@@ -75,6 +76,7 @@ record Subcommands(List<Subcommand> list) {
                     new Subcommand(Task.MEMBERSHIP, "take-back", TakeBackCommand.class),
                     new Subcommand(Task.MEMBERSHIP, "leave", LeaveCommand.class),
                     new Subcommand(Task.MEMBERSHIP, "rendezvous", RendezvousCommand.class),
+                    new Subcommand(Task.MEMBERSHIP, "inventory", InventoryCommand.class),
                     new Subcommand(Task.ACCESS, "role", RoleCommand.class),
                     new Subcommand(Task.ACCESS, "tag", TagCommand.class),
                     new Subcommand(Task.ACCESS, "recover", RecoverCommand.class),

@@ -16,12 +16,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One version of a settings file, from which others are made. They keep its comments, line ends and permissions. */
 public final class SettingsFile {
-    /** The role's template has this line. */
+    /** Up to version 0.6, the role wrote the whole file, with such a line. */
     private static final String ANSIBLE = "# Written by Ansible";
+
+    private static final String ANSIBLE_KEYS = ANSIBLE + ", whose inventory sets: ";
 
     private static final String BYTE_ORDER_MARK = "\ufeff";
 
@@ -46,8 +49,28 @@ public final class SettingsFile {
         return new SettingsFile(path, Files.notExists(path) ? null : AgentConfigReader.bytes(path));
     }
 
-    public boolean belongsToAnsible() {
-        return text.lines().anyMatch(line -> line.startsWith(ANSIBLE));
+    /** Whether Ansible's next run would undo a change of this key. */
+    public boolean belongsToAnsible(String key) {
+        return keysOfAnsible().contains(key)
+                || text.lines().anyMatch(line -> line.startsWith(ANSIBLE) && !line.startsWith(ANSIBLE_KEYS));
+    }
+
+    /** The keys that the inventory had at Ansible's last run. */
+    public List<String> keysOfAnsible() {
+        return text.lines()
+                .filter(line -> line.startsWith(ANSIBLE_KEYS))
+                .flatMap(line -> Stream.of(line.substring(ANSIBLE_KEYS.length()).split(", ")))
+                .toList();
+    }
+
+    /** The version whose first line names these keys as Ansible's. */
+    public SettingsFile withKeysOfAnsible(List<String> keys) {
+        return withText((keys.isEmpty() ? "" : ANSIBLE_KEYS + String.join(", ", keys) + "\n")
+                + text.replaceAll("(?m)^" + ANSIBLE + ".*\\n?", ""));
+    }
+
+    public boolean hasTextOf(SettingsFile other) {
+        return text.equals(other.text);
     }
 
     /** The keys that it sets, as they are written. */
@@ -96,6 +119,13 @@ public final class SettingsFile {
         if (faults().isEmpty() && !without(key, before).equals(without(key, TomlText.parse(edited, false)))) {
             throw new ConfigException(
                     path, List.of(SettingsFault.ofFile("it is laid out so that only an editor can change " + key)));
+        }
+        return withText(edited);
+    }
+
+    private SettingsFile withText(String edited) {
+        if (edited.equals(text)) {
+            return this;
         }
         String saved = bytes == null ? "" : new String(bytes, StandardCharsets.UTF_8);
         String whole = (saved.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK : "")

@@ -87,6 +87,11 @@ public final class Service {
         systemctl("disable", unit);
     }
 
+    /** Whether the unit starts at boot. */
+    public boolean isEnabled() {
+        return systemctl("show", "--property=UnitFileState", "--value", unit).strip().equals("enabled");
+    }
+
     /** The unit's current state. */
     public State state() {
         Map<String, String> shown = new HashMap<>();

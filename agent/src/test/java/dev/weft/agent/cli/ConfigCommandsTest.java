@@ -205,12 +205,8 @@ class ConfigCommandsTest {
     }
 
     @Test
-    void ansiblesFileStaysAnsibles() throws IOException {
-        String comment = Files.readAllLines(Path.of("../ansible/roles/weft/templates/settings.toml.j2")).stream()
-                .filter(line -> line.startsWith("#"))
-                .findFirst()
-                .orElseThrow();
-        Files.writeString(file(), "listenPort = 51830\n" + comment + "\n");
+    void theFileOfAnEarlierRoleStaysAnsibles() throws IOException {
+        Files.writeString(file(), "listenPort = 51830\n# Written by Ansible, from weft_settings and weft_host_settings.\n");
 
         assertThat(CommandRun.in(folder, "config", "set", "metered", "true").err())
                 .contains("Ansible", "weft_host_settings");

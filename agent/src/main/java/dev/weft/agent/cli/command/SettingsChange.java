@@ -66,15 +66,22 @@ public final class SettingsChange {
      * @throws CliException if nothing was changed
      */
     public Outcome make(List<String> keys, UnaryOperator<SettingsFile> edit) {
+        return makeForAnsible(keys, before -> {
+            if (keys.stream().anyMatch(before::belongsToAnsible)) {
+                throw new CliException("Ansible writes " + String.join(" and ", keys) + " in " + path
+                        + ", and its next run would undo this. Change weft_settings or weft_host_settings, and run"
+                        + " the playbook");
+            }
+            return edit.apply(before);
+        });
+    }
+
+    /** Like {@link #make}, also for the keys that an inventory sets. */
+    public Outcome makeForAnsible(List<String> keys, UnaryOperator<SettingsFile> edit) {
         command.requireRoot("change the settings");
         try (FileChannel lock = SettingsFile.openLock(path)) {
             command.waiting("for another command to finish with the settings", () -> acquire(lock));
             SettingsFile before = SettingsFile.read(path);
-            if (before.belongsToAnsible()) {
-                throw new CliException(path + " is written by Ansible, whose next run would undo this. Put "
-                        + String.join(" and ", keys)
-                        + " into weft_settings or weft_host_settings, and run the playbook");
-            }
             SettingsFile after = edit.apply(before);
             requireNoWorse(before, after, keys);
             return apply(before, after, keys);
@@ -92,6 +99,11 @@ public final class SettingsChange {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Checks a version as a change of these keys would, and saves nothing. */
+    public void requireValid(SettingsFile file, List<String> keys) {
+        requireNoWorse(file, file, keys);
     }
 
     /** A file with several faults is mended one at a time. */

@@ -70,7 +70,8 @@ public final class ConfigCommand extends WeftCommand {
         return SettingsFile.read(command.paths().configFile()).values(HostName.read());
     }
 
-    private static ConfigKey key(WeftCommand command, String typed) {
+    /** The setting that a user means; fails with a suggestion. */
+    public static ConfigKey key(WeftCommand command, String typed) {
         List<String> plain = ConfigKey.names().stream()
                 .map(name -> name.toLowerCase(Locale.ROOT))
                 .toList();

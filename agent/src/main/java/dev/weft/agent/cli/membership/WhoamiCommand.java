@@ -1,6 +1,7 @@
 package dev.weft.agent.cli.membership;
 
 import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.daemon.Departure;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.client.AgentNotRunningException;
@@ -41,7 +42,7 @@ public final class WhoamiCommand extends WeftCommand {
      * @param standing {@code joining}, {@code member}, {@code left} or {@code revoked}
      * @param networkId null if this machine was never in a network
      */
-    record Page(
+    public record Page(
             boolean inNetwork,
             boolean agentRunning,
             @Nullable String standing,
@@ -70,16 +71,20 @@ public final class WhoamiCommand extends WeftCommand {
 
     @Override
     protected void run() {
-        Page page;
-        try {
-            page = Page.of(new AgentClient(paths().clientSocket()).ask(Api.status()));
-        } catch (AgentNotRunningException e) {
-            page = readState(paths().stateFolder());
-        }
+        Page page = read(paths());
         if (json) {
             printJson(page);
         } else {
             out().println(text(page));
+        }
+    }
+
+    /** From the agent, or else from its files. */
+    public static Page read(AgentPaths paths) {
+        try {
+            return Page.of(new AgentClient(paths.clientSocket()).ask(Api.status()));
+        } catch (AgentNotRunningException e) {
+            return readState(paths.stateFolder());
         }
     }
 

@@ -1,0 +1,128 @@
+package dev.weft.agent.cli.inventory;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.weft.agent.cli.command.DecidingCommand;
+import dev.weft.agent.cli.text.DurationConverter;
+import dev.weft.agent.http.client.Call;
+import dev.weft.agent.http.json.PreviewJson;
+import dev.weft.agent.os.Clock;
+import dev.weft.agent.rules.RulesCheckJson;
+import dev.weft.program.command.CliException;
+import dev.weft.program.command.ExitCode;
+import dev.weft.program.json.Json;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/**
+ * A command that reads a part of an inventory, changes what differs, and reports the rest. Whatever goes wrong is in
+ * the report, with the exit code 1: the role takes 2 for a version that lacks these commands.
+ */
+abstract class MatchCommand<T> extends DecidingCommand {
+    static final int MAX_INPUT_BYTES = 8 << 20;
+    private static final Duration PAUSE = Duration.ofMillis(500);
+
+    @Option(
+            names = "--wait",
+            paramLabel = "TIME",
+            converter = DurationConverter.class,
+            description = "Wait this long for what is pending, and then fail. Without it, that is only listed.")
+    private @Nullable Duration patience;
+
+    final Report report = new Report();
+    private final Class<T> type;
+
+    MatchCommand(Class<T> type) {
+        this.type = type;
+    }
+
+    /** Is called again while something is pending. */
+    abstract void match(T wanted);
+
+    /** Runs last, also after a failure. */
+    void conclude() {}
+
+    @Override
+    protected final void run() {
+        report.attempt("the inventory", () -> repeat(read()));
+        report.attempt("this machine", this::conclude);
+        if (json) {
+            printJson(report.json());
+        } else {
+            report.print(report.facts.has("token") ? err() : out(), dryRun);
+        }
+        if (!report.differences.isEmpty()) {
+            endWith(ExitCode.FAILED);
+        }
+    }
+
+    private T read() {
+        try {
+            byte[] text = weft().input().readNBytes(MAX_INPUT_BYTES + 1);
+            if (text.length > MAX_INPUT_BYTES) {
+                throw new CliException("it has more than " + MAX_INPUT_BYTES + " bytes");
+            }
+            return Optional.ofNullable(Json.read(text, type)).orElseThrow(() -> new CliException("it is no object"));
+        } catch (JsonProcessingException e) {
+            throw new CliException("it is not as this version expects: " + e.getOriginalMessage(), e);
+        } catch (IOException e) {
+            throw new CliException("cannot read standard input: " + e.getMessage(), e);
+        }
+    }
+
+    private void repeat(T wanted) {
+        Clock clock = Clock.system();
+        long start = clock.monotonicMillis();
+        report.attempt("this machine", () -> match(wanted));
+        while (patience != null && !report.pending.isEmpty()) {
+            if (clock.monotonicMillis() - start >= patience.toMillis()) {
+                report.giveUpWaiting();
+                return;
+            }
+            LockSupport.parkNanos(PAUSE.toNanos());
+            report.forgetFindings(dryRun);
+            report.attempt("this machine", () -> match(wanted));
+        }
+    }
+
+    final boolean isDryRun() {
+        return dryRun;
+    }
+
+    /** Does something that needs no signature. */
+    final void change(String text, Runnable work) {
+        if (!dryRun) {
+            work.run();
+        }
+        report.changes.add(text);
+    }
+
+    /** Signs a decision, unless it holds already. Returns the agent's answer if it has signed. */
+    final <A> Optional<A> decide(String text, Call<A> call) {
+        PreviewJson preview = ask(call.preview());
+        if (!preview.changed()) {
+            return Optional.empty();
+        }
+        RulesCheckJson rules = preview.rules();
+        if (rules != null && !rules.broken().isEmpty() && !override) {
+            throw new CliException("they would break what the rules expect, which needs weft_rules_override: "
+                    + rules.broken().stream()
+                            .map(RulesCheckJson.FaultJson::message)
+                            .collect(Collectors.joining("; ")));
+        }
+        Optional<A> answer = dryRun
+                ? Optional.empty()
+                : propose(text, call).showing(shown -> {}).sign();
+        report.changes.add(text);
+        preview.stops().forEach(stop -> report.warnings.add("This stops working: " + stop.text()));
+        report.warnings.addAll(preview.notes());
+        if (rules != null) {
+            rules.changes().forEach(change -> report.changes.add(change.text()));
+        }
+        return answer;
+    }
+}
