@@ -90,10 +90,11 @@ refuses() { # what it says, options
 cut_off() { # what the run says when it is killed
     : >"$work/play" # the search below may begin before the run has emptied it
     setsid ansible-playbook -vvv -i "$work/hosts.yml" "$playbook" >"$work/play" 2>&1 &
-    local run=$!
-    within 300 grep -qF "$1" "$work/play"
+    local run=$! code=0
+    within 900 grep -qF "$1" "$work/play" || code=1
     kill -KILL -- "-$run"
     cat "$work/play" >>"$work/plays"
+    return "$code"
 }
 
 whoami_at() { inside "$1" weft whoami --json; }

@@ -7,7 +7,7 @@
   changed_when: weft_me.changed | default(false)
   check_mode: false
 
-- name: Tell what changes
+- name: Tell what changes # noqa: no-handler
   ansible.builtin.debug:
     msg: "{{ weft_me.changes + weft_me.warnings }}"
   when: weft_me.changed | default(false)

@@ -89,7 +89,9 @@ public final class Service {
 
     /** Whether the unit starts at boot. */
     public boolean isEnabled() {
-        return systemctl("show", "--property=UnitFileState", "--value", unit).strip().equals("enabled");
+        return systemctl("show", "--property=UnitFileState", "--value", unit)
+                .strip()
+                .equals("enabled");
     }
 
     /** The unit's current state. */

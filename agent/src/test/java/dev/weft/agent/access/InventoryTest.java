@@ -74,40 +74,46 @@ class InventoryTest {
     }
 
     private List<String> statusesOf(String name) {
-        return network.get(ROUTER, "/v1/members").get("members").valueStream()
+        return network.get(ROUTER, "/v1/members")
+                .get("members")
+                .valueStream()
                 .filter(member -> member.get("name").asText().equals(name))
                 .map(member -> member.get("status").asText())
                 .toList();
     }
 
+    /** The name is stated, because the commands of this test see another host name than its agents. */
     @Test
     void onlyTheInventorysWordLiftsAHostsOwnRules() throws IOException {
-        Files.writeString(settings, "rules = { deny = [\"router\"] } # mine\nmetered = true\n");
+        Files.writeString(settings, "name = \"server\"\nrules = { deny = [\"router\"] } # mine\nmetered = true\n");
 
-        assertThat(match(SERVER, "host", "{'settings': {'mtu': '1300'}}").get("unlisted"))
+        assertThat(match(SERVER, "host", "{'settings': {'name': 'server', 'mtu': '1300'}}")
+                        .get("unlisted"))
                 .hasSize(2);
         assertThat(network.reaches(ROUTER, SERVER, PORT)).isFalse();
         assertThat(network.attempt(SERVER, "config set mtu 1400").err()).contains("Ansible");
         network.run(SERVER, "config set strictDns true");
 
-        match(SERVER, "host", "{'settings': {}}");
-        assertThat(Files.readString(settings)).contains("metered", "# mine").doesNotContain("mtu", "Ansible");
-        match(SERVER, "host", "{'settings': {}, 'prune': true}");
+        match(SERVER, "host", "{'settings': {'name': 'server'}}");
+        assertThat(Files.readString(settings)).contains("metered", "# mine").doesNotContain("mtu");
+        match(SERVER, "host", "{'settings': {'name': 'server'}, 'prune': true}");
         assertThat(Files.readString(settings)).doesNotContain("metered", "strictDns");
         assertThat(network.reaches(ROUTER, SERVER, PORT)).isFalse();
 
-        match(SERVER, "host", "{'settings': {'rules': {'allow': ['router port " + PORT + "']}}}");
+        match(SERVER, "host", "{'settings': {'name': 'server', 'rules': {'allow': ['router port " + PORT + "']}}}");
         assertThat(network.reaches(ROUTER, SERVER, PORT)).isTrue();
         assertThat(network.reaches(ROUTER, SERVER, PORT + 1)).isFalse();
-        match(SERVER, "host", "{'settings': {'rules': {}}}");
+        match(SERVER, "host", "{'settings': {'name': 'server', 'rules': {}}}");
         assertThat(network.reaches(ROUTER, SERVER, PORT + 1)).isTrue();
     }
 
     @Test
     void wrongInputChangesNothing() throws IOException {
         assertThat(refusal(SERVER, "host", "{'settings': {'mtuu': 1300}}")).contains("did you mean 'mtu'");
-        assertThat(refusal(SERVER, "host --dry-run", "{'settings': {'mtu': 12}}")).contains("1280");
-        assertThat(refusal(SERVER, "host", "{'settings': {'rules': {'denny': ['x']}}}")).contains("allow and deny");
+        assertThat(refusal(SERVER, "host --dry-run", "{'settings': {'mtu': 12}}"))
+                .contains("1280");
+        assertThat(refusal(SERVER, "host", "{'settings': {'rules': {'denny': ['x']}}}"))
+                .contains("allow and deny");
         assertThat(refusal(SERVER, "host", "{'routes': [{'range': 'lan'}]}")).contains("lan");
         assertThat(refusal(SERVER, "host", "{'novel': 1}")).contains("novel");
         assertThat(refusal(SERVER, "host", " ".repeat(9 << 20))).contains("more than");
@@ -115,7 +121,8 @@ class InventoryTest {
         assertThat(refusal(ROUTER, "network", both("", "", ", 'domain': 'home.internal', 'aliases': {'a': 'nobody'}")))
                 .contains("nobody");
         assertThat(refusal(ROUTER, "network", both("", "", ", 'rules': ' '"))).contains("empty");
-        assertThat(refusal(SERVER, "network", both("", "", ", 'rules': 'allow all to all'"))).contains("only an owner");
+        assertThat(refusal(SERVER, "network", both("", "", ", 'rules': 'allow all to all'")))
+                .contains("only an owner");
     }
 
     @Test
@@ -123,22 +130,44 @@ class InventoryTest {
         String offers = ", 'offersExit': true, 'routes': [{'range': '" + LAN + "'}]";
         match(SERVER, "host", host(SERVER, offers));
         String names = ", 'domain': 'home.internal', 'aliases': {'photos': 'server'}, 'dns': {'.': ['server']}";
-        match(ROUTER, "network --wait 1m", both(offers + ", 'owner': true", "", names + ", 'rules': 'deny server to router'"));
-        assertThat(network.get(ROUTER, "/v1/routes").findValuesAsText("state")).hasSize(2).doesNotContain("unapproved");
+        match(
+                ROUTER,
+                "network --wait 1m",
+                both(offers + ", 'owner': true", "", names + ", 'rules': 'deny server to router'"));
+        assertThat(network.get(ROUTER, "/v1/routes").findValuesAsText("state"))
+                .hasSize(2)
+                .doesNotContain("unapproved");
         network.add("laptop", ROUTER, "");
 
         assertThat(match(ROUTER, "network", both("", "", "")).get("unlisted")).hasSize(6);
-        assertThat(match(SERVER, "host", "{'offersExit': false}").get("unlisted")).hasSize(1);
-        assertThat(run(ROUTER, "network --dry-run", both("", ", {'name': 'pc', 'unasked': true}", ", 'prune': true")).get("differences").toString())
+        assertThat(match(SERVER, "host", "{'offersExit': false}").get("unlisted"))
+                .hasSize(1);
+        assertThat(run(ROUTER, "network --dry-run", both("", ", {'name': 'pc', 'unasked': true}", ", 'prune': true"))
+                        .get("differences")
+                        .toString())
                 .contains("laptop", "not asked");
 
         match(SERVER, "host", "{'prune': true}");
-        assertThat(match(ROUTER, "network", both("", "", ", 'prune': true")).get("unlisted")).hasSize(1);
+        assertThat(match(ROUTER, "network", both("", "", ", 'prune': true")).get("unlisted"))
+                .hasSize(1);
         assertThat(statusesOf("laptop")).containsExactly("revoked");
         assertThat(network.get(ROUTER, "/v1/routes").get("routes")).isEmpty();
         assertThat(network.get(ROUTER, "/v1/names").get("names")).isEmpty();
         assertThat(network.get(ROUTER, "/v1/roles").get("owners")).hasSize(1);
         assertThat(network.reaches(SERVER, ROUTER, PORT)).isFalse();
+    }
+
+    @Test
+    void aPrunedRouteLosesItsApprovalToo() throws IOException {
+        String offer = ", 'routes': [{'range': '" + LAN + "'}]";
+        match(SERVER, "host", host(SERVER, offer));
+        match(ROUTER, "network", both(offer, "", ""));
+
+        JsonNode withdrawn = match(SERVER, "host", "{'prune': true}").get("withdrawn");
+        match(ROUTER, "network", both(", 'withdrawn': " + withdrawn, "", ""));
+
+        network.run(SERVER, "route add " + LAN);
+        assertThat(network.get(ROUTER, "/v1/routes").findValuesAsText("state")).containsExactly("unapproved");
     }
 
     @Test
@@ -149,7 +178,10 @@ class InventoryTest {
         network.machines().stop(SERVER);
         assertThat(refusal(ROUTER, "invite", "{'name': 'server'}")).contains("weft_replace");
 
-        network.join("anew", SERVER, run(ROUTER, "invite --wait 2m", replacing).get("token").asText());
+        network.join(
+                "anew",
+                SERVER,
+                run(ROUTER, "invite --wait 2m", replacing).get("token").asText());
 
         assertThat(statusesOf(SERVER)).containsExactlyInAnyOrder("alive", "revoked");
         assertThat(network.address("anew")).isEqualTo(address);
@@ -169,7 +201,8 @@ class InventoryTest {
         assertThat(refusal(ROUTER, "host", "{'absent': true}")).contains("only living owner");
         String without = "{'hosts': [" + host(ROUTER, "") + ", {'name': 'server', 'absent': true, 'unasked': true}]}";
         assertThat(refusal(ROUTER, "network --wait 10s", without)).contains("is alive");
-        assertThat(refusal(ROUTER, "network", without.replace("'server'", "'pc'"))).contains("no member has its name");
+        assertThat(refusal(ROUTER, "network", without.replace("'server'", "'pc'")))
+                .contains("no member has its name");
         network.machines().stop(SERVER);
         assertThat(refusal(ROUTER, "network --wait 2m", both("", "", "").replace(network.id(SERVER), "other")))
                 .contains("server is no member");

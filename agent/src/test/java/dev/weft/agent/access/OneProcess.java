@@ -67,6 +67,7 @@ public final class OneProcess extends ClassLoader {
                 file.replace("java/lang/System", VIRTUAL + "VirtualTime");
             case "dev.weft.agent.cli.rules.EnforcementReport",
                     "dev.weft.agent.cli.command.Restart",
+                    "dev.weft.agent.cli.inventory.MatchCommand",
                     "dev.weft.agent.endpoint.ManualSource" ->
                 file.replace("java/util/concurrent/locks/LockSupport", VIRTUAL + "VirtualTime");
             case "dev.weft.controlplane.identity.Entropy" ->

@@ -206,7 +206,8 @@ class ConfigCommandsTest {
 
     @Test
     void theFileOfAnEarlierRoleStaysAnsibles() throws IOException {
-        Files.writeString(file(), "listenPort = 51830\n# Written by Ansible, from weft_settings and weft_host_settings.\n");
+        Files.writeString(
+                file(), "listenPort = 51830\n# Written by Ansible, from weft_settings and weft_host_settings.\n");
 
         assertThat(CommandRun.in(folder, "config", "set", "metered", "true").err())
                 .contains("Ansible", "weft_host_settings");

@@ -22,7 +22,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "invite",
         description = "Print a token for a host, unless a member has its name and cannot be replaced.",
-        footer = {"", "Example:", "  echo '{\"name\": \"node2\", \"replace\": true}' | weft inventory invite --wait 1m"})
+        footer = {"", "Example:", "  echo '{\"name\": \"node2\", \"replace\": true}' | weft inventory invite --wait 1m"
+        })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 final class AdmitCommand extends MatchCommand<Host> {
     @Option(

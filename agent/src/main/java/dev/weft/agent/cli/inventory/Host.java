@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param unasked whether the machine itself was not heard, so that its name is a guess
  * @param replace whether it may take the place of a dead member of its name
  * @param settings null to leave the file alone; else what an earlier inventory has set, and this one lacks, is unset
+ * @param withdrawn the ranges whose offers it has just withdrawn
  * @param exit the member that it uses as its exit, or {@code none}
  * @param prune whether its settings and offers that are not mentioned go
  */
@@ -30,6 +31,7 @@ record Host(
         @Nullable Boolean owner,
         @Nullable Map<String, @Nullable Object> settings,
         List<Route> routes,
+        List<String> withdrawn,
         @Nullable Boolean offersExit,
         @Nullable String exit,
         boolean prune) {
@@ -38,6 +40,7 @@ record Host(
     Host {
         name = Objects.requireNonNullElse(name, "");
         routes = Objects.requireNonNullElse(routes, List.of());
+        withdrawn = Objects.requireNonNullElse(withdrawn, List.of());
     }
 
     /** Its routes, and its exit if it is to be one. */

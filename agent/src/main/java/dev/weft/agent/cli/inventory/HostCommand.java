@@ -126,9 +126,11 @@ final class HostCommand extends MatchCommand<Host> {
             String text = Host.Route.text(route.range());
             if (keys.contains(route.range())) {
                 continue;
-            } else if (wanted.prune() || (Host.Route.EXIT.is(route) && wanted.offersExit() != null)) {
+            }
+            if (wanted.prune() || (Host.Route.EXIT.is(route) && wanted.offersExit() != null)) {
                 RoutesJson.Request request = new RoutesJson.Request(route.range(), null, null, null);
                 report.attempt(text, () -> decide("withdraw " + text, Api.removeRoute(request)));
+                report.facts.withArrayProperty("withdrawn").add(route.range());
             } else {
                 report.unlisted.add("its offer of " + text);
             }
@@ -154,7 +156,9 @@ final class HostCommand extends MatchCommand<Host> {
             if (used != null && ask(Api.member(exit)).id().equals(used.id())) {
                 return;
             }
-            change("use the exit " + exit, () -> ask(Api.useExit(new RoutesJson.Request(Offer.EXIT_KEY, exit, null, null))));
+            change(
+                    "use the exit " + exit,
+                    () -> ask(Api.useExit(new RoutesJson.Request(Offer.EXIT_KEY, exit, null, null))));
         } catch (RefusedException e) {
             report.pending.add("it cannot use the exit " + exit + ": " + e.getMessage());
         }

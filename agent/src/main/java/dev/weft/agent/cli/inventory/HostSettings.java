@@ -65,8 +65,8 @@ final class HostSettings {
                             .forEach(finding -> command.report.warnings.add(finding.evidence())));
         }
         unlisted(after)
-                .forEach(key -> command.report.unlisted.add("the setting "
-                        + SettingValues.line(key.key(), Objects.requireNonNull(values.get(key.key())))));
+                .forEach(key -> command.report.unlisted.add(
+                        "the setting " + SettingValues.line(key.key(), Objects.requireNonNull(values.get(key.key())))));
         return values;
     }
 
@@ -98,7 +98,8 @@ final class HostSettings {
             ConfigKey key = setting.getKey();
             Object value = setting.getValue();
             if (key != ConfigKey.RULES) {
-                file = file.with(key.key(), value == null ? null : SettingValues.typed(key, SettingValues.words(value)));
+                file = file.with(
+                        key.key(), value == null ? null : SettingValues.typed(key, SettingValues.words(value)));
             } else if (rulesOf(file).filter(rules(value)::equals).isEmpty()) {
                 file = file.withRules(rules(value));
             }

@@ -33,7 +33,8 @@ final class NetworkCommand extends MatchCommand<Network> {
         List<Host> present = wanted.hosts().stream()
                 .filter(host -> !host.absent() && !host.unasked())
                 .toList();
-        awaitsHost = dryRun && present.stream().anyMatch(host -> members.withId(host.id()).isEmpty());
+        awaitsHost = dryRun
+                && present.stream().anyMatch(host -> members.withId(host.id()).isEmpty());
         new NetworkMembers(this, wanted, members).match();
         for (Host host : present) {
             members.withId(host.id())
@@ -47,7 +48,8 @@ final class NetworkCommand extends MatchCommand<Network> {
         if (!dryRun) {
             ask(Api.enforcementOfAll()).waiting().stream()
                     .filter(member -> !member.reason().equals(EnforcementJson.UNREPORTED))
-                    .filter(member -> present.stream().anyMatch(host -> member.id().equals(host.id())))
+                    .filter(member ->
+                            present.stream().anyMatch(host -> member.id().equals(host.id())))
                     .forEach(member -> report.pending.add("the decisions are not in force on " + member.text()));
         }
     }
@@ -62,7 +64,9 @@ final class NetworkCommand extends MatchCommand<Network> {
             RoutesJson.RouteJson offer =
                     offered.stream().filter(route::is).findFirst().orElse(null);
             if (offer != null && offer.approvedBy() == null) {
-                decide("approve " + text, Api.approveRoute(new RoutesJson.Request(route.key(), member.id(), null, null)));
+                decide(
+                        "approve " + text,
+                        Api.approveRoute(new RoutesJson.Request(route.key(), member.id(), null, null)));
             } else if (offer == null && !dryRun) {
                 report.pending.add("no offer of " + text + " has arrived");
             } else if (offer == null && !Members.isOwner(member)) {
@@ -70,15 +74,24 @@ final class NetworkCommand extends MatchCommand<Network> {
             }
         }
         // An approval outlasts the offer, and would cover it again. An owner withdraws both at once.
-        if (Boolean.FALSE.equals(host.offersExit()) && members.isSelfOwner() && !(dryRun && Members.isOwner(member))) {
-            RoutesJson.Request request = new RoutesJson.Request(Offer.EXIT_KEY, member.id(), null, null);
-            try {
-                ask(Api.removeRoute(request).preview());
-            } catch (RefusedException nothingToWithdraw) {
-                return;
+        if (members.isSelfOwner() && !(dryRun && Members.isOwner(member))) {
+            host.withdrawn().forEach(key -> withdrawApproval(member, key));
+            if (Boolean.FALSE.equals(host.offersExit())) {
+                withdrawApproval(member, Offer.EXIT_KEY);
             }
-            decide("withdraw the approval of the exit through " + member.name(), Api.removeRoute(request));
         }
+    }
+
+    private void withdrawApproval(MemberJson member, String key) {
+        RoutesJson.Request request = new RoutesJson.Request(key, member.id(), null, null);
+        try {
+            ask(Api.removeRoute(request).preview());
+        } catch (RefusedException nothingToWithdraw) {
+            return;
+        }
+        decide(
+                "withdraw the approval of " + Host.Route.text(key) + " through " + member.name(),
+                Api.removeRoute(request));
     }
 
     private void requireExit(Host host, Network wanted) {
@@ -107,7 +120,8 @@ final class NetworkCommand extends MatchCommand<Network> {
     private void matchRules(Network wanted, Members members) {
         String text = wanted.rules();
         if (text == null) {
-            if (ask(Api.rules()).rules().stream().anyMatch(signed -> signed.network() && !signed.text().isBlank())) {
+            if (ask(Api.rules()).rules().stream()
+                    .anyMatch(signed -> signed.network() && !signed.text().isBlank())) {
                 report.unlisted.add("the network's rules");
             }
         } else if (text.isBlank()) {

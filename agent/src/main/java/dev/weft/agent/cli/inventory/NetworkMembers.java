@@ -37,7 +37,8 @@ record NetworkMembers(MatchCommand<?> command, Network wanted, Members members) 
     private List<MemberJson> strangers() {
         return members.others()
                 .filter(member -> !isClaimed(member) && member.ephemeralSeconds() == null)
-                .filter(member -> wanted.hosts().stream().noneMatch(host -> host.name().equals(member.name())))
+                .filter(member ->
+                        wanted.hosts().stream().noneMatch(host -> host.name().equals(member.name())))
                 .toList();
     }
 
@@ -80,8 +81,9 @@ record NetworkMembers(MatchCommand<?> command, Network wanted, Members members) 
         }
         MemberJson member = found.get();
         if (!command.isDryRun() && !Members.isAlive(member)) {
-            report().pending.add(host.name() + " is " + member.statusText() + " for this machine: weft explain "
-                    + member.name() + " says why");
+            report().pending
+                    .add(host.name() + " is " + member.statusText() + " for this machine: weft explain " + member.name()
+                            + " says why");
         } else if (!command.isDryRun() && host.statesName() && !member.name().equals(host.name())) {
             report().pending.add(host.name() + " is called " + member.name());
         }
@@ -89,7 +91,8 @@ record NetworkMembers(MatchCommand<?> command, Network wanted, Members members) 
         for (MemberJson namesake : members.called(host.name()).toList()) {
             if (namesake.equals(member)) {
                 continue;
-            } else if (isClaimed(namesake) || !host.replace()) {
+            }
+            if (isClaimed(namesake) || !host.replace()) {
                 throw new CliException("the member " + Members.text(namesake) + " has its name too. If that is what it"
                         + " was before, run with weft_replace=true; otherwise give one of them another name");
             }
@@ -108,8 +111,8 @@ record NetworkMembers(MatchCommand<?> command, Network wanted, Members members) 
         if (now == listed || (isHigher && member.self() && !isDenied)) {
             return;
         } else if (isHigher && member.self()) {
-            throw new CliException("it decides for the others, and so stays " + now.word()
-                    + ". Name another owner as weft_founder");
+            throw new CliException(
+                    "it decides for the others, and so stays " + now.word() + ". Name another owner as weft_founder");
         } else if (isHigher && !isDenied && !wanted.prune()) {
             report().unlisted.add("the role " + now.word() + " of " + member.name());
         } else {
@@ -130,7 +133,6 @@ record NetworkMembers(MatchCommand<?> command, Network wanted, Members members) 
 
     private void revoke(MemberJson member) {
         command.decide(
-                "revoke " + Members.text(member),
-                Api.revoke(new RevocationRequestJson(member.id(), null, null, null)));
+                "revoke " + Members.text(member), Api.revoke(new RevocationRequestJson(member.id(), null, null, null)));
     }
 }

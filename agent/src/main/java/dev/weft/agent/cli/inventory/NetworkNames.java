@@ -86,7 +86,8 @@ final class NetworkNames {
         Map<String, List<DnsJson.ServerJson>> now = new HashMap<>();
         command.ask(Api.dns()).domains().forEach(zone -> now.put(zone.domain(), zone.servers()));
         wanted.dns().forEach((domain, listed) -> {
-            List<DnsJson.ServerJson> present = now.remove(DomainName.parse(domain).text());
+            List<DnsJson.ServerJson> present =
+                    now.remove(DomainName.parse(domain).text());
             List<String> servers = Objects.requireNonNullElse(listed, List.of());
             if (!servers.isEmpty()) {
                 if (present == null || !are(servers, present)) {
@@ -98,7 +99,8 @@ final class NetworkNames {
                 planRemoval("the DNS servers for '" + domain + "'", true, Api.removeDns(domain));
             }
         });
-        now.keySet().forEach(domain -> planRemoval("the DNS servers for '" + domain + "'", false, Api.removeDns(domain)));
+        now.keySet()
+                .forEach(domain -> planRemoval("the DNS servers for '" + domain + "'", false, Api.removeDns(domain)));
     }
 
     private boolean are(List<String> typed, List<DnsJson.ServerJson> servers) {
