@@ -81,10 +81,10 @@ told() { # the messages of the last run, without what its commands printed
 has_changed() { grep -qE '^node[0-9] .* changed=[1-9]' "$work/play"; }
 changes_nothing() { play "$@" && ! has_changed; } # options
 says() { # what it says, options
-    play "${@:2}" && told | grep -qF "$1"
+    play "${@:2}" && told | grep -F "$1"
 }
 refuses() { # what it says, options
-    ! play "${@:2}" && told | grep -qF "$1"
+    ! play "${@:2}" && told | grep -F "$1"
 }
 
 cut_off() { # what the run says when it is killed

@@ -65,7 +65,7 @@ part_rules() {
         -e "weft_rules_file=$work/office.rules weft_rules_override=true"
     check "and the rules are in force all the same" is_shut_out node2 node1
     ip link set vb-node3 up
-    within 60 sees node1 node3 alive >/dev/null
+    check "the hosts meet again" within 60 sees node1 node3 alive
     echo 'allow all to all' | inside node1 weft rules apply - --yes --override >/dev/null 2>&1
 }
 
@@ -147,7 +147,7 @@ part_members() {
     check "a host holds an invite that is not good any more" joins_in_vain
     check "any admin can take the founder's place, and gives it another" play --limit node3 -e weft_founder=node2
     ip link set vb-node1 up
-    within 60 sees node1 node3 'alive left' >/dev/null
+    check "the hosts meet again" within 60 sees node1 node3 'alive left'
     check "the host is back in the network" are_in_one_network node3
 
     local address
