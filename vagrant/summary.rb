@@ -1,6 +1,9 @@
-# What `vagrant up` ends with: the members as one machine sees them, and who reaches whom by name.
+# What `vagrant up` ends with: the members as one machine sees them, and who reaches whom by name. It fails unless the machines
+# that run all reach each other, and see each other as alive.
+require "json"
+
 class Summary
-  PATIENCE_SECONDS = 60 # the tunnels through the routers have to be found first
+  PATIENCE_SECONDS = 180 # from when the agents run: the tunnels through the routers have to be found first
 
   def initialize(environment, machine, names)
     @ui = machine.ui
@@ -11,19 +14,43 @@ class Summary
     running = @machines.select { |_, machine| machine.state.id == :running && installed?(machine) }
     return if running.size < 2
 
+    running.each_value { |machine| await_agent(machine) }
     over = now + PATIENCE_SECONDS
-    matrix = pings_of(running)
-    while matrix.values.any? { |row| row.values.include?(nil) } && now < over
-      sleep 1
+    matrix = faults = nil
+    loop do
       matrix = pings_of(running)
+      faults = unanswered(matrix) + running.flat_map { |name, machine| not_alive(name, machine, running.keys) }
+      break if faults.empty? || now > over
+
+      sleep 2
     end
     @ui.info(run(running.values.first, "weft members"))
     @ui.info(table(matrix))
+    return if faults.empty?
+
+    abort "The mesh is not whole after #{PATIENCE_SECONDS} s: #{faults.join("; ")}. " \
+          "In a machine, 'sudo weft doctor' and 'sudo journalctl -u weft@weft' say why."
   end
 
   private
 
   def now = Process.clock_gettime(Process::CLOCK_MONOTONIC)
+
+  # A machine answers SSH long before its agent has started. The unit's own time limit ends the job.
+  def await_agent(machine)
+    run(machine, "while systemctl list-jobs --no-legend weft@weft.service | grep -q weft@; do sleep 3; done")
+  end
+
+  def unanswered(matrix)
+    matrix.flat_map { |name, row| row.reject { |_, time| time }.keys.map { |peer| "#{name} gets no answer from #{peer}" } }
+  end
+
+  def not_alive(name, machine, names)
+    statuses = JSON.parse(run(machine, "weft members --json")).fetch("members", []).to_h { |member| member.values_at("name", "status") }
+    names.reject { |peer| statuses[peer] == "alive" }.map { |peer| "#{name} sees #{peer} as #{statuses.fetch(peer, "no member")}" }
+  rescue JSON::ParserError
+    ["the agent of #{name} does not answer"]
+  end
 
   def pings_of(running)
     running.to_h { |name, machine| [name, pings(machine, running.keys - [name])] }
