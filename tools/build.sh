@@ -21,10 +21,11 @@ is_built() { # what nobody has touched since needs no closer look; the time of t
 locked() { # command…: one build at a time in this checkout; what it starts does not inherit the lock
     mkdir -p "$logs"
     (
-        if ! flock -n 9; then
+        flock -n 9 || {
+            (($? == 1)) || fail "$logs/$lock_file cannot be locked" "move this clone to a file system that has locks"
             say "Another build is running in this checkout; waiting for it."
             flock 9
-        fi
+        }
         "$@" 9>&-
     ) 9>"$logs/$lock_file"
 }

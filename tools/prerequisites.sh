@@ -4,6 +4,14 @@
 minimum_java=17
 lists_fresh=false
 
+# Every Debian and Ubuntu has them, and the scripts would take their absence for another fault: a held lock, no network, no namespaces.
+require_basics() {
+    local program missing=()
+    for program in flock unshare timeout sha256sum find xargs; do type -P "$program" >/dev/null || missing+=("$program"); done
+    ((${#missing[@]} == 0)) || fail "these programs of util-linux, coreutils and findutils are missing: ${missing[*]}" \
+        "./run needs Debian or Ubuntu; on another system, docs/3-how-to/vagrant.md runs Weft in virtual machines"
+}
+
 as_root() {
     if ((EUID == 0)); then
         "$@"

@@ -9,7 +9,10 @@ read_versions() {
 }
 read_versions
 
-has_version() { git -c "safe.directory=$root" cat-file -e "${commit_of[$1]}^{commit}" 2>/dev/null; }
+has_version() {
+    [[ ! -e $root/.git ]] || require_programs git:git
+    git -c "safe.directory=$root" cat-file -e "${commit_of[$1]}^{commit}" 2>/dev/null
+}
 
 # Without the linters, which these sources have passed. JDK 21 and newer need a full name in Feeds.java, which yields the same class.
 unpack_version() { # name, folder, options of tar…

@@ -95,4 +95,25 @@ class RunScriptTest {
                 .contains("no lab can be made", "Operation not permitted", alternative, "exit 1")
                 .doesNotContain("Building");
     }
+
+    @ParameterizedTest
+    @CsvSource({"flock, simulate mesh", "sha256sum, build", "unshare, demo"})
+    void missingProgramIsNamed(String program, String command) throws IOException {
+        String said = bash("""
+                mkdir bin; ln -s /usr/bin/* bin; rm bin/%s
+                PATH=$PWD/bin ./run %s; echo exit $?
+                """.formatted(program, command));
+
+        assertThat(said).contains("are missing: " + program, "exit 1").doesNotContain("Another build");
+    }
+
+    @Test
+    void cloneWithWindowsLineEndsKeepsItsScripts() throws IOException {
+        String said = bash("""
+                cp "$0/.gitattributes" . && git init -q && git add . && rm -r run tools
+                git -c core.autocrlf=true checkout -q . && ./run help; grep -rlI $'\\r' run tools
+                """);
+
+        assertThat(said).startsWith("Usage: ./run").endsWith("(17 or newer).\n");
+    }
 }
