@@ -49,7 +49,7 @@ end_pings() { # FROM-TO
         }
         / packets transmitted/ { sent = $1 }
         END {
-            if (sent - last > 15) last = sent
+            if (sent - last > 15 || !last) last = sent
             for (number = 1; number <= last; number++) {
                 row = number in seen ? 0 : row + 1
                 if (row > 0) lost++
@@ -87,6 +87,7 @@ explain_loss() { # FROM-TO
 gap() { # FROM-TO, longest interruption allowed in seconds
     local sent lost most
     read -r sent lost most < <(end_pings "$1")
+    figure "${1/-/ → }: pings sent" "$sent" "" ">= 5"
     figure "${1/-/ → }: longest interruption" "$(awk "BEGIN { print $most * $ping_seconds }")" s "<= $2"
 }
 

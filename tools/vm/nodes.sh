@@ -65,9 +65,8 @@ has_usual_network_settings() { has_network_settings "$(usual_rp_filter "${1#node
 first_boot() { # nodes…: all boot from one disk, whose rp_filter is loose
     local node
     power_on "$@"
-    await_boot "$@"
+    await_boot "$@" || return
     for node; do
-        has_network_settings 2 on "$node"
-        apply_network_settings "$node" "$(usual_rp_filter "${node#node}")"
+        has_network_settings 2 on "$node" && apply_network_settings "$node" "$(usual_rp_filter "${node#node}")" || return
     done
 }

@@ -1,5 +1,6 @@
 # shellcheck shell=bash
 # The parts of ./run vm, in the order in which they run. Those before revoke leave the mesh whole.
+# A failed command does not end a part, so whatever provokes a fault is a check too: else the part would pass without the fault.
 
 parts=(mesh rule upgrade restart kill reboot power-cut drift rotate-key taken-port loss pause clock throughput beyond rp-filter networkd relay tcp cable revoke rendezvous)
 declare -A about=(
@@ -148,7 +149,7 @@ part_power_cut() {
 }
 
 repaired() { # what, command that breaks it on node2, command that is true when it is whole
-    on node2 "$2"
+    check "the interface is changed: $1" on node2 "$2"
     stopwatch
     check "$1 is repaired" within 60 on node2 "$3"
     figure "$1: after" "$(elapsed)" s ""
@@ -203,7 +204,7 @@ part_taken_port() {
 
 part_loss() { # each machine delays and loses what it sends: 100 ms there and back, 9.75 % of pings
     local node end falsely=0 sent lost most
-    for node in "${nodes[@]}"; do on "$node" "tc qdisc add dev eth0 root netem delay 50ms loss 5%"; done
+    for node in "${nodes[@]}"; do check "$node loses and delays" on "$node" "tc qdisc add dev eth0 root netem delay 50ms loss 5%"; done
     start_pings node1-node2
     end=$((SECONDS + 60))
     while ((SECONDS < end)); do
@@ -212,6 +213,7 @@ part_loss() { # each machine delays and loses what it sends: 100 ms there and ba
     done
     figure "looks at which somebody was shown as dead, within 60 s" "$falsely" "" "= 0"
     read -r sent lost most < <(end_pings node1-node2)
+    figure "node1 → node2: pings sent" "$sent" "" ">= 100"
     figure "node1 → node2: pings lost" "$(awk "BEGIN { printf \"%.1f\", 100 * $lost / ($sent + 0.001) }")" % "<= 20"
     for node in "${nodes[@]}"; do on "$node" "tc qdisc del dev eth0 root"; done
     await_whole
@@ -235,13 +237,13 @@ part_pause() {
 # WireGuard refuses handshakes that are older than the last one, so what was agreed on while ahead is the test of the way back.
 part_clock() {
     start_pings node1-node2 node2-node3 node3-node1
-    on node2 "date -s '+10 minutes'" >/dev/null
+    check "node2's clock is set ahead" on node2 "date -s '+10 minutes'"
     sleep 20
-    on node2 "weft rotate-key" >/dev/null
+    check "node2 takes another key" on node2 "weft rotate-key"
     await_whole
-    on node2 "date -s '-10 minutes'" >/dev/null
+    check "its clock is set back" on node2 "date -s '-10 minutes'"
     sleep 20
-    on node2 "weft rotate-key" >/dev/null
+    check "it takes another key again" on node2 "weft rotate-key"
     await_whole
     gap node1-node2 10
     gap node2-node3 10
@@ -276,7 +278,7 @@ compare_with_hand() { # how many runs, of what, the least share
 
 signal_agents() { # signal
     local node
-    for node in "${nodes[@]}"; do on "$node" "systemctl kill --kill-who=main --signal=$1 $unit"; done
+    for node in "${nodes[@]}"; do on "$node" "systemctl kill --kill-who=main --signal=$1 $unit" || return; done
 }
 
 part_throughput() {
@@ -288,7 +290,7 @@ part_throughput() {
     for run in 1 2 3 4 5; do # in turn, so that what else the machine does meets all three
         megabits "$mesh" >>"$work/weft"
         megabits 10.99.0.2 >>"$work/hand"
-        signal_agents STOP # shows what the agents' own work takes from a slow machine's tunnels
+        check "the agents are stopped" signal_agents STOP # shows what the agents' own work takes from a slow machine's tunnels
         megabits 10.99.0.2 >>"$work/alone"
         signal_agents CONT
         await_whole

@@ -4,7 +4,7 @@
 figure() { # what, value, unit, what it has to be: "= 0", "<= 30", ">= 0.8", or nothing
     local verdict=ok
     [[ -z $4 ]] || awk -v have="$2" -v want="${4#* }" -v how="${4%% *}" 'BEGIN {
-        if (have == "") exit 1
+        if (have == "" || how != "=" && have !~ /^[0-9]+([.][0-9]+)?$/) exit 1 # "null" would count as 0
         exit !(how == "=" ? have == want : how == "<=" ? have + 0 <= want + 0 : have + 0 >= want + 0)
     }' || verdict=FAILED
     [[ -n $4 || -n $2 ]] || verdict=FAILED

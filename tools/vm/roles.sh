@@ -53,9 +53,9 @@ with_networkd_at_work() {
     await_role "under systemd-networkd"
     check_traffic "under systemd-networkd"
     for action in "networkctl reload" "networkctl reconfigure eth0 lan0" "systemctl restart systemd-networkd"; do
-        on node2 "systemctl kill --kill-who=main --signal=STOP $unit"
+        check "${role_text[$role]}: the agent is paused" on node2 "systemctl kill --kill-who=main --signal=STOP $unit"
         rules=$(routing_rules)
-        on node2 "ip rule add $foreign_rule"
+        check "${role_text[$role]}: a foreign routing rule is added" on node2 "ip rule add $foreign_rule"
         # A reload only acts on links whose files have changed.
         check "${role_text[$role]}: $action" on node2 "touch /run/systemd/network/*.network && $action && $await_links"
         check "${role_text[$role]}, $action: a foreign routing rule is gone, and Weft's are all there" \

@@ -69,7 +69,7 @@ WEFT_TOKEN=$(invite)
 export WEFT_TOKEN
 check "without a volume it joins with a token in a variable" start_image --env WEFT_TOKEN
 check "and warns" says 'not on a volume' podman logs weft
-hides_token() { ! podman logs weft 2>&1 | grep -F "$WEFT_TOKEN"; }
+hides_token() { podman logs weft >"$work/said" 2>&1 && ! grep -F "$WEFT_TOKEN" "$work/said"; }
 check "the token is not in its log" hides_token
 run_image --detach --cap-add NET_ADMIN --env WEFT_TOKEN >/dev/null || true
 check "the next container has lost that member, and the used token does not let it in" within 30 says event=ready podman logs weft

@@ -76,7 +76,7 @@ check "with its interface and names, but not its keys" inside new sh -c \
 check "installed again" type_on new 'sudo weft-*/install'
 check "it is back in the network" within 30 pings new old
 check "purged" paste_on new purge-tarball
-nothing_stays() { ! inside new find /etc /usr /var/lib -xdev -name '*weft*' | grep .; }
+nothing_stays() { inside new find /etc /usr /var/lib -xdev -name '*weft*' >"$work/said" && ! grep . "$work/said"; }
 check "nothing stays" nothing_stays
 
 ssh-keygen -q -t ed25519 -N '' -f "$work/ssh"
