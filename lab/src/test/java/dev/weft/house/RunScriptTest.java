@@ -101,7 +101,7 @@ class RunScriptTest {
     void missingProgramIsNamed(String program, String command) throws IOException {
         String said = bash("""
                 mkdir bin; ln -s /usr/bin/* bin; rm bin/%s
-                PATH=$PWD/bin ./run %s; echo exit $?
+                PATH=$PWD/bin ./run %s; echo exit $?; rm -r bin
                 """.formatted(program, command));
 
         assertThat(said).contains("are missing: " + program, "exit 1").doesNotContain("Another build");
