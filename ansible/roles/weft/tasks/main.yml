@@ -28,17 +28,17 @@
   check_mode: false
   ignore_unreachable: true
 
-- name: Ask which network the founder is in # noqa: run-once[task]
+# Not run_once, with which a founder that is off would end the run without a word.
+- name: Ask which network the founder is in
   ansible.builtin.command:
     argv: "{{ weft_ask + ['--dry-run'] }}"
     stdin: "{{ {} | to_json }}"
   delegate_to: "{{ weft_founder }}"
-  run_once: true
   register: weft_founder_answer
   changed_when: false
   check_mode: false
   ignore_unreachable: true
-  when: weft_founder not in ansible_play_batch
+  when: weft_founder not in ansible_play_batch and inventory_hostname == ansible_play_batch | first
 
 - name: Bring the host to its state
   ansible.builtin.include_tasks: host.yml

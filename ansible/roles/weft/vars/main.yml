@@ -6,7 +6,8 @@ weft_ask: [sh, -c, "{{ lookup('ansible.builtin.file', 'ask') }}", ask, "{{ weft_
 # What the hosts have last reported.
 weft_me: "{{ weft_answer.stdout | default('{}', true) | from_json }}"
 weft_founder_me: >-
-  {{ weft_founder_answer.stdout | default(hostvars[weft_founder].weft_answer.stdout) | default('{}', true) | from_json }}
+  {{ hostvars[ansible_play_batch | first].weft_founder_answer.stdout | default(hostvars[weft_founder].weft_answer.stdout)
+  | default('{}', true) | from_json }}
 weft_is_installed: "{{ weft_me.isInstalled | default(true) }}"
 weft_is_older: "{{ weft_me.isOlder | default(false) }}"
 weft_founder_is_older: "{{ weft_founder_me.isOlder | default(false) }}"
