@@ -137,6 +137,9 @@ public final class FakeControlPlane implements ControlPlane {
     private final class Decisions implements Governance {
         @Override
         public CompletableFuture<Preview> preview(List<TrustChange> changes) {
+            if (!admin && changes.stream().anyMatch(TrustChange.Issue.class::isInstance)) {
+                return refusedInvite();
+            }
             MadeUpMesh followed = mesh;
             return CompletableFuture.supplyAsync(
                     () -> followed == null ? new Preview(ledger, ledger) : followed.preview(number, changes),
@@ -244,10 +247,14 @@ public final class FakeControlPlane implements ControlPlane {
     @Override
     public CompletableFuture<String> invite(InviteRequest request) {
         if (!admin) {
-            return CompletableFuture.failedFuture(new ControlPlaneException("only an admin may invite; node1 is one"));
+            return refusedInvite();
         }
         invites.add(request);
         return CompletableFuture.completedFuture(TOKEN);
+    }
+
+    private static <T> CompletableFuture<T> refusedInvite() {
+        return CompletableFuture.failedFuture(new ControlPlaneException("only an admin may invite; node1 is one"));
     }
 
     @Override

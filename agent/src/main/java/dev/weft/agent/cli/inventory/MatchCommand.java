@@ -53,7 +53,7 @@ abstract class MatchCommand<T> extends DecidingCommand {
         if (json) {
             printJson(report.json());
         } else {
-            report.print(report.facts.has("token") ? err() : out(), dryRun);
+            report.print(report.facts.has("token") ? err() : out(), err(), dryRun);
         }
         if (!report.differences.isEmpty()) {
             endWith(ExitCode.FAILED);

@@ -65,12 +65,12 @@ final class Report {
                 .putPOJO("differences", differences);
     }
 
-    void print(PrintWriter out, boolean isDryRun) {
+    void print(PrintWriter out, PrintWriter err, boolean isDryRun) {
         changes.forEach(text -> out.println((isDryRun ? "to do       " : "done        ") + text));
         warnings.forEach(text -> out.println("warning     " + text));
         unlisted.forEach(text -> out.println("unlisted    " + text));
         pending.forEach(text -> out.println("pending     " + text));
-        differences.forEach(text -> out.println("different   " + text));
+        differences.forEach(text -> err.println("different   " + text));
         if (changes.isEmpty() && pending.isEmpty() && differences.isEmpty()) {
             out.println("All that the inventory says holds.");
         }
