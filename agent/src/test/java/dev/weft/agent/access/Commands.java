@@ -33,7 +33,7 @@ final class Commands {
             Pattern.compile("(\\S+): (?:(kill) |from (\\S+) )?(.*?)(?: ([+-])([a-z].*))?(?: > (\\S+))?");
     private static final Pattern DEVICE = Pattern.compile("@(\\S+)");
     private static final Pattern INVITE = Pattern.compile("Invite (\\w+):");
-
+    private static final Pattern ALLOW = Pattern.compile("\\+allow (tag:)?(\\S+) to (\\S+) port (\\d+)");
     private static final Pattern KEPT = Pattern.compile("'(\\S+)' stays as an owner has changed it");
 
     private final Walk walk;
@@ -152,6 +152,7 @@ final class Commands {
             Report.read(printed.all(), names, decision);
             describe(typed);
             noteWhatWasAskedFor(typed, names, printed);
+            noteWhatItRepeats(decision, names);
             noteWhatARemovedDeviceDecided(decision, printed.all());
             decision.taken.addAll(decision.losses);
             // What the signer had been told was gone already is not lost again.
@@ -245,6 +246,18 @@ final class Commands {
                     .filter(device -> device.isNamesake && !warned.contains(device.name))
                     .forEach(
                             device -> decision.gains.removeIf(gain -> gain.who().equals(device.place)));
+        }
+    }
+
+    private void noteWhatItRepeats(Decision decision, Cast.Names names) {
+        Matcher line = ALLOW.matcher(decision.step);
+        if (line.find()) {
+            Stream<String> places = line.group(1) == null
+                    ? names.places(line.group(2)).stream()
+                    : names.heldPlaces().filter(place -> walk.has(Access.tag(place, line.group(2))));
+            places.map(place -> Access.port(place, line.group(3), Integer.parseInt(line.group(4))))
+                    .filter(walk::has)
+                    .forEach(decision.repeats::add);
         }
     }
 

@@ -25,6 +25,9 @@ final class Decision {
 
     final Set<Access> losses = new HashSet<>();
 
+    /** What its new line allows in so many words, and was open already, so that its report is silent about it. */
+    final Set<Access> repeats = new HashSet<>();
+
     List<Cast.Device> named = List.of();
 
     /** The device in whose session it was decided; empty for none. */

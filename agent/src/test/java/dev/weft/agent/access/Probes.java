@@ -39,7 +39,8 @@ final class Probes {
         List<Device> admitted = cast.all()
                 .filter(device -> !device.id.isEmpty() && (probes.probe(device, roles) || device.label.equals(SERVER)))
                 .toList();
-        probes.lookUp(cast.has(Machines.ROUTER) ? Machines.ROUTER : SERVER, admitted);
+        // The resolver answers no machine that is out.
+        probes.lookUp(probes.found.containsKey(Access.key(Machines.ROUTER)) ? Machines.ROUTER : SERVER, admitted);
         return probes.found;
     }
 

@@ -75,7 +75,18 @@ final class SixthLaw {
     }
 
     private Stream<Decision> gains(Access access) {
-        return trusted.stream().filter(decision -> decision.gains.contains(access) && opens(decision));
+        return trusted.stream()
+                .filter(decision ->
+                        (decision.gains.contains(access) || wasForestalled(decision, access)) && opens(decision));
+    }
+
+    /** An owner has asked for it, and could not be shown the gain, because a thief had opened the same before. */
+    private boolean wasForestalled(Decision decision, Access access) {
+        return decision.repeats.contains(access)
+                && heard.stream()
+                        .anyMatch(other -> decision.knew.contains(other)
+                                && other.gains.contains(access)
+                                && !trusted.contains(other));
     }
 
     private Stream<Decision> standingLosses(Access access) {
