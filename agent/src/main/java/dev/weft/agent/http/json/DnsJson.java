@@ -1,18 +1,21 @@
 package dev.weft.agent.http.json;
 
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The network's DNS servers.
  *
  * @param notes sentences about what keeps them from working, and the remedy
- * @param remarks those of the notes that call for no action; null from an older agent
+ * @param remarks those of the notes that call for no action
  */
-public record DnsJson(
-        List<ZoneJson> domains,
-        List<String> notes,
-        @Nullable List<String> remarks) {
+public record DnsJson(List<ZoneJson> domains, List<String> notes, List<String> remarks) {
+    /** An older agent omits the remarks. */
+    public DnsJson {
+        remarks = Objects.requireNonNullElse(remarks, List.of());
+    }
+
     /**
      * @param accepted whether this machine's settings let it use these servers
      * @param obstacle why its programs do not use them even so; null if nothing is known to be in the way

@@ -1,6 +1,7 @@
 package dev.weft.agent.http.json;
 
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,14 +11,19 @@ import org.jspecify.annotations.Nullable;
  * @param accepted whether this machine's settings let it use the domain
  * @param acceptedBy the members that say they have accepted the domain; null if it needs no consent
  * @param notes sentences about what keeps it from working, and the remedy
- * @param remarks those of the notes that call for no action; null from an older agent
+ * @param remarks those of the notes that call for no action
  */
 public record DomainJson(
         @Nullable String domain,
         boolean accepted,
         @Nullable List<NamedNodeJson> acceptedBy,
         List<String> notes,
-        @Nullable List<String> remarks) {
+        List<String> remarks) {
+    /** An older agent omits the remarks. */
+    public DomainJson {
+        remarks = Objects.requireNonNullElse(remarks, List.of());
+    }
+
     /** The body of {@code POST /v1/domain}. */
     public record Request(@Nullable String domain) {}
 }
