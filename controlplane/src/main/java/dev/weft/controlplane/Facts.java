@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The facts in force: those of the owners, and those of members that have neither left nor been revoked.
@@ -18,20 +19,15 @@ public record Facts(Map<Shelf, List<Fact<Map<String, String>>>> shelves) {
     public record Shelf(String topic, boolean byOwners) {}
 
     public Facts {
-        shelves = Map.copyOf(shelves);
+        shelves = shelves.entrySet().stream()
+                .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, shelf -> new StatedFacts(shelf.getValue())));
     }
 
     /** The facts of a topic. Anybody can sign nonsense, so those that cannot be read are left out. */
     public <T> List<Fact<T>> of(Topic<T> topic) {
-        List<Fact<T>> facts = new ArrayList<>();
-        for (var fact : shelves.getOrDefault(new Shelf(topic.name(), topic.byOwners()), List.of())) {
-            try {
-                facts.add(new Fact<>(fact.key(), topic.reader().apply(fact.key(), fact.value()), fact.entry()));
-            } catch (IllegalArgumentException e) {
-                // Left out, so that it has no effect.
-            }
-        }
-        return facts;
+        return shelves.get(new Shelf(topic.name(), topic.byOwners())) instanceof StatedFacts stated
+                ? new ArrayList<>(stated.readAs(topic))
+                : new ArrayList<>();
     }
 
     /** What one member has stated under a key. */

@@ -84,7 +84,12 @@ public record View(
     }
 
     public Optional<Member> member(NodeId id) {
-        return members.stream().filter(member -> member.id().equals(id)).findFirst();
+        for (Member member : members) {
+            if (member.id().equals(id)) {
+                return Optional.of(member);
+            }
+        }
+        return Optional.empty();
     }
 
     public long count(MemberStatus status) {

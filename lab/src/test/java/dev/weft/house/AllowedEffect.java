@@ -63,6 +63,7 @@ record AllowedEffect(Effect effect, String type, String reason) {
             allow(Effect.SOCKET, "controlplane.udp.AddressSockets", "the same ports, for one local address each"),
             allow(Effect.SOCKET, "controlplane.nodeplane.ConnectedSockets", "the same port, for one peer each"),
             allow(Effect.THREAD, "controlplane.nodeplane.EventLoop", "the one thread that drives the core"),
+            allow(Effect.THREAD, "controlplane.nodeplane.SignatureChecks", "a newcomer verifies on all processors"),
             allow(Effect.CLOCK, "controlplane.time.SystemTime", "the time that the cores are given"),
             allow(Effect.CHANCE, "controlplane.identity.Entropy", "the chance that the cores are given"),
             allow(Effect.FILE, "controlplane.coordinator.service.CoordinatorFolder", "the coordinator's folder"),

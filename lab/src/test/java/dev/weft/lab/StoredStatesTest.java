@@ -113,7 +113,7 @@ class StoredStatesTest {
         agent.controlPlane.snapshot = snapshot;
         NetworkId network = snapshot.view().network();
         try (SqliteFeedStore store =
-                SqliteFeedStore.open(state().resolve("ledger.db"), network, CRYPTO, LedgerLimits.MAX_ENTRY_BYTES)) {
+                SqliteFeedStore.open(state().resolve("ledger.db"), network, LedgerLimits.MAX_ENTRY_BYTES)) {
             Ledger ledger = ledger(network, snapshot.self(), store.load());
             agent.controlPlane.ledger = ledger.copy();
             if (answers(version).has("ban")) {

@@ -72,10 +72,8 @@ public final class EventHook implements AutoCloseable {
 
     /** Does not block. */
     void changed(Snapshot snapshot, List<MembershipEvent> events) {
-        List<EventJson> reported = events.stream()
-                .flatMap(event -> event.alert(snapshot).stream())
-                .map(event -> EventJson.of(event, snapshot))
-                .toList();
+        List<EventJson> reported = EventJson.of(
+                events.stream().flatMap(event -> event.alert(snapshot).stream()).toList(), snapshot);
         synchronized (queue) {
             last = snapshot;
             reported.forEach(event -> queue.add(event, clock.monotonicMillis()));

@@ -154,6 +154,11 @@ public final class StandingTunnels {
     }
 
     static boolean offers(Member member, String service) {
-        return member.services().stream().anyMatch(offered -> offered.name().equals(service));
+        for (Service offered : member.services()) {
+            if (offered.name().equals(service)) {
+                return true;
+            }
+        }
+        return false;
     }
 }

@@ -12,7 +12,6 @@ import dev.weft.controlplane.coordinator.service.core.HeartbeatTimes;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.feed.SqliteFeedStore;
-import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.identity.NetworkId;
@@ -80,8 +79,7 @@ class CoordinatorSessionTest {
         Path machine = folder.resolve("machine");
         NetworkId network = Enrolment.found(machine, "office", Ipv4Range.DEFAULT);
         FeedSet feeds = new FeedSet();
-        try (SqliteFeedStore store =
-                SqliteFeedStore.open(machine.resolve("ledger.db"), network, new BouncyCastleCrypto(), 1_024)) {
+        try (SqliteFeedStore store = SqliteFeedStore.open(machine.resolve("ledger.db"), network, 1_024)) {
             store.load().forEach(feeds::add);
         }
         RecordingListener listener = new RecordingListener();

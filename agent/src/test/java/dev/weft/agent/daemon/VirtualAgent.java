@@ -95,7 +95,7 @@ public final class VirtualAgent {
         hook.follow(keeper.planes());
         keeper.planes()
                 .subscribe((snapshot, news) ->
-                        news.forEach(event -> events.accept(Json.text(EventJson.of(event, snapshot)))));
+                        EventJson.of(news, snapshot).forEach(event -> events.accept(Json.text(event))));
         daemon = AgentDaemon.start(
                 parts(machine, keeper),
                 Version.text(),

@@ -473,8 +473,10 @@ class OpenApiTest {
         check("GET", explain, "an account", http.get(explain.replace("{idOrName}", "node2")));
         check("GET", "/v1/ledger", "a report", http.get("/v1/ledger"));
         EventJson event = EventJson.of(
-                new MembershipEvent(MembershipEvent.Kind.DEAD, member, Account.of(member, alive), new TreeMap<>()),
-                agent.controlPlane.snapshot);
+                        List.of(new MembershipEvent(
+                                MembershipEvent.Kind.DEAD, member, Account.of(member, alive), new TreeMap<>())),
+                        agent.controlPlane.snapshot)
+                .get(0);
         assertThat(schema.errors(
                         Json.tree("{\"$ref\":\"#/components/schemas/MemberEvent\"}"), Json.tree(Json.text(event))))
                 .isEmpty();

@@ -31,6 +31,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A control plane that returns values set by the test and records the requests it receives. */
@@ -49,6 +50,7 @@ public final class FakeControlPlane implements ControlPlane {
     public volatile Consumer<FakeControlPlane> afterRevoke = plane -> {};
     public volatile Runnable beforeDecision = () -> {};
     public volatile String note = "";
+    public volatile LongSupplier entries = () -> 12;
     public volatile Map<String, Long> counters = Map.of("dropped.malformed", 2L);
     public volatile List<Fork> forks = List.of();
     public final AtomicInteger recoveries = new AtomicInteger();
@@ -304,7 +306,8 @@ public final class FakeControlPlane implements ControlPlane {
 
     @Override
     public ControlPlaneStatus status() {
-        return new ControlPlaneStatus("nodeplane", 12, digest, note, "", forks, new TreeMap<>(counters));
+        return new ControlPlaneStatus(
+                "nodeplane", entries.getAsLong(), digest, note, "", forks, new TreeMap<>(counters));
     }
 
     @Override

@@ -60,7 +60,7 @@ final class LongHistory {
     }
 
     private SqliteFeedStore open() {
-        return SqliteFeedStore.open(state.resolve(STORE), network, crypto, LedgerLimits.MAX_ENTRY_BYTES);
+        return SqliteFeedStore.open(state.resolve(STORE), network, LedgerLimits.MAX_ENTRY_BYTES);
     }
 
     private void sign(int count) {

@@ -135,7 +135,7 @@ final class YearsOfHistory {
         }
         FeedSet feeds = ledger.feeds();
         try (SqliteFeedStore store =
-                SqliteFeedStore.open(state.resolve(STORE), ledger.network(), crypto, LedgerLimits.MAX_ENTRY_BYTES)) {
+                SqliteFeedStore.open(state.resolve(STORE), ledger.network(), LedgerLimits.MAX_ENTRY_BYTES)) {
             store.write(
                     feeds.held(),
                     feeds.authors().stream()

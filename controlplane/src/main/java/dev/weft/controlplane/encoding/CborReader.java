@@ -41,15 +41,25 @@ public final class CborReader {
      * @throws MalformedException if the bytes are not exactly one value in canonical form
      */
     public static <T> T read(byte[] bytes, Decoder<T> decoder, Encoder<T> encoder) throws MalformedException {
+        T value = reread(bytes, decoder);
+        try {
+            // The parser accepts strings that cannot be re-encoded: those with unpaired surrogates.
+            if (!Arrays.equals(encoder.encode(value), bytes)) {
+                throw new MalformedException("not in the one allowed encoding");
+            }
+            return value;
+        } catch (UncheckedIOException | IllegalArgumentException e) {
+            throw new MalformedException("not valid: " + firstLine(e), e);
+        }
+    }
+
+    /** Decodes bytes that {@link #read} has accepted before, in half its time. */
+    public static <T> T reread(byte[] bytes, Decoder<T> decoder) throws MalformedException {
         try (CBORParser parser = CborWriter.FACTORY.createParser(bytes)) {
             CborReader reader = new CborReader(parser);
             T value = decoder.decode(reader);
             if (reader.next() != null) {
                 throw new MalformedException("bytes after the end of the value");
-            }
-            // The parser accepts strings that cannot be re-encoded: those with unpaired surrogates.
-            if (!Arrays.equals(encoder.encode(value), bytes)) {
-                throw new MalformedException("not in the one allowed encoding");
             }
             return value;
         } catch (IOException | UncheckedIOException | IllegalArgumentException e) {

@@ -53,7 +53,9 @@ public final class Entry {
     private final long shortHash;
 
     /** Set before a store hands the entry out, and never after. */
-    private boolean isVouchedFor;
+    private boolean isStored;
+
+    private volatile boolean isVerified;
 
     private Entry(Payload parts, int payloadLength, byte[] wire, @Nullable Entry neighbour) {
         Entry sameFeed = neighbour != null && neighbour.authorKey.equals(parts.authorKey) ? neighbour : null;
@@ -97,22 +99,34 @@ public final class Entry {
      * @throws MalformedException if the bytes are longer than {@code maxBytes} or not an entry in canonical form
      */
     public static Entry decode(byte[] wire, int maxBytes) throws MalformedException {
-        return decode(wire, maxBytes, null);
+        requireFit(wire, maxBytes);
+        Wire outer = CborReader.read(wire, Entry::decodeWire, Entry::encodeWire);
+        Payload parts = CborReader.read(outer.payload, Entry::decodePayload, Entry::encodePayload);
+        return new Entry(parts, outer.payload.length, wire.clone(), null);
     }
 
-    /** The same for a whole feed in order: an entry shares the memory of what it has in common with its neighbour. */
-    static Entry decode(byte[] wire, int maxBytes, @Nullable Entry neighbour) throws MalformedException {
+    /**
+     * The same for a store, which compares the hash, and so knows that these bytes have passed {@link #decode} before.
+     * An entry shares the memory of what it has in common with its neighbour.
+     */
+    static Entry stored(byte[] wire, int maxBytes, @Nullable Entry neighbour) throws MalformedException {
+        requireFit(wire, maxBytes);
+        Wire outer = CborReader.reread(wire, Entry::decodeWire);
+        Entry entry = new Entry(
+                CborReader.reread(outer.payload, Entry::decodePayload), outer.payload.length, wire, neighbour);
+        entry.isStored = true;
+        return entry;
+    }
+
+    private static void requireFit(byte[] wire, int maxBytes) throws MalformedException {
         if (wire.length > maxBytes) {
             throw new MalformedException("entry of " + wire.length + " bytes, at most " + maxBytes + " are allowed");
         }
-        Wire outer = CborReader.read(wire, Entry::decodeWire, Entry::encodeWire);
-        Payload parts = CborReader.read(outer.payload, Entry::decodePayload, Entry::encodePayload);
-        return new Entry(parts, outer.payload.length, wire.clone(), neighbour);
     }
 
     /** Whether the author has signed this entry. For an entry that a store has loaded, this is already known. */
     public boolean hasValidSignature(Crypto crypto) {
-        if (isVouchedFor) {
+        if (isStored || isVerified) {
             return true;
         }
         byte[] payload = Arrays.copyOfRange(wire, payloadEnd() - payloadLength, payloadEnd());
@@ -120,9 +134,14 @@ public final class Entry {
         return crypto.verify(authorKey, signedBytes(payload), signature);
     }
 
-    /** Records that this entry has passed a complete {@link ChainCheck}, which spares it a second proof. */
-    void vouchFor() {
-        isVouchedFor = true;
+    /** Spares {@link #hasValidSignature} its work, if the signature is valid. Any thread may call this. */
+    public void verifyAhead(Crypto crypto) {
+        isVerified = hasValidSignature(crypto);
+    }
+
+    /** Whether a store has loaded it. All signatures in it were verified before it was stored. */
+    public boolean isStored() {
+        return isStored;
     }
 
     private int payloadEnd() {
@@ -158,6 +177,11 @@ public final class Entry {
     public byte[] body() {
         // The last field of the payload.
         return Arrays.copyOfRange(wire, payloadEnd() - bodyLength, payloadEnd());
+    }
+
+    /** The body without a copy, for passes over a whole ledger. */
+    public ByteBuffer bodyView() {
+        return ByteBuffer.wrap(wire, payloadEnd() - bodyLength, bodyLength).asReadOnlyBuffer();
     }
 
     public byte[] wire() {

@@ -42,7 +42,10 @@ final class Feed {
 
     private final FeedRules rules;
     /** Entries by number; those with the same number in {@link #ORDER}. */
-    private final NavigableMap<Long, List<Entry>> held = new TreeMap<>();
+    private NavigableMap<Long, List<Entry>> held = new TreeMap<>();
+
+    /** Whether a copy has the same {@link #held}, which then must not change. */
+    private boolean isShared;
 
     private Extent extent;
     private Cut end = Cut.NONE;
@@ -52,8 +55,19 @@ final class Feed {
     private long size;
     private long digest;
 
-    /** The cut that {@link #mayCount} has tried last; null after any change. */
-    private @Nullable Trial trial;
+    private Derived derived = new Derived();
+
+    /** What is worked out on demand, and holds until the feed changes. */
+    private static final class Derived {
+        @Nullable
+        List<Entry> visible;
+
+        @Nullable
+        List<Entry> counting;
+        /** The cut that {@link Feed#mayCount} has tried last. */
+        @Nullable
+        Trial trial;
+    }
 
     private record Trial(Cut cut, Optional<Set<Entry>> named) {}
 
@@ -84,8 +98,12 @@ final class Feed {
     /** A copy that shares nothing that can change. */
     Feed copy(FeedRules itsRules) {
         Feed copy = new Feed(itsRules);
-        copy.held.putAll(held);
-        copy.extent = extent.over(copy.held, itsRules);
+        isShared = true;
+        copy.isShared = true;
+        copy.held = held;
+        copy.derived.visible = derived.visible;
+        copy.derived.counting = derived.counting;
+        copy.extent = extent.over(held, itsRules);
         copy.end = end;
         copy.cut = cut;
         copy.closed = closed;
@@ -166,8 +184,18 @@ final class Feed {
         recount();
     }
 
+    /** Call this before {@link #held} changes. */
+    private void change() {
+        derived = new Derived();
+        if (isShared) {
+            isShared = false;
+            held = new TreeMap<>(held);
+            extent = extent.over(held, rules);
+        }
+    }
+
     private void put(Entry entry) {
-        trial = null;
+        change();
         List<Entry> others = held.putIfAbsent(entry.sequence(), List.of(entry));
         if (others == null) {
             size++;
@@ -182,8 +210,12 @@ final class Feed {
     }
 
     private void recount() {
+        derived = new Derived();
         extent = Extent.of(held, rules, end);
-        digest = extent.counting().stream().mapToLong(Entry::shortHash).reduce(0, (a, b) -> a ^ b);
+        digest = 0;
+        for (Entry entry : extent.counting()) {
+            digest ^= entry.shortHash();
+        }
         branches = extent.isSettled() ? Branches.NONE : branches(cut);
     }
 
@@ -210,6 +242,7 @@ final class Feed {
                 .filter(entry -> !extent.counts(entry))
                 .toList();
         gone.forEach(entry -> {
+            change();
             List<Entry> left = at(entry.sequence()).stream()
                     .filter(other -> !other.equals(entry))
                     .toList();
@@ -220,7 +253,6 @@ final class Feed {
             }
         });
         size -= gone.size();
-        trial = null;
         return !gone.isEmpty();
     }
 
@@ -264,7 +296,7 @@ final class Feed {
 
     /** The same up to the cut, if these entries were held too. */
     Branches branchesWith(Collection<Entry> added) {
-        return Branches.of(Stream.concat(range(1, NO_CUT).stream(), added.stream())
+        return Branches.of(Stream.concat(visible().stream(), added.stream())
                 .distinct()
                 .collect(Collectors.groupingBy(Entry::sequence))
                 .values());
@@ -274,7 +306,6 @@ final class Feed {
         end = newEnd;
         cut = newEnd.last();
         closed = close;
-        trial = null;
         recount();
     }
 
@@ -350,7 +381,15 @@ final class Feed {
         return range(sequence, sequence).stream().findFirst();
     }
 
-    /** The visible entries in the inclusive range, in {@link #ORDER}. */
+    /** The visible entries, in {@link #ORDER}. */
+    List<Entry> visible() {
+        if (derived.visible == null) {
+            derived.visible = range(1, NO_CUT);
+        }
+        return derived.visible;
+    }
+
+    /** Those in the inclusive range. */
     List<Entry> range(long from, long to) {
         long last = Math.min(to, cut);
         return from > last
@@ -386,7 +425,10 @@ final class Feed {
 
     /** The entries that count, in {@link #ORDER}. */
     List<Entry> counting() {
-        return closed ? at(1) : extent.counting();
+        if (derived.counting == null) {
+            derived.counting = closed ? at(1) : extent.counting();
+        }
+        return derived.counting;
     }
 
     /** See {@link FeedSet#isCatchingUp}. */
@@ -404,14 +446,14 @@ final class Feed {
             before = Extent.of(held, rules, Cut.at(before.base() - 1));
         }
         Extent complete = before;
-        return range(1, NO_CUT).stream()
+        return visible().stream()
                 .filter(entry -> extent.counts(entry) || complete.counts(entry))
                 .toList();
     }
 
     /** The entries that count, plus those that would after another checkpoint. */
     List<Entry> countingAfterCheckpoint() {
-        return range(1, NO_CUT).stream()
+        return visible().stream()
                 .filter(entry -> extent.counts(entry) || extent.isTooFar(entry))
                 .toList();
     }
@@ -429,10 +471,10 @@ final class Feed {
         if (withCut.equals(end)) {
             return extent.mayCount(entry);
         }
-        Trial known = trial;
+        Trial known = derived.trial;
         if (known == null || !known.cut().equals(withCut)) {
             known = new Trial(withCut, withCut.named(held));
-            trial = known;
+            derived.trial = known;
         }
         return known.named().map(named -> named.contains(entry)).orElse(entry.sequence() <= withCut.last());
     }
@@ -446,7 +488,7 @@ final class Feed {
      */
     List<Entry> after(long sequence, int limit, long turn) {
         if (closed) {
-            return range(1, NO_CUT).stream()
+            return visible().stream()
                     .sorted(Comparator.comparing(entry -> entry.sequence() > 1 && !extent.isBase(entry)))
                     .limit(limit)
                     .toList();
@@ -484,13 +526,23 @@ final class Feed {
     }
 
     private List<Entry> counting(long from, int limit) {
-        return from > cut
-                ? List.of()
-                : held.subMap(from, true, cut, true).values().stream()
-                        .flatMap(Collection::stream)
-                        .filter(extent::counts)
-                        .limit(limit)
-                        .toList();
+        List<Entry> counting = new ArrayList<>();
+        for (List<Entry> same : held.tailMap(from, true).values()) {
+            for (Entry entry : same) {
+                if (entry.sequence() > cut || counting.size() == limit) {
+                    return counting;
+                }
+                if (extent.counts(entry)) {
+                    counting.add(entry);
+                }
+            }
+        }
+        return counting;
+    }
+
+    /** An object that is the same for as long as the feed does not change. */
+    Object state() {
+        return derived;
     }
 
     /** How many entries are held, visible or not. */
@@ -500,14 +552,14 @@ final class Feed {
 
     /** How many entries are visible. */
     long size() {
-        return cut == NO_CUT && !closed ? size : range(1, cut).size();
+        return cut == NO_CUT && !closed ? size : visible().size();
     }
 
     /** The conflicting entries that prove a fork and show where it is. */
     List<Entry> contradictions() {
         return branches.count() == 0
                 ? List.of()
-                : range(1, NO_CUT).stream().filter(this::isProof).toList();
+                : visible().stream().filter(this::isProof).toList();
     }
 
     /**

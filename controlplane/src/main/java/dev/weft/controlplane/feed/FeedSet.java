@@ -425,8 +425,19 @@ public final class FeedSet {
     /** Every visible entry, author by author. */
     public List<Entry> entries() {
         List<Entry> all = new ArrayList<>();
-        feeds.values().forEach(feed -> all.addAll(feed.range(1, Long.MAX_VALUE)));
+        feeds.values().forEach(feed -> all.addAll(feed.visible()));
         return Collections.unmodifiableList(all);
+    }
+
+    /** The author's held entries, visible or not. */
+    public List<Entry> heldOf(NodeId author) {
+        Feed feed = held(author);
+        return feed == null ? List.of() : feed.held();
+    }
+
+    /** An object that is the same for as long as neither the author's held entries nor its cut change. */
+    public Optional<Object> state(NodeId author) {
+        return Optional.ofNullable(held(author)).map(Feed::state);
     }
 
     /** Every held entry, visible or not. */

@@ -31,7 +31,7 @@ public interface FeedStore extends AutoCloseable {
     void write(List<Entry> entries, List<Pruning> prunings, boolean sync);
 
     /**
-     * Writes to the disk without changing anything.
+     * Writes to the disk without changing anything, which also makes all earlier writes durable.
      *
      * @throws StoreException if that fails
      */

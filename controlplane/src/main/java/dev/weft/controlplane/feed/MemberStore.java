@@ -1,6 +1,5 @@
 package dev.weft.controlplane.feed;
 
-import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.NetworkId;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,16 +12,16 @@ import org.jspecify.annotations.Nullable;
 public final class MemberStore implements FeedStore {
     private final Path file;
     private final NetworkId network;
-    private final Crypto crypto;
+
     private final int maxEntryBytes;
     private final boolean mayWrite;
     private @Nullable SqliteFeedStore open;
 
     /** @param mayWrite false without the folder's exclusive lock, which a read-only disk does not give */
-    public MemberStore(Path file, NetworkId network, Crypto crypto, int maxEntryBytes, boolean mayWrite) {
+    public MemberStore(Path file, NetworkId network, int maxEntryBytes, boolean mayWrite) {
         this.file = file;
         this.network = network;
-        this.crypto = crypto;
+
         this.maxEntryBytes = maxEntryBytes;
         this.mayWrite = mayWrite;
     }
@@ -34,7 +33,7 @@ public final class MemberStore implements FeedStore {
                             + ", because its disk was read-only when the agent started. Repair the disk, and restart the agent.");
         }
         if (open == null) {
-            open = SqliteFeedStore.open(file, network, crypto, maxEntryBytes);
+            open = SqliteFeedStore.open(file, network, maxEntryBytes);
         }
         return open;
     }
@@ -49,7 +48,7 @@ public final class MemberStore implements FeedStore {
     }
 
     private List<Entry> read() {
-        return SqliteFeedStore.read(file, network, crypto, maxEntryBytes);
+        return SqliteFeedStore.read(file, network, maxEntryBytes);
     }
 
     @Override

@@ -1,7 +1,6 @@
 package dev.weft.controlplane.feed;
 
 import dev.weft.controlplane.encoding.MalformedException;
-import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
 import java.io.IOException;
@@ -26,8 +25,8 @@ import org.sqlite.SQLiteConfig.SynchronousMode;
 
 /**
  * Keeps entries in one SQLite file with a write-ahead log. A store that cannot be read back exactly is rejected, never
- * repaired or reset. Loading decodes every entry, follows every chain and verifies the signature of every head, so even
- * a single flipped byte is detected.
+ * repaired or reset. Loading compares every entry with the hash that is stored beside it, and follows every chain, so
+ * even a single flipped byte is detected. Signatures were verified before the entries were stored.
  */
 public final class SqliteFeedStore implements FeedStore {
     /** Marks a file as ours (SQLite's application_id): "weft". */
@@ -56,17 +55,16 @@ public final class SqliteFeedStore implements FeedStore {
 
     private final Path file;
     private final String remedy;
-    private final Crypto crypto;
+
     private final int maxEntryBytes;
     private final Connection connection;
     private final DiskReserve reserve;
     private boolean fullSync = true;
 
-    private SqliteFeedStore(
-            Path file, String remedy, Crypto crypto, int maxEntryBytes, Connection connection, DiskReserve reserve) {
+    private SqliteFeedStore(Path file, String remedy, int maxEntryBytes, Connection connection, DiskReserve reserve) {
         this.remedy = remedy;
         this.file = file;
-        this.crypto = crypto;
+
         this.maxEntryBytes = maxEntryBytes;
         this.connection = connection;
         this.reserve = reserve;
@@ -77,17 +75,16 @@ public final class SqliteFeedStore implements FeedStore {
      *
      * @throws StoreException if the file is damaged or belongs to another program, version or network
      */
-    public static SqliteFeedStore open(Path file, NetworkId network, Crypto crypto, int maxEntryBytes) {
-        return open(file, MEMBERS_REMEDY, network, crypto, maxEntryBytes, new SQLiteConfig());
+    public static SqliteFeedStore open(Path file, NetworkId network, int maxEntryBytes) {
+        return open(file, MEMBERS_REMEDY, network, maxEntryBytes, new SQLiteConfig());
     }
 
     /** The same, with a sentence that says what to do if the file is damaged. */
-    public static SqliteFeedStore open(Path file, String remedy, NetworkId network, Crypto crypto, int maxEntryBytes) {
-        return open(file, remedy, network, crypto, maxEntryBytes, new SQLiteConfig());
+    public static SqliteFeedStore open(Path file, String remedy, NetworkId network, int maxEntryBytes) {
+        return open(file, remedy, network, maxEntryBytes, new SQLiteConfig());
     }
 
-    static SqliteFeedStore open(
-            Path file, String remedy, NetworkId network, Crypto crypto, int maxEntryBytes, SQLiteConfig config) {
+    static SqliteFeedStore open(Path file, String remedy, NetworkId network, int maxEntryBytes, SQLiteConfig config) {
         StoreFile.requireHeader(file, remedy);
         DiskReserve reserve = new DiskReserve(file);
         boolean fresh = Files.notExists(file);
@@ -107,7 +104,7 @@ public final class SqliteFeedStore implements FeedStore {
                 }
                 execute(connection, "PRAGMA wal_autocheckpoint = " + CHECKPOINT_PAGES);
                 reserve.keep();
-                return new SqliteFeedStore(file, remedy, crypto, maxEntryBytes, connection, reserve);
+                return new SqliteFeedStore(file, remedy, maxEntryBytes, connection, reserve);
             } catch (StoreException e) {
                 closeQuietly(connection, e);
                 throw e;
@@ -127,7 +124,7 @@ public final class SqliteFeedStore implements FeedStore {
      *
      * @throws StoreException as {@link #open} and {@link #load} do
      */
-    static List<Entry> read(Path file, NetworkId network, Crypto crypto, int maxEntryBytes) {
+    static List<Entry> read(Path file, NetworkId network, int maxEntryBytes) {
         StoreFile.requireHeader(file, MEMBERS_REMEDY);
         SQLiteConfig config = new SQLiteConfig();
         config.setReadOnly(true);
@@ -136,8 +133,7 @@ public final class SqliteFeedStore implements FeedStore {
         config.setLockingMode(SQLiteConfig.LockingMode.EXCLUSIVE);
         try (Connection connection = config.createConnection("jdbc:sqlite:" + file.toUri() + options)) {
             check(file, MEMBERS_REMEDY, connection, network);
-            return new SqliteFeedStore(file, MEMBERS_REMEDY, crypto, maxEntryBytes, connection, new DiskReserve(file))
-                    .load();
+            return new SqliteFeedStore(file, MEMBERS_REMEDY, maxEntryBytes, connection, new DiskReserve(file)).load();
         } catch (SQLException e) {
             throw StoreFile.damaged(file, MEMBERS_REMEDY, String.valueOf(e.getMessage()), e);
         }
@@ -218,19 +214,19 @@ public final class SqliteFeedStore implements FeedStore {
         try (Statement statement = connection.createStatement();
                 ResultSet rows =
                         statement.executeQuery("SELECT author, sequence, hash, wire FROM entry ORDER BY 1, 2, 3")) {
-            ChainCheck check = new ChainCheck(entry -> entry.hasValidSignature(crypto), loadBases());
+            ChainCheck check = new ChainCheck(loadBases());
             while (rows.next()) {
                 Entry entry = decode(rows.getBytes(4), entries.isEmpty() ? null : entries.get(entries.size() - 1));
                 if (!java.util.Arrays.equals(entry.author().toBytes(), rows.getBytes(1))
                         || entry.sequence() != rows.getLong(2)
                         || entry.shortHash() != rows.getLong(3)) {
-                    throw StoreFile.damaged(file, remedy, entry + " is stored under the wrong key", null);
+                    throw StoreFile.damaged(file, remedy, entry + " is altered, or stored under the wrong key", null);
                 }
-                refuse(check.next(entry));
+                if (!check.fits(entry)) {
+                    throw StoreFile.damaged(file, remedy, entry + " does not follow an entry before it", null);
+                }
                 entries.add(entry);
             }
-            refuse(check.finish());
-            entries.forEach(Entry::vouchFor);
         } catch (SQLException e) {
             throw StoreFile.damaged(file, remedy, String.valueOf(e.getMessage()), e);
         }
@@ -248,15 +244,9 @@ public final class SqliteFeedStore implements FeedStore {
         return bases;
     }
 
-    private void refuse(String wrong) {
-        if (!wrong.isEmpty()) {
-            throw StoreFile.damaged(file, remedy, wrong, null);
-        }
-    }
-
     private Entry decode(byte[] wire, @Nullable Entry neighbour) {
         try {
-            return Entry.decode(wire, maxEntryBytes, neighbour);
+            return Entry.stored(wire, maxEntryBytes, neighbour);
         } catch (MalformedException e) {
             throw StoreFile.damaged(file, remedy, String.valueOf(e.getMessage()), e);
         }

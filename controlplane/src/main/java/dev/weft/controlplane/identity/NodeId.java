@@ -17,7 +17,7 @@ public record NodeId(long high, long low) implements Comparable<NodeId> {
     public static final NodeId NOBODY = new NodeId(0, 0);
 
     public static NodeId of(PublicKey32 publicKey) {
-        return fromBytes(Hashes.sha256(publicKey.toBytes()));
+        return publicKey.nodeId();
     }
 
     /** Takes the first 16 bytes. */

@@ -2,12 +2,15 @@ package dev.weft.controlplane.identity;
 
 import java.util.Arrays;
 import java.util.Base64;
+import org.jspecify.annotations.Nullable;
 
 /** A 32-byte public key (Ed25519 or X25519), shown in base64 as in WireGuard. */
 public final class PublicKey32 implements Comparable<PublicKey32> {
     public static final int BYTES = 32;
 
     private final byte[] bytes;
+
+    private @Nullable NodeId nodeId;
 
     private PublicKey32(byte[] bytes) {
         this.bytes = bytes;
@@ -28,6 +31,16 @@ public final class PublicKey32 implements Comparable<PublicKey32> {
             throw new IllegalArgumentException("a public key is written as 44 characters of base64");
         }
         return key;
+    }
+
+    /** Hashed once, since judging a ledger asks it of every invite, again and again. */
+    NodeId nodeId() {
+        NodeId known = nodeId;
+        if (known == null) {
+            known = NodeId.fromBytes(Hashes.sha256(bytes));
+            nodeId = known;
+        }
+        return known;
     }
 
     public byte[] toBytes() {

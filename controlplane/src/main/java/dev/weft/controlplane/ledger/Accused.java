@@ -28,19 +28,23 @@ final class Accused {
 
     /** The first entry of the accused incarnation, if the entry is a well-formed accusation; otherwise anything. */
     static Optional<EntryRef> in(Entry entry) {
-        byte[] body = isAccusation(entry) ? entry.body() : new byte[0];
-        if (body.length <= NUMBER_AT + Long.BYTES) {
+        if (!isAccusation(entry)) {
             return Optional.empty();
         }
-        ByteBuffer bytes = ByteBuffer.wrap(body);
-        long sequence = switch (body[NUMBER_AT] - ONE_BYTE_FOLLOWS) {
-            case 0 -> Byte.toUnsignedLong(bytes.get(NUMBER_AT + 1));
-            case 1 -> Short.toUnsignedLong(bytes.getShort(NUMBER_AT + 1));
-            case 2 -> Integer.toUnsignedLong(bytes.getInt(NUMBER_AT + 1));
-            case 3 -> bytes.getLong(NUMBER_AT + 1);
-            default -> body[NUMBER_AT];
+        ByteBuffer body = entry.bodyView();
+        if (body.remaining() <= NUMBER_AT + Long.BYTES) {
+            return Optional.empty();
+        }
+        body.position(body.position() + ID_AT);
+        NodeId node = new NodeId(body.getLong(), body.getLong());
+        byte header = body.get();
+        long sequence = switch (header - ONE_BYTE_FOLLOWS) {
+            case 0 -> Byte.toUnsignedLong(body.get());
+            case 1 -> Short.toUnsignedLong(body.getShort());
+            case 2 -> Integer.toUnsignedLong(body.getInt());
+            case 3 -> body.getLong();
+            default -> header;
         };
-        NodeId node = new NodeId(bytes.getLong(ID_AT), bytes.getLong(ID_AT + Long.BYTES));
         return sequence < 1 ? Optional.empty() : Optional.of(new EntryRef(node, sequence));
     }
 }

@@ -1,7 +1,6 @@
 package dev.weft.controlplane.ledger;
 
 import dev.weft.controlplane.Fork;
-import dev.weft.controlplane.Member;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.AcceptedForks;
@@ -18,8 +17,8 @@ public final class Contradictions {
 
     /** The forks of all members; the first ones by member id if there are too many. */
     public static List<Fork> forks(Ledger ledger) {
-        return ledger.view().members().stream()
-                .filter(Member::forked)
+        return ledger.records().stream()
+                .filter(member -> isReported(member.id(), ledger))
                 .flatMap(member -> shown(ledger.contradictions(member.id())).stream())
                 .limit(MAX_FORKS)
                 .map(group -> fork(group, ledger.times()))

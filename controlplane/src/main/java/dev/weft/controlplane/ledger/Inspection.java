@@ -189,7 +189,7 @@ final class Inspection {
             return Verdict.INVITE_EXPIRED;
         }
         byte[] proven = invite.admissionBytes(entry.authorKey(), admission.controlKey(), admission.wireguardKey());
-        return isSigned(invite) && crypto.verify(invite.inviteKey(), proven, admission.proof())
+        return entry.isStored() || (isSigned(invite) && crypto.verify(invite.inviteKey(), proven, admission.proof()))
                 ? Verdict.ACCEPTED
                 : Verdict.BAD_PROOF;
     }

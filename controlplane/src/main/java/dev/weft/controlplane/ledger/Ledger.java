@@ -70,6 +70,7 @@ public final class Ledger {
 
     private final MeshAddresses meshAddresses = new MeshAddresses();
     private @Nullable View view;
+    private long views;
     private long rebuilds;
     private long decisions;
 
@@ -326,6 +327,11 @@ public final class Ledger {
         return records.reads();
     }
 
+    /** How many views have been derived so far: another such measure. */
+    public long views() {
+        return views;
+    }
+
     /** Whether the admission, its proof and its invite are well signed, whoever the inviter is. */
     public boolean isProven(Entry entry, Event.Admission admission) {
         return entry.hasValidSignature(crypto) && inspection.inspectProof(entry, admission) == Verdict.ACCEPTED;
@@ -511,9 +517,11 @@ public final class Ledger {
         Set<NodeId> promoted = trust.nodes().stream().filter(this::wasPromoted).collect(Collectors.toSet());
         FeedSet present = feeds.copy(new LastingEntries(Long.MAX_VALUE, promoted::contains));
         Limits limits = limits();
+        PublishedRules.Reading rules = publishedRules.reading();
         return () -> {
             Ledger twin = new Ledger(network, NonVerifyingCrypto.CRYPTO, self, limits, Long.MAX_VALUE, present);
             twin.readFeeds();
+            rules.passTo(twin.publishedRules);
             return twin;
         };
     }
@@ -668,6 +676,7 @@ public final class Ledger {
     public View view() {
         View current = view;
         if (current == null) {
+            views++;
             current = Views.of(this, meshAddresses);
             view = current;
         }

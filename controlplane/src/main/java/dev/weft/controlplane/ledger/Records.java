@@ -142,10 +142,14 @@ final class Records {
     private boolean isAboutOthers(Entry entry) {
         return entry.kind() == EventCodec.INVITE_ISSUED
                 || entry.kind() == EventCodec.CLOCK_WAS_AHEAD
-                || Accused.in(entry).filter(this::isOpen).isPresent();
+                || isOpenAccusation(entry);
     }
 
-    private boolean isOpen(EntryRef accused) {
+    private boolean isOpenAccusation(Entry entry) {
+        EntryRef accused = Accused.in(entry).orElse(null);
+        if (accused == null) {
+            return false;
+        }
         NodeRecord record = byId.get(accused.author());
         return record == null || record.heedsAccusationsOf(accused.sequence());
     }
@@ -251,9 +255,7 @@ final class Records {
     private void findAccusations(NodeRecord record) {
         for (NodeId author : feeds.authors()) {
             for (Entry entry : feeds.counting(author)) {
-                if (Accused.in(entry)
-                                .filter(life -> life.author().equals(record.id()))
-                                .isPresent()
+                if (record.id().equals(Accused.in(entry).map(EntryRef::author).orElse(null))
                         && EventCodec.decode(entry) instanceof Accusation accusation) {
                     record.applyAccusation(entry, accusation);
                 }

@@ -65,7 +65,11 @@ final class Backlog {
     }
 
     private void write(Step step) {
-        store.write(step.store(), step.prunings(), step.sync());
+        if (step.sync() && size(step) == 0) {
+            store.tryWrite();
+        } else {
+            store.write(step.store(), step.prunings(), step.sync());
+        }
     }
 
     private static int size(Step step) {

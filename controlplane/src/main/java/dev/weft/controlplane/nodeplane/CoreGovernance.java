@@ -149,9 +149,15 @@ final class CoreGovernance implements Governance {
     }
 
     CompletableFuture<Readmissions> readmissions(NodeId node, OptionalLong cut) {
-        return rehearse(
-                List.of(new TrustChange.Revoke(node)),
-                rehearsal -> rehearsal.planner().readmissions(node, cut));
+        return loop.submit(now -> {
+                    Planner planner = core.get().planner(now);
+                    return planner.mayHaveClosed(node)
+                            ? rehearse(
+                                    List.of(new TrustChange.Revoke(node)),
+                                    rehearsal -> rehearsal.planner().readmissions(node, cut))
+                            : CompletableFuture.completedFuture(planner.readmissions(node, cut));
+                })
+                .thenCompose(answer -> answer);
     }
 
     @Override

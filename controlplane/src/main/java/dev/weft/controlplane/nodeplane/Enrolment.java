@@ -228,8 +228,7 @@ public final class Enrolment {
             List<Contact> contacts) {
         folder.removeUnfinished();
         keys.save(folder.path());
-        try (SqliteFeedStore store =
-                SqliteFeedStore.open(folder.ledgerFile(), network, crypto, LedgerLimits.MAX_ENTRY_BYTES)) {
+        try (SqliteFeedStore store = SqliteFeedStore.open(folder.ledgerFile(), network, LedgerLimits.MAX_ENTRY_BYTES)) {
             store.append(feed, true);
         }
         folder.setJoining(feed.get(0).kind() == EventCodec.ADMISSION);

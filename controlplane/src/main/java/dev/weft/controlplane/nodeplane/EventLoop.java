@@ -158,7 +158,9 @@ final class EventLoop {
                         if (!carryOut(step)) {
                             throw new ControlPlaneException("nothing was signed: " + backlog.failure());
                         }
-                        if (step.viewChanged()) {
+                        // A newcomer gets a coordinator's entries in hundreds of commands.
+                        if (step.viewChanged()
+                                && (step.isSigned() || core.get().standing() != Snapshot.Standing.JOINING)) {
                             publish();
                         }
                         answer(number, () -> result.complete(value));
@@ -320,7 +322,9 @@ final class EventLoop {
     }
 
     private long publishAt() {
-        return pace.nextMillis(publisher.snapshot().standing());
+        return core.get().isCatchingUp()
+                ? Long.MAX_VALUE
+                : pace.nextMillis(publisher.snapshot().standing());
     }
 
     private long statusAt() {
@@ -379,8 +383,10 @@ final class EventLoop {
     }
 
     private boolean showsDeath() {
-        return PublishPace.isUrgent(
-                publisher.snapshot().view().count(MemberStatus.DEAD), core.get().shownDead());
+        return !core.get().isCatchingUp()
+                && PublishPace.isUrgent(
+                        publisher.snapshot().view().count(MemberStatus.DEAD),
+                        core.get().shownDead());
     }
 
     private void publish() {

@@ -123,11 +123,7 @@ public final class NodePlane implements ControlPlane, MemberCaller {
                 throw new StoreException(folder.ledgerFile() + " is missing. " + SqliteFeedStore.MEMBERS_REMEDY);
             }
             FeedStore entries = new MemberStore(
-                    folder.ledgerFile(),
-                    membership.network(),
-                    crypto,
-                    LedgerLimits.MAX_ENTRY_BYTES,
-                    !folder.isReadOnly());
+                    folder.ledgerFile(), membership.network(), LedgerLimits.MAX_ENTRY_BYTES, !folder.isReadOnly());
             store = entries;
             Supplier<Ledger> stored =
                     () -> fill(new Ledger(membership.network(), crypto, self), entries.load(), folder.ledgerFile());
@@ -148,6 +144,7 @@ public final class NodePlane implements ControlPlane, MemberCaller {
             }
             RandomGenerator random = Entropy.secure();
             NodeCore core = new NodeCore(config.core(), crypto, keys, ledger, membership.contacts(), random);
+            core.verifyAheadWith(SignatureChecks.onSpareProcessors(crypto));
             return new NodePlane(
                     folder, store, config, crypto.agreementPublicKey(keys.wireguard()), new CurrentCore(core, stored));
         } catch (RuntimeException e) {

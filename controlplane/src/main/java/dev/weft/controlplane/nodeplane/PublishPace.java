@@ -12,7 +12,7 @@ final class PublishPace {
     static final long MAX_GAP_MILLIS = 2_000;
 
     /**
-     * Nothing acts on a newcomer's view, so it is rebuilt only now and then, to show how far the first sync has come.
+     * Nothing acts on a newcomer's view, so it is rebuilt only now and then, and never while entries are being pulled.
      */
     static final long JOINING_GAP_MILLIS = 1_000;
 

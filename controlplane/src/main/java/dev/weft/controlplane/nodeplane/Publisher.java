@@ -126,7 +126,9 @@ final class Publisher {
     }
 
     private ControlPlaneStatus currentStatus(String failure, String storeTrouble) {
-        notes.refresh(core.get().ledger(), SystemTime.now().wallMillis());
+        if (!core.get().isCatchingUp()) {
+            notes.refresh(core.get().ledger(), SystemTime.now().wallMillis());
+        }
         return new ControlPlaneStatus(
                 "nodeplane",
                 core.get().ledger().feeds().entryCount(),

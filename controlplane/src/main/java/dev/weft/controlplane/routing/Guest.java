@@ -131,15 +131,17 @@ public record Guest(
     /** The members, and each guest as if the founder had invited it: that is how access rules see them. */
     public static List<Member> withMembers(View view) {
         List<Fact<Guest>> guests = in(view);
-        return guests.isEmpty()
-                ? view.members()
-                : Stream.concat(view.members().stream(), guests.stream().map(guest -> asMember(guest, view)))
-                        .toList();
+        if (guests.isEmpty()) {
+            return view.members();
+        }
+        List<IpPrefix> ranges = Ranges.guests(view);
+        return Stream.concat(view.members().stream(), guests.stream().map(guest -> asMember(guest, ranges, view)))
+                .toList();
     }
 
-    private static Member asMember(Fact<Guest> fact, View view) {
+    private static Member asMember(Fact<Guest> fact, List<IpPrefix> ranges, View view) {
         Guest guest = fact.value();
-        List<IpPrefix> addresses = guest.addresses(view);
+        List<IpPrefix> addresses = guest.addressesIn(ranges);
         return new Member(
                 guest.id(),
                 guest.name(),
@@ -165,7 +167,11 @@ public record Guest(
 
     /** IPv4, then IPv6. */
     public List<IpPrefix> addresses(View view) {
-        return Ranges.guests(view).stream()
+        return addressesIn(Ranges.guests(view));
+    }
+
+    private List<IpPrefix> addressesIn(List<IpPrefix> ranges) {
+        return ranges.stream()
                 .map(range -> {
                     byte[] bytes = range.address().getAddress();
                     bytes[bytes.length - 1] = (byte) number;

@@ -16,16 +16,16 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.sqlite.SQLiteConfig;
 
 /** The store gives back exactly what was put into it, or says that it cannot. */
@@ -179,65 +179,40 @@ class SqliteFeedStoreTest {
     }
 
     @Test
-    void anEntryInTheWrongPlaceOrForgedIsNoticed() throws SQLException {
+    void anEntryInTheWrongPlaceIsNoticed() throws SQLException {
         Chain chain = new Chain(random).write(2);
         try (SqliteFeedStore store = open(file)) {
             store.append(chain.entries, true);
         }
         sql("UPDATE entry SET sequence = 9 WHERE sequence = 2");
         assertRefused(file, "wrong key");
-        Path other = folder.resolve("forged.db");
-        try (SqliteFeedStore store = open(other)) {
-            store.append(List.of(chain.entries.get(0), forged(chain, 2)), true);
-        }
-        assertRefused(other, "wrong signature");
     }
 
     @Test
-    void loadingVerifiesOneSignatureForEachUnbrokenChain() {
+    void loadedEntriesAreNotVerifiedAgain() {
         List<Entry> entries = entries(3, 20);
         Pruning pruning = new Pruning(entries.get(0).author(), 15, Set.of(5L, 6L, 7L));
-        AtomicInteger verified = new AtomicInteger();
-        Crypto counting = (Crypto) Proxy.newProxyInstance(
+        Crypto unusable = (Crypto) Proxy.newProxyInstance(
                 Crypto.class.getClassLoader(), new Class<?>[] {Crypto.class}, (proxy, method, arguments) -> {
-                    verified.incrementAndGet();
-                    return method.invoke(Chain.CRYPTO, arguments);
+                    throw new AssertionError(method.getName());
                 });
-        try (SqliteFeedStore store = SqliteFeedStore.open(file, NETWORK, counting, MAX_ENTRY_BYTES)) {
+        try (SqliteFeedStore store = open(file)) {
             store.write(entries, List.of(pruning), true);
-            assertThat(store.load()).hasSize(50).allMatch(entry -> entry.hasValidSignature(counting));
+            assertThat(store.load()).hasSize(50).allMatch(entry -> entry.hasValidSignature(unusable));
         }
-        // The three heads, and entries 1 and 7 of the pruned feed.
-        assertThat(verified).hasValue(5);
     }
 
+    /** Nothing follows the entries 1, 4 and 8, so no later hash covers them. */
     @ParameterizedTest
-    @CsvSource({
-        "1, wrong signature",
-        "3, wrong signature",
-        "4, wrong signature",
-        "6, does not follow",
-        "7, does not follow",
-        "8, wrong signature"
-    })
-    void aForgedEntryIsNoticedWhereverItStands(int sequence, String reason) {
+    @ValueSource(ints = {1, 3, 4, 6, 7, 8})
+    void anAlteredEntryIsNoticedWhereverItStands(int sequence) throws SQLException {
         Chain chain = new Chain(random).write(8);
-        List<Entry> entries = new ArrayList<>(chain.entries);
-        entries.set(sequence - 1, forged(chain, sequence));
         try (SqliteFeedStore store = open(file)) {
-            store.write(entries, List.of(new Pruning(entries.get(0).author(), 6, Set.of(3L, 4L))), true);
+            store.write(chain.entries, List.of(new Pruning(chain.entries.get(0).author(), 6, Set.of(3L, 4L))), true);
         }
-        assertRefused(file, reason);
-    }
-
-    @Test
-    void aForgedEntryBesideAGenuineChainIsNoticed() {
-        Chain chain = new Chain(random).write(4);
-        try (SqliteFeedStore store = open(file)) {
-            store.append(chain.entries, true);
-            store.append(List.of(forged(chain, 2)), true);
-        }
-        assertRefused(file, "wrong signature");
+        sql("UPDATE entry SET wire = x'%s' WHERE sequence = %d"
+                .formatted(HexFormat.of().formatHex(forged(chain, sequence).wire()), sequence));
+        assertRefused(file, "is altered");
     }
 
     /** An entry that fits behind its predecessor, but is signed with another key. */
@@ -270,7 +245,7 @@ class SqliteFeedStoreTest {
     @Test
     void aStoreOfAnotherNetworkIsRefused() {
         open(file).close();
-        assertThatThrownBy(() -> SqliteFeedStore.open(file, new NetworkId(3, 4), Chain.CRYPTO, MAX_ENTRY_BYTES))
+        assertThatThrownBy(() -> SqliteFeedStore.open(file, new NetworkId(3, 4), MAX_ENTRY_BYTES))
                 .isInstanceOf(StoreException.class)
                 .hasMessageContaining(file.toString())
                 .hasMessageContaining("belongs to network " + NETWORK)
@@ -314,8 +289,8 @@ class SqliteFeedStoreTest {
         int stored = 0;
         SQLiteConfig small = new SQLiteConfig();
         small.setMaxPageCount(20);
-        try (SqliteFeedStore store = SqliteFeedStore.open(
-                file, SqliteFeedStore.MEMBERS_REMEDY, NETWORK, Chain.CRYPTO, MAX_ENTRY_BYTES, small)) {
+        try (SqliteFeedStore store =
+                SqliteFeedStore.open(file, SqliteFeedStore.MEMBERS_REMEDY, NETWORK, MAX_ENTRY_BYTES, small)) {
             assertThat(reserve()).hasSize(DiskReserve.BYTES);
             assertThat(store.maintain()).isEmpty();
             Throwable refused = null;
@@ -354,8 +329,7 @@ class SqliteFeedStoreTest {
         for (Path each : List.of(file, crashed.resolve("ledger.db"))) {
             byte[] before = Files.readAllBytes(each);
             String[] files = each.resolveSibling(".").toFile().list();
-            assertThat(SqliteFeedStore.read(each, NETWORK, Chain.CRYPTO, MAX_ENTRY_BYTES))
-                    .isEqualTo(entries);
+            assertThat(SqliteFeedStore.read(each, NETWORK, MAX_ENTRY_BYTES)).isEqualTo(entries);
             assertThat(each).hasBinaryContent(before);
             assertThat(each.resolveSibling(".").toFile().list()).containsExactlyInAnyOrder(files);
         }
@@ -373,7 +347,7 @@ class SqliteFeedStoreTest {
     }
 
     private static SqliteFeedStore open(Path file) {
-        return SqliteFeedStore.open(file, NETWORK, Chain.CRYPTO, MAX_ENTRY_BYTES);
+        return SqliteFeedStore.open(file, NETWORK, MAX_ENTRY_BYTES);
     }
 
     private static void assertRefused(Path file, String reason) {

@@ -85,6 +85,6 @@ class TornTailTest {
     }
 
     private static SqliteFeedStore open(Path file) {
-        return SqliteFeedStore.open(file, NETWORK, Chain.CRYPTO, 1_024);
+        return SqliteFeedStore.open(file, NETWORK, 1_024);
     }
 }

@@ -207,7 +207,7 @@ class CheckpointTest extends LedgerStory {
         foundWithTwoMembers();
         List<Pruning> prunings = new ArrayList<>();
         Path file = folder.resolve("ledger.db");
-        try (SqliteFeedStore store = SqliteFeedStore.open(file, network, CRYPTO, LedgerLimits.MAX_ENTRY_BYTES)) {
+        try (SqliteFeedStore store = SqliteFeedStore.open(file, network, LedgerLimits.MAX_ENTRY_BYTES)) {
             flap(1, 3);
             store.append(ledger.feeds().entries(), true);
             now += RETENTION + DAY;
@@ -217,7 +217,7 @@ class CheckpointTest extends LedgerStory {
                     .containsExactlyInAnyOrderElementsOf(ledger.feeds().entries());
         }
         assertThat(prunings).isNotEmpty();
-        try (SqliteFeedStore store = SqliteFeedStore.open(file, network, CRYPTO, LedgerLimits.MAX_ENTRY_BYTES)) {
+        try (SqliteFeedStore store = SqliteFeedStore.open(file, network, LedgerLimits.MAX_ENTRY_BYTES)) {
             assertThat(Replay.ofHeld(network, CRYPTO, founder.id, store.load()).view())
                     .isEqualTo(ledger.view());
         }

@@ -21,6 +21,7 @@ class BacklogTest {
     private final Random random = new Random(1);
     private final List<Entry> stored = new ArrayList<>();
     private boolean isFull = true;
+    private int flushes;
 
     private final Backlog backlog = new Backlog(new FeedStore() {
         @Override
@@ -30,12 +31,17 @@ class BacklogTest {
 
         @Override
         public void write(List<Entry> entries, List<Pruning> prunings, boolean sync) {
-            tryWrite();
+            requireRoom();
             stored.addAll(entries);
         }
 
         @Override
         public void tryWrite() {
+            flushes++;
+            requireRoom();
+        }
+
+        private void requireRoom() {
             if (isFull) {
                 throw new StoreException("full.");
             }
@@ -81,6 +87,13 @@ class BacklogTest {
 
         assertThat(stored).isEqualTo(heard);
         assertThat(backlog.failure()).isEmpty();
+    }
+
+    @Test
+    void aStepThatOnlyFlushesGoesToTheDisk() {
+        store(List.of(), false);
+
+        assertThat(flushes).isEqualTo(1);
     }
 
     @Test

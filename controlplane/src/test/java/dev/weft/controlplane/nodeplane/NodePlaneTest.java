@@ -13,7 +13,17 @@ import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.feed.SqliteFeedStore;
+import dev.weft.controlplane.identity.BouncyCastleCrypto;
+import dev.weft.controlplane.identity.Crypto;
+import dev.weft.controlplane.identity.IdentityKeys;
+import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.Ipv4Range;
+import dev.weft.controlplane.identity.NetworkId;
+import dev.weft.controlplane.identity.PrivateKey32;
+import dev.weft.controlplane.ledger.Author;
+import dev.weft.controlplane.ledger.event.LedgerLimits;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -21,13 +31,19 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Random;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,6 +53,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class NodePlaneTest {
     private static final long DEADLINE_SECONDS = 30;
+    private static final int OLD_MEMBERS = 20;
+    private static final int ENTRIES_PER_OLD_MEMBER = 300;
     private static final InviteRequest INVITE = new InviteRequest(Duration.ofHours(1), 10, false);
 
     @TempDir
@@ -162,6 +180,70 @@ class NodePlaneTest {
         }
         assertFails(founder.invite(INVITE), "not running");
         assertFails(founder.leave(), "not running");
+    }
+
+    @Test
+    void newcomerDerivesNoViewWhileItPullsALongLedger() throws Exception {
+        int entries = storeLongHistory();
+        NodePlane founder = start("founder", freePort());
+        await(
+                founder,
+                snapshot ->
+                        snapshot.view().member(snapshot.self()).orElseThrow().incarnation() > 1);
+        NodePlane newcomer = join("newcomer", get(founder.invite(INVITE)));
+        List<View> asMember = new CopyOnWriteArrayList<>();
+        newcomer.subscribe((snapshot, events) -> {
+            if (snapshot.standing() == Snapshot.Standing.MEMBER) {
+                asMember.add(snapshot.view());
+            }
+        });
+        SortedMap<Long, Long> viewsByEntries = new TreeMap<>();
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(4 * DEADLINE_SECONDS);
+        while (asMember.isEmpty() && System.nanoTime() < deadline) {
+            viewsByEntries.putAll(
+                    get(newcomer.read(ledger -> Map.of(ledger.feeds().entryCount(), ledger.views()))));
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+        }
+
+        Collection<Long> meanwhile =
+                viewsByEntries.subMap(entries / 10L, entries * 9 / 10L).values();
+        assertThat(meanwhile).hasSizeGreaterThan(5);
+        // One may fall between two rounds of the pull.
+        assertThat(Collections.max(meanwhile) - Collections.min(meanwhile)).isLessThanOrEqualTo(1);
+        assertThat(asMember.get(0).members())
+                .hasSize(OLD_MEMBERS + 2)
+                .filteredOn(member -> member.name().equals("old"))
+                .hasSize(OLD_MEMBERS)
+                .allMatch(member -> member.incarnation() == ENTRIES_PER_OLD_MEMBER);
+    }
+
+    /** Founds a network with members that have no control port, and returns how many entries they have written. */
+    private int storeLongHistory() {
+        Path folder = parent.resolve("founder");
+        NetworkId network = Enrolment.found(folder, "test", Ipv4Range.DEFAULT);
+        Crypto crypto = new BouncyCastleCrypto();
+        Random random = new Random(1);
+        PrivateKey32 key = PrivateKey32.random(random);
+        Invite invite = Invite.sign(
+                crypto,
+                IdentityKeys.load(folder).signing(),
+                network,
+                crypto.signingPublicKey(key),
+                false,
+                2 * Author.START_MILLIS,
+                OLD_MEMBERS);
+        try (SqliteFeedStore store =
+                SqliteFeedStore.open(folder.resolve("ledger.db"), network, LedgerLimits.MAX_ENTRY_BYTES)) {
+            for (int count = 0; count < OLD_MEMBERS; count++) {
+                Author member = new Author(crypto, random);
+                member.join(invite, key);
+                while (member.feed.size() < ENTRIES_PER_OLD_MEMBER) {
+                    member.announce("old");
+                }
+                store.append(member.feed, false);
+            }
+        }
+        return OLD_MEMBERS * ENTRIES_PER_OLD_MEMBER;
     }
 
     @Test

@@ -65,7 +65,7 @@ public final class SteppedPlane implements ControlPlane, MemberCaller {
         folder = StateFolder.lock(stateFolder);
         StateFolder.Membership membership = folder.readMembership();
         IdentityKeys keys = IdentityKeys.load(stateFolder);
-        store = SqliteFeedStore.open(folder.ledgerFile(), membership.network(), crypto, LedgerLimits.MAX_ENTRY_BYTES);
+        store = SqliteFeedStore.open(folder.ledgerFile(), membership.network(), LedgerLimits.MAX_ENTRY_BYTES);
         Ledger ledger = new Ledger(membership.network(), crypto, NodeId.of(crypto.signingPublicKey(keys.signing())));
         StoredEntries.fill(ledger, store.load()).ifPresent(misfit -> {
             throw new AssertionError("the stored ledger does not load: " + misfit);

@@ -98,6 +98,11 @@ final class Machine {
 
     private final class Changes implements EntryIntake.Listener {
         @Override
+        public boolean isCatchingUp() {
+            return false;
+        }
+
+        @Override
         public void changed(List<NodeId> about) {
             members.changed();
         }

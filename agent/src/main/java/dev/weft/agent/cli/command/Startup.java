@@ -145,9 +145,24 @@ final class Startup {
         }
     }
 
-    private StatusJson awaitMembers(long start, Remedy ifUnanswered) {
+    private StatusJson awaitMembers(long began, Remedy ifUnanswered) {
+        long start = began;
+        long toldAt = began;
+        long entries = Long.MAX_VALUE;
         while (true) {
             Optional<StatusJson> status = ask();
+            long held = status.filter(Startup::isJoining)
+                    .map(known -> known.ledger().entries())
+                    .orElse(entries);
+            if (held > entries) {
+                // An old network's ledger takes minutes on a slow machine, so only the time without progress counts.
+                start = clock.monotonicMillis();
+                if (isOver(toldAt, SILENCE)) {
+                    toldAt = start;
+                    waiting.accept("Fetching the ledger: %,d entries so far …".formatted(held));
+                }
+            }
+            entries = held;
             if (status.isPresent() && status.get().node().standing().equals("revoked")) {
                 throw new CliException(status.get().controlPlane().note(), Remedies.JOIN_AGAIN);
             }
@@ -176,9 +191,12 @@ final class Startup {
         }
     }
 
+    private static boolean isJoining(StatusJson status) {
+        return status.node().standing().equals("joining");
+    }
+
     private boolean hasArrived(StatusJson status, long start) {
-        boolean hasJoined = !status.node().standing().equals("joining");
-        return hasJoined
+        return !isJoining(status)
                 && ((isReturning ? connected(status) > 0 : alive(status) > 1)
                         || all(status) <= 1
                         || isOver(start, MEMBERS_LIMIT));

@@ -92,9 +92,8 @@ public final class EventHub implements AutoCloseable {
         boolean missed = overrun.getAndSet(false);
         for (Change change : taken) {
             current = change.snapshot();
-            for (MembershipEvent event : change.events()) {
-                byte[] wire = history.add(event.kind().word(), Json.text(EventJson.of(event, change.snapshot())));
-                broadcast(wire);
+            for (EventJson event : EventJson.of(change.events(), change.snapshot())) {
+                broadcast(history.add(event.event(), Json.text(event)));
             }
         }
         if (missed) {

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.weft.controlplane.Account;
 import dev.weft.controlplane.MembershipEvent;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.rules.RulesInForce;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -27,17 +29,21 @@ public record EventJson(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String previous,
         Map<String, String> changes,
         boolean alert) {
-    public static EventJson of(MembershipEvent event, Snapshot snapshot) {
+    /** The events of one snapshot; a newcomer has one for every member. */
+    public static List<EventJson> of(List<MembershipEvent> events, Snapshot snapshot) {
+        Map<NodeId, List<String>> tags = events.isEmpty()
+                ? Map.of()
+                : RulesInForce.lasting(snapshot.view()).tags();
+        return events.stream().map(event -> of(event, snapshot, tags)).toList();
+    }
+
+    private static EventJson of(MembershipEvent event, Snapshot snapshot, Map<NodeId, List<String>> tags) {
         Account before = event.before();
         return new EventJson(
                 event.kind().word(),
                 snapshot.version(),
                 event.member().cause().toString(),
-                MemberJson.of(
-                        event.member(),
-                        snapshot,
-                        RulesInForce.lasting(snapshot.view()).tags(),
-                        null),
+                MemberJson.of(event.member(), snapshot, tags, null),
                 before == null ? null : before.now().status().word(),
                 event.changes(),
                 event.alert(snapshot).isPresent());

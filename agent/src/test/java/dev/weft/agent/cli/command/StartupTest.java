@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ class StartupTest {
     private final Path socket;
     private final Path hosts;
     private final List<String> progress = new ArrayList<>();
+    private final List<String> waiting = new ArrayList<>();
     private boolean namesCome = true;
 
     /** A second passes whenever it is asked. */
@@ -58,7 +60,7 @@ class StartupTest {
                 return true;
             }
         });
-        return new Startup(service, socket, hosts, clock, this::onProgress, line -> {});
+        return new Startup(service, socket, hosts, clock, this::onProgress, waiting::add);
     }
 
     @Test
@@ -128,6 +130,27 @@ class StartupTest {
                             CliException.class, e -> assertThat(e.remedy()).isEqualTo(Remedies.JOIN_AGAIN));
         }
         assertThat(progress).noneMatch(line -> line.startsWith("members"));
+    }
+
+    @Test
+    void aLongFirstSyncShowsItsProgressAndIsGivenUpOnlyOnceItStalls() {
+        FakeAgentNode agent = new FakeAgentNode();
+        Snapshot member = agent.controlPlane.snapshot;
+        agent.controlPlane.snapshot =
+                new Snapshot(member.version(), member.self(), Snapshot.Standing.JOINING, member.view(), member.reach());
+        AtomicLong entries = new AtomicLong();
+        agent.controlPlane.entries = () -> Math.min(entries.addAndGet(1_000), 30_000);
+        try (AgentServer server = AgentServer.start(agent, socket)) {
+            assertThat(server).isNotNull();
+            assertThatThrownBy(() -> startup("ActiveState=active\nSubState=running\n", "")
+                            .run(Remedy.PERSON))
+                    .hasMessageContaining("keeps trying");
+        }
+
+        assertThat(entries).hasValueGreaterThan(30_000);
+        assertThat(waiting)
+                .hasSizeGreaterThan(5)
+                .anyMatch(line -> line.matches("Fetching the ledger: 2[0-9],000 entries so far …"));
     }
 
     @Test

@@ -63,7 +63,6 @@ public final class CoordinatorService implements AutoCloseable {
                     folder.ledgerFile(),
                     "Move it away: the machines send their entries again.",
                     network,
-                    crypto,
                     LedgerLimits.MAX_ENTRY_BYTES);
             RegistrationStore registrations = registrations(folder, entries);
             stores = new Stores(entries, registrations);

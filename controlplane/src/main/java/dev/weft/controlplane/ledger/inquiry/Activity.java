@@ -82,7 +82,8 @@ final class Activity {
         this.rules = new RulesHistory(ledger.view().owners().founder());
         Stream.concat(ledger.entries().stream(), ledger.uncounted().cutOff().stream())
                 .sorted(times.order())
-                .forEachOrdered(entry -> lines.add(read(entry, EventCodec.decode(entry))));
+                .forEachOrdered(entry -> lines.add(
+                        read(entry, announcements.repeatedBy(entry).orElseGet(() -> EventCodec.decode(entry)))));
         lines.replaceAll(line -> line.fact() != null && absences.wasBrief(line.entry()) ? line.asRoutine() : line);
         ledger.view().members().forEach(member -> name(member.id(), member.name()));
     }
@@ -164,7 +165,7 @@ final class Activity {
         }
         if (event instanceof Event.AccessRules part) {
             RulesHistory.Signed signed = rules.signed(entry, part, cut != null, !lacksRight);
-            return new Line(entry, signed.happening(), null, lacksRight && signed.needsOwner() ? NO_OWNER : cut);
+            return new Line(entry, signed.happening(), null, signed.lacksOwner() ? NO_OWNER : cut);
         }
         String objection = cut == null ? objection(entry, event, lacksRight) : cut;
         return new Line(entry, happening(entry, event, objection == null), null, objection);

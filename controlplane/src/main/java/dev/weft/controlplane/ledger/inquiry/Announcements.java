@@ -4,13 +4,16 @@ import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.EntryText;
 import dev.weft.controlplane.ledger.event.EntryTopic;
+import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.Announced;
 import dev.weft.controlplane.ledger.event.Event.Incarnation;
+import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.Phrases;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Follows announcements in time order, to tell what is new in each. */
@@ -18,7 +21,11 @@ final class Announcements {
     private final Map<NodeId, Life> latest = new HashMap<>();
     private final Absences absences;
 
-    private record Life(Incarnation incarnation, Announced announced) {}
+    private record Life(Entry entry, Announced announced) {
+        Incarnation incarnation() {
+            return new Incarnation(entry.author(), entry.sequence(), entry.shortHash());
+        }
+    }
 
     Announcements(Absences absences) {
         this.absences = absences;
@@ -31,9 +38,16 @@ final class Announcements {
         }
     }
 
+    /** The author's last announcement, if the entry says the same again, as every refutation does. */
+    Optional<Event> repeatedBy(Entry entry) {
+        Life last = entry.kind() == EventCodec.ANNOUNCED ? latest.get(entry.author()) : null;
+        return last != null && last.entry().bodyView().equals(entry.bodyView())
+                ? Optional.of(last.announced())
+                : Optional.empty();
+    }
+
     Happening announced(Entry entry, Announced now) {
-        Life before = latest.put(
-                entry.author(), new Life(new Incarnation(entry.author(), entry.sequence(), entry.shortHash()), now));
+        Life before = latest.put(entry.author(), new Life(entry, now));
         if (before == null) {
             List<String> offered = AnnouncedChange.offered(now.services());
             Happening.Sentence first = names -> new EntryText(names).of(now);
@@ -42,7 +56,8 @@ final class Announcements {
                     : Happening.notable(
                             EntryTopic.SERVICES, names -> first.with(names) + ", and offered " + Phrases.list(offered));
         }
-        Happening change = changed(AnnouncedChange.between(before.announced(), now));
+        Happening change =
+                changed(before.announced().equals(now) ? List.of() : AnnouncedChange.between(before.announced(), now));
         return absences.answered(entry, before.incarnation())
                 .map(answer -> change.isRoutine() ? answer : both(answer, change))
                 .orElse(change);

@@ -5,6 +5,7 @@ import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.event.RulesText;
 import dev.weft.controlplane.ledger.inquiry.RulesLog.Item;
 import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.rules.RuleFile;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds what a version of the network's rules has only because it was edited from one that a cut or a demotion has
  * voided. Each version signs the whole text anew, so a line belongs to whoever last changed it. Only what the remaining
- * owners have signed decides which version follows which. Not thread-safe.
+ * owners have signed decides which version follows which.
  */
 public final class Reversal {
     private final LedgerCopy ledger;
@@ -48,16 +49,38 @@ public final class Reversal {
         }
     }
 
-    /** @param ledger with the cut in force */
-    public Reversal(LedgerCopy ledger) {
+    private Reversal(LedgerCopy ledger) {
         this.ledger = ledger;
         this.log = new RulesLog(
                 ledger, Objects.requireNonNullElse(ledger.view().owners().founder(), ledger.self()));
         this.voided = log.learnOf(ledger.uncounted().cutOff());
     }
 
-    /** Empty unless the version counts, and was signed while a voided one still did. */
-    public Optional<Outcome> of(SignedRules rules) {
+    /**
+     * The outcome for each of these versions that counts, and was signed while a voided one still did.
+     *
+     * @param ledger with the cut in force
+     */
+    public static Map<SignedRules, Outcome> of(LedgerCopy ledger, List<SignedRules> versions) {
+        Set<Long> uncounted = Stream.concat(
+                        ledger.uncounted().cutOff().stream(), ledger.uncounted().withoutRight().stream())
+                .map(Entry::shortHash)
+                .collect(Collectors.toSet());
+        // Nearly always none names such an entry, and the history of the rules need not be read.
+        List<SignedRules> naming = versions.stream()
+                .filter(rules -> RulesText.edition(rules.text())
+                        .filter(edition -> !Collections.disjoint(edition.replaces(), uncounted))
+                        .isPresent())
+                .toList();
+        Map<SignedRules, Outcome> outcomes = new LinkedHashMap<>();
+        if (!naming.isEmpty()) {
+            Reversal reversal = new Reversal(ledger);
+            naming.forEach(rules -> reversal.outcomeOf(rules).ifPresent(outcome -> outcomes.put(rules, outcome)));
+        }
+        return outcomes;
+    }
+
+    private Optional<Outcome> outcomeOf(SignedRules rules) {
         return log.items().stream()
                 .filter(item -> item.version().last().ref().equals(rules.entry())
                         && !namedBy(item).isEmpty())
@@ -71,27 +94,25 @@ public final class Reversal {
                 >= preview.after().uncounted().cutOff().size()) {
             return List.of();
         }
-        Reversal reversal = new Reversal(preview.after());
+
         MemberNames names = new MemberNames(preview.before().view());
         List<String> notes = new ArrayList<>();
-        for (SignedRules rules : preview.before().view().rules()) {
-            reversal.of(rules).ifPresent(outcome -> {
-                String subject = "the rules of " + names.label(rules.entry().author());
-                if (outcome.differs()) {
-                    notes.add(subject + " carry on what " + outcome.revoked() + " changed after the cut (it "
-                            + RulesLog.summary(outcome.without(), outcome.file(), names::label)
-                            + "), so they are signed again without that");
-                }
-                if (!outcome.doubtful().isEmpty()) {
-                    notes.add("the history has a gap, so these lines in " + subject
-                            + " stay, although they may stem from "
-                            + outcome.revoked() + "; check them with 'weft rules edit': "
-                            + outcome.doubtful().stream()
-                                    .map(line -> line.statement(names::label))
-                                    .collect(Collectors.joining("; ")));
-                }
-            });
-        }
+        of(preview.after(), preview.before().view().rules()).forEach((rules, outcome) -> {
+            String subject = "the rules of " + names.label(rules.entry().author());
+            if (outcome.differs()) {
+                notes.add(subject + " carry on what " + outcome.revoked() + " changed after the cut (it "
+                        + RulesLog.summary(outcome.without(), outcome.file(), names::label)
+                        + "), so they are signed again without that");
+            }
+            if (!outcome.doubtful().isEmpty()) {
+                notes.add("the history has a gap, so these lines in " + subject
+                        + " stay, although they may stem from "
+                        + outcome.revoked() + "; check them with 'weft rules edit': "
+                        + outcome.doubtful().stream()
+                                .map(line -> line.statement(names::label))
+                                .collect(Collectors.joining("; ")));
+            }
+        });
         return notes;
     }
 

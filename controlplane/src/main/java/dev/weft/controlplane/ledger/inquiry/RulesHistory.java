@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Follows the signed rules in time order, to tell how each text differs from the one before it. */
@@ -30,20 +31,83 @@ final class RulesHistory {
     private final @Nullable NodeId founder;
     private final Map<NodeId, List<AccessRules>> unfinished = new HashMap<>();
 
-    /** By author; the network's rules stand under the founder. */
-    private final Map<NodeId, Text> newest = new HashMap<>();
+    /** The oldest first. */
+    private final List<Version> versions = new ArrayList<>();
 
-    private final Map<NodeId, Text> permanent = new HashMap<>();
+    /**
+     * Kept in its packed form, which is all that a long history has room for.
+     *
+     * @param scope the author; the network's rules stand under the founder
+     */
+    private record Text(
+            List<AccessRules> parts, NodeId scope, boolean isForNetwork, int version, boolean isBeside, int content) {
+        long trialMillis() {
+            return parts.get(parts.size() - 1).trialMillis();
+        }
 
-    /** Kept in its packed form, which is all that a long history has room for. */
-    private record Text(List<AccessRules> parts, int version, long trialMillis, int content) {
         RuleFile file() {
             return RuleFile.parseSigned(RulesText.join(parts).orElseThrow());
         }
     }
 
-    /** @param needsOwner whether the entry completes a text of the network's rules */
-    record Signed(Happening happening, boolean needsOwner) {}
+    /** All parts of a text. They are unpacked on demand, since a page tells of few versions. */
+    private final class Version {
+        final int place = versions.size();
+        final NodeId author;
+        final List<AccessRules> parts;
+        final boolean isCutOff;
+        final boolean isByOwner;
+        private Optional<Text> text = Optional.empty();
+        private boolean isUnpacked;
+
+        Version(NodeId author, List<AccessRules> parts, boolean isCutOff, boolean isByOwner) {
+            this.author = author;
+            this.parts = List.copyOf(parts);
+            this.isCutOff = isCutOff;
+            this.isByOwner = isByOwner;
+        }
+
+        /** Empty if the parts do not add up. */
+        Optional<Text> text() {
+            if (!isUnpacked) {
+                isUnpacked = true;
+                text = RulesText.join(parts).map(this::read);
+            }
+            return text;
+        }
+
+        private Text read(String whole) {
+            Optional<RulesText.Edition> edition = RulesText.edition(whole);
+            boolean isForNetwork = edition.isPresent() || author.equals(founder);
+            return new Text(
+                    parts,
+                    isForNetwork && founder != null ? founder : author,
+                    isForNetwork,
+                    edition.orElse(RulesText.Edition.FIRST).version(),
+                    RulesText.isBeside(whole),
+                    RulesText.withoutPlace(whole).hashCode());
+        }
+
+        boolean lacksOwner() {
+            return !isByOwner && text().filter(Text::isForNetwork).isPresent();
+        }
+
+        /** The newest earlier text that counts and is wanted. */
+        Optional<Text> before(Predicate<Text> wanted) {
+            for (int at = place - 1; at >= 0; at--) {
+                Version earlier = versions.get(at);
+                if (!earlier.isCutOff
+                        && !earlier.lacksOwner()
+                        && earlier.text().filter(wanted).isPresent()) {
+                    return earlier.text();
+                }
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** @param lacksOwner whether the entry completes a text of the network's rules without the right to it */
+    record Signed(Happening happening, boolean lacksOwner) {}
 
     RulesHistory(@Nullable NodeId founder) {
         this.founder = founder;
@@ -56,38 +120,34 @@ final class RulesHistory {
         List<AccessRules> parts = unfinished.computeIfAbsent(entry.author(), author -> new ArrayList<>());
         parts.add(part);
         boolean isLast = part.part() == part.parts();
-        Optional<String> whole = isLast && parts.size() == part.parts() ? RulesText.join(parts) : Optional.empty();
-        if (whole.isEmpty()) {
-            return new Signed(
-                    new Happening(Set.of(EntryTopic.RULES), !isLast, names -> new EntryText(names).of(part)), false);
+        Happening.Sentence plain = names -> new EntryText(names).of(part);
+        if (!isLast || parts.size() != part.parts()) {
+            return new Signed(new Happening(Set.of(EntryTopic.RULES), !isLast, plain), false);
         }
-        Optional<RulesText.Edition> edition = RulesText.edition(whole.get());
-        boolean isForNetwork = edition.isPresent() || entry.author().equals(founder);
-        NodeId scope = isForNetwork && founder != null ? founder : entry.author();
-        Text text = new Text(
-                List.copyOf(parts),
-                edition.orElse(RulesText.Edition.FIRST).version(),
-                part.trialMillis(),
-                RulesText.withoutPlace(whole.get()).hashCode());
-        Text last = newest.get(scope);
-        // A text in between may have been pruned, and a comparison would then blame this author for its changes.
-        boolean follows = last != null && text.version() - last.version() <= 1 && !RulesText.isBeside(whole.get());
-        Text before = follows ? permanent.get(scope) : null;
-        Text trial = last != null && last.trialMillis() > 0 && last.content() == text.content() ? last : null;
-        if (!isCutOff && (isByOwner || !isForNetwork)) {
-            newest.put(scope, text);
-            if (text.trialMillis() == 0) {
-                permanent.put(scope, text);
-            }
-        }
-        String rules = isForNetwork ? "the network's access rules" : "its own access rules";
+        Version version = new Version(entry.author(), parts, isCutOff, isByOwner);
+        versions.add(version);
         return new Signed(
-                Happening.notable(EntryTopic.RULES, names -> sentence(rules, text, before, trial != null, names)),
-                isForNetwork);
+                Happening.notable(
+                        EntryTopic.RULES,
+                        names -> version.text()
+                                .map(text -> sentence(version, text, names))
+                                .orElseGet(() -> plain.with(names))),
+                version.lacksOwner());
     }
 
-    private static String sentence(
-            String rules, Text text, @Nullable Text before, boolean wasOnTrial, Function<NodeId, String> names) {
+    private static String sentence(Version version, Text text, Function<NodeId, String> names) {
+        Predicate<Text> isOfScope = other -> other.scope().equals(text.scope());
+        Optional<Text> last = version.before(isOfScope);
+        // A text in between may have been pruned, and a comparison would then blame this author for its changes.
+        boolean follows =
+                last.filter(other -> text.version() - other.version() <= 1).isPresent() && !text.isBeside();
+        Text before = follows
+                ? version.before(isOfScope.and(other -> other.trialMillis() == 0))
+                        .orElse(null)
+                : null;
+        boolean wasOnTrial = last.filter(other -> other.trialMillis() > 0 && other.content() == text.content())
+                .isPresent();
+        String rules = text.isForNetwork() ? "the network's access rules" : "its own access rules";
         String deed = text.trialMillis() > 0
                 ? "put a change of " + rules + " on trial for "
                         + Phrases.duration(Duration.ofMillis(text.trialMillis()))

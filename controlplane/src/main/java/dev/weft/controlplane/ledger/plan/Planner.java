@@ -148,7 +148,7 @@ public final class Planner {
     }
 
     /** Revoking a node that was never an admin can reopen nothing, so it needs no draft. */
-    private boolean mayHaveClosed(NodeId node) {
+    public boolean mayHaveClosed(NodeId node) {
         return ledger.trust().joinedAsAdmin(node) || ledger.rights().wasPromoted(node);
     }
 

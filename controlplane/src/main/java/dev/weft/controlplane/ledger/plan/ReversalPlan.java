@@ -45,10 +45,8 @@ final class ReversalPlan {
         if (standing.stream()
                 .flatMap(rules -> RulesText.edition(rules.text()).stream())
                 .anyMatch(edition -> !edition.replaces().isEmpty())) {
-            Reversal reversal = new Reversal(ledger.copy());
-            standing.forEach(rules -> reversal.of(rules)
-                    .filter(Reversal.Outcome::differs)
-                    .ifPresent(outcome -> carrying.put(rules, outcome)));
+            carrying.putAll(Reversal.of(ledger.copy(), standing));
+            carrying.values().removeIf(outcome -> !outcome.differs());
         }
     }
 

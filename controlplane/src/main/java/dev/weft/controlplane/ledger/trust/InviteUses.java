@@ -42,13 +42,13 @@ final class InviteUses {
 
     /** Whether an invitee of the invite with this mark is held. */
     boolean hasInvitees(Set<Long> invites) {
-        return lines.keySet().stream()
-                .anyMatch(invite -> invites.contains(ForgettingCodec.inviteOf(invite.inviteKey())));
+        return lines.values().stream().anyMatch(line -> invites.contains(line.mark));
     }
 
     /** The admissions with one invite. */
     private final class Line {
         final Invite invite;
+        final Long mark;
         final NavigableMap<Claim, Entry> admissions = new TreeMap<>(Claim.ORDER);
         final Map<NodeId, Claim> claims = new HashMap<>();
         /** The claim that took the last use, computed on demand. */
@@ -58,6 +58,7 @@ final class InviteUses {
 
         Line(Invite invite) {
             this.invite = invite;
+            this.mark = ForgettingCodec.inviteOf(invite.inviteKey());
         }
 
         boolean isOverfull() {

@@ -93,6 +93,24 @@ public final class PublishedRules {
         known.clear();
     }
 
+    /** What has been read so far, for a twin of the ledger to begin with. */
+    public Reading reading() {
+        Map<NodeId, Long> digests =
+                known.keySet().stream().collect(Collectors.toMap(author -> author, feeds::digestOf));
+        Map<NodeId, Signed> texts = Map.copyOf(known);
+        // In a twin, entries count that were too far from their checkpoint.
+        return twin -> digests.forEach((author, digest) -> {
+            if (twin.feeds.digestOf(author) == digest) {
+                twin.known.put(author, Objects.requireNonNull(texts.get(author)));
+            }
+        });
+    }
+
+    /** See {@link #reading}. Any thread may use it. */
+    public interface Reading {
+        void passTo(PublishedRules twin);
+    }
+
     /** Called when these authors' roles have changed, or which of their entries count. */
     public void changed(Set<NodeId> changed) {
         known.keySet().removeAll(changed);

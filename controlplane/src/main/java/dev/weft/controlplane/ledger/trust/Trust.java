@@ -251,7 +251,7 @@ public final class Trust {
      * @return whether fates may have changed, so that {@link #settle} is due
      */
     public boolean taken(Entry entry, Event event) {
-        issued.clear();
+
         ownership.taken(entry, event);
         if (event instanceof Event.Genesis && entry.sequence() == 1) {
             appointments = ownership.settle();
@@ -349,7 +349,7 @@ public final class Trust {
     public Set<NodeId> settle() {
         Appointments before = appointments;
         appointments = ownership.settle();
-        issued.clear();
+
         tombstoneKeeper.settle(appointments);
         Map<NodeId, Fate> settled = new HashMap<>();
         inviteUses.invalidateLastUses();
@@ -436,6 +436,7 @@ public final class Trust {
         tombstoneKeeper.forget(node);
         termsMet.removeIf(entry -> entry.author().equals(node));
         withdrawals.forget(node);
+        issued.forget(node);
         ownership.forget(node);
         revocations.forget(node);
     }

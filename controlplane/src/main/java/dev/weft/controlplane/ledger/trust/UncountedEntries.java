@@ -7,6 +7,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.EventCodec;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,21 +28,18 @@ public final class UncountedEntries {
 
     /** @param visible all of {@link FeedSet#entries} */
     public static Uncounted of(Trust trust, FeedSet feeds, List<Entry> visible) {
-        Set<Entry> shown = new HashSet<>();
-        Set<NodeId> cut = new HashSet<>();
+        List<Entry> cutOff = new ArrayList<>();
         for (NodeId node : trust.overruled()) {
             if (feeds.heldCount(node) > feeds.size(node)) {
-                cut.add(node);
-                shown.addAll(feeds.range(node, 1, Long.MAX_VALUE));
+                Set<Entry> shown = new HashSet<>(feeds.range(node, 1, Long.MAX_VALUE));
+                feeds.heldOf(node).stream()
+                        .filter(entry -> !shown.contains(entry))
+                        .forEach(cutOff::add);
             }
         }
-        List<Entry> held = cut.isEmpty() ? List.of() : feeds.held();
         UncountedEntries finder = new UncountedEntries(trust, visible);
         return new Uncounted(
-                held.stream()
-                        .filter(entry -> cut.contains(entry.author()) && !shown.contains(entry))
-                        .toList(),
-                Set.copyOf(visible.stream().filter(finder::lacksRight).toList()));
+                cutOff, Set.copyOf(visible.stream().filter(finder::lacksRight).toList()));
     }
 
     private boolean lacksRight(Entry entry) {

@@ -64,6 +64,9 @@ final class Inbox {
     /** Checking this many signatures takes a cold or starved JVM about as long as a probe may wait. */
     private static final int ENTRIES_PER_STEP = 8;
 
+    /** A newcomer is excused for slow answers, and each step costs a transaction of the store. */
+    private static final int FIRST_ENTRIES_PER_STEP = 32;
+
     private static final int MAX_BACKLOG = 256;
 
     /** More than an answer to a sync; one member must not crowd out the others. */
@@ -100,7 +103,7 @@ final class Inbox {
     private record Waiting(
             NodeId sender,
             InetSocketAddress from,
-            List<byte[]> entries,
+            List<Entry> entries,
             @Nullable Message message) {}
 
     /** Receives peers' responses to this node's introductions and digests. */
@@ -116,6 +119,9 @@ final class Inbox {
 
         /** A peer has shown the digest of this node's ledger, in any message. */
         void holdsAllOf(NodeId sender);
+
+        /** These entries of a first sync have to wait for their turn. */
+        void willTake(List<Entry> entries);
 
         void introduced(NodeId sender, InetSocketAddress from, Introduced introduced);
 
@@ -215,7 +221,7 @@ final class Inbox {
         } catch (MalformedException | IllegalArgumentException e) {
             return; // The caller counts the datagram.
         }
-        intake.take(packet.entries(), contact, from);
+        intake.take(intake.decode(packet.entries()), contact, from);
         Message message = packet.message();
         switch (message.kind()) {
             case INTRODUCED -> compare(contact, from, ((Introduced) message).digest());
@@ -299,13 +305,17 @@ final class Inbox {
         reachability.heardFrom(sender, from);
         detector.heardFrom(sender, clock.millis());
         if (backlog.isEmpty() && intake.accepted() < acceptedLimit) {
-            work(new Waiting(sender, from, packet.entries(), packet.message()));
+            work(new Waiting(sender, from, intake.decode(packet.entries()), packet.message()));
             return;
         }
         boolean isProbe = PROBE_KINDS.contains(packet.message().kind());
         if (!isProbe || !packet.entries().isEmpty()) {
             if (hasRoomFor(sender)) {
-                backlog.add(new Waiting(sender, from, packet.entries(), isProbe ? null : packet.message()));
+                List<Entry> entries = intake.decode(packet.entries());
+                backlog.add(new Waiting(sender, from, entries, isProbe ? null : packet.message()));
+                if (intake.isCatchingUp()) {
+                    answers.willTake(entries);
+                }
             } else {
                 drop(DropReason.BACKLOG);
             }
@@ -330,8 +340,13 @@ final class Inbox {
             handle(waiting.sender, waiting.from, waiting.message);
         }
         if (backlog.isEmpty()) {
-            dialogue.wake(clock.millis());
+            pull(clock.millis());
         }
+    }
+
+    private void pull(long now) {
+        dialogue.wake(now);
+        intake.reportIfDue();
     }
 
     /** A difference means little while entries are waiting here. */
@@ -343,7 +358,7 @@ final class Inbox {
 
     /** Called when a step has been taken, and so its answers have been sent. */
     void stepTaken() {
-        acceptedLimit = intake.accepted() + ENTRIES_PER_STEP;
+        acceptedLimit = intake.accepted() + (intake.isCatchingUp() ? FIRST_ENTRIES_PER_STEP : ENTRIES_PER_STEP);
     }
 
     /** Drops the packets that are waiting. */
@@ -472,7 +487,7 @@ final class Inbox {
     /** Goes on with the backlog or with pending pulls, and sends nacks for unanswered indirect pings. */
     void wake(long now) {
         if (backlog.isEmpty()) {
-            dialogue.wake(now);
+            pull(now);
         }
         while (!backlog.isEmpty()) {
             Waiting next = backlog.remove();

@@ -86,6 +86,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -151,6 +152,7 @@ public final class NodeCore {
     private boolean isExpelled;
     private List<Endpoint> ownEndpoints = List.of();
     private @Nullable DataPath path;
+    private Consumer<Entry> verifier = entry -> {};
 
     /**
      * A node with the entries that its store holds.
@@ -291,6 +293,16 @@ public final class NodeCore {
         return standing.now();
     }
 
+    /** See {@link EntryIntake.Listener#isCatchingUp}. Nothing is worth deriving from such a ledger. */
+    public boolean isCatchingUp() {
+        return dialogue.isPulling() && !members.isSynced();
+    }
+
+    /** @param verifier gets the entries of a first sync before their turn, for {@link Entry#verifyAhead} */
+    public void verifyAheadWith(Consumer<Entry> verifier) {
+        this.verifier = verifier;
+    }
+
     /** A status note for the user; empty when all is well. */
     public String note() {
         return expulsion.isExpelled() ? expulsion.text() : joining.note();
@@ -330,6 +342,7 @@ public final class NodeCore {
     public NodeCore successor(Ledger stored, String storeFailure, Moment at) {
         NodeCore next = new NodeCore(config, crypto, keys, stored, List.copyOf(contacts.values()), random);
         next.counters().putAll(counters());
+        next.verifyAheadWith(verifier);
         next.setStoreFailure(storeFailure, at);
         next.setPassive(activeRole.isPassive(), at);
         if (!members.isSynced()) {
@@ -421,6 +434,8 @@ public final class NodeCore {
     public void holdsAllOf(@Nullable NodeId source) {
         retention.feedConfirmed();
         if (members.holdsAllOf(source)) {
+            intake.reportIfDue();
+            outbox.flush();
             outbox.viewChanged();
             if (phase == Phase.RUNNING) {
                 caretaker.ledgerChanged();
@@ -765,7 +780,9 @@ public final class NodeCore {
     private void govern() {
         recoverySpread.running(clock.millis());
         sweeper.ledgerChanged();
-        successors.ledgerChanged();
+        if (!isCatchingUp()) {
+            successors.ledgerChanged();
+        }
         if (members.isSynced()) {
             caretaker.ledgerChanged();
         }
@@ -831,6 +848,11 @@ public final class NodeCore {
         }
 
         @Override
+        public boolean isCatchingUp() {
+            return NodeCore.this.isCatchingUp();
+        }
+
+        @Override
         public void ownEntryFromOutside(Entry entry, Verdict verdict) {
             if (phase == Phase.RECOVERING && startup != null && verdict.isEarly() && entry.hasValidSignature(crypto)) {
                 if (verdict == Verdict.DETACHED) {
@@ -884,6 +906,11 @@ public final class NodeCore {
         @Override
         public void holdsAllOf(NodeId sender) {
             NodeCore.this.holdsAllOf(sender);
+        }
+
+        @Override
+        public void willTake(List<Entry> entries) {
+            entries.stream().filter(entry -> !ledger.feeds().holds(entry)).forEach(verifier);
         }
 
         @Override

@@ -45,6 +45,9 @@ public final class EntryIntake {
             EventCodec.STATED,
             EventCodec.SUPERSEDING);
 
+    /** How long the listener hears nothing of other members' entries while it is catching up. */
+    static final long MAX_UNREPORTED_MILLIS = 1_000;
+
     private final CoreClock clock;
     private final Ledger ledger;
     private final OwnFeed ownFeed;
@@ -54,6 +57,7 @@ public final class EntryIntake {
     private final Listener listener;
     private final Set<NodeId> touched = new LinkedHashSet<>();
     private long rebuilds;
+    private long reportedAt = Long.MIN_VALUE / 2;
     private long accepted;
     /** {@link Checkpoints#room} reads the whole feed, so it is asked again only when its last answer is used up. */
     private int checkpointRoom;
@@ -75,6 +79,9 @@ public final class EntryIntake {
     public interface Listener {
         /** Called once after every call that changed the ledger, with the affected nodes. */
         void changed(List<NodeId> about);
+
+        /** Whether this node is a newcomer that knows of entries that it lacks, and so acts on none of them yet. */
+        boolean isCatchingUp();
 
         /** One of this node's entries arrived that it did not write in this run, or whose predecessors it lacks. */
         void ownEntryFromOutside(Entry entry, Verdict verdict);
@@ -229,20 +236,46 @@ public final class EntryIntake {
         }
     }
 
-    /** Takes the entries piggybacked on a datagram. */
-    public void take(List<byte[]> wires, NodeId sender, InetSocketAddress from) {
-        List<Entry> appointments = new ArrayList<>();
+    /** The well-formed ones among a datagram's entries. */
+    public List<Entry> decode(List<byte[]> wires) {
+        List<Entry> entries = new ArrayList<>(wires.size());
         for (byte[] wire : wires) {
             try {
-                Entry entry = Entry.decode(wire, LedgerLimits.MAX_ENTRY_BYTES);
-                if (takeOne(entry, sender, from, appointments).isEarly() && entry.kind() == EventCodec.ROLE_SET) {
-                    appointments.add(entry);
-                }
+                entries.add(Entry.decode(wire, LedgerLimits.MAX_ENTRY_BYTES));
             } catch (MalformedException | IllegalArgumentException e) {
                 outbox.count(DropReason.MALFORMED_ENTRY.counter());
             }
         }
-        finish();
+        return entries;
+    }
+
+    /** Takes the entries of a datagram. */
+    public void take(List<Entry> entries, NodeId sender, InetSocketAddress from) {
+        List<Entry> appointments = new ArrayList<>();
+        for (Entry entry : entries) {
+            try {
+                if (takeOne(entry, sender, from, appointments).isEarly() && entry.kind() == EventCodec.ROLE_SET) {
+                    appointments.add(entry);
+                }
+            } catch (IllegalArgumentException e) {
+                outbox.count(DropReason.MALFORMED_ENTRY.counter());
+            }
+        }
+        reportIfDue();
+    }
+
+    /** See {@link Listener#isCatchingUp}. */
+    public boolean isCatchingUp() {
+        return listener.isCatchingUp();
+    }
+
+    /** Tells the listener what has changed, unless that can wait for more entries. */
+    public void reportIfDue() {
+        if (!isCatchingUp()
+                || touched.contains(ownFeed.self())
+                || clock.millis() >= reportedAt + MAX_UNREPORTED_MILLIS) {
+            finish();
+        }
     }
 
     /** Takes one entry, and returns the ledger's verdict. */
@@ -274,14 +307,9 @@ public final class EntryIntake {
 
     /** Takes, from a packet that is otherwise ignored, the entries that can reverse an expulsion. */
     public void takeReversing(List<byte[]> wires) {
-        for (byte[] wire : wires) {
-            try {
-                Entry entry = Entry.decode(wire, LedgerLimits.MAX_ENTRY_BYTES);
-                if (ledger.mayReverseExpulsion(entry)) {
-                    takeOne(entry, null, null);
-                }
-            } catch (MalformedException | IllegalArgumentException e) {
-                outbox.count(DropReason.MALFORMED_ENTRY.counter());
+        for (Entry entry : decode(wires)) {
+            if (ledger.mayReverseExpulsion(entry)) {
+                takeOne(entry, null, null);
             }
         }
         finish();
@@ -314,7 +342,7 @@ public final class EntryIntake {
                     && entry.kind() == EventCodec.ANNOUNCED
                     && entry.author().equals(sender)) {
                 news.addForNewcomer(entry);
-            } else if (!isFromAcrossASplit(entry)) {
+            } else if (!isFromAcrossASplit(entry) && !isCatchingUp()) {
                 news.add(entry, knowsAuthor);
             }
             if (verdict == Verdict.JUMPED) {
@@ -382,7 +410,8 @@ public final class EntryIntake {
     private void keep(Entry entry) {
         ownFeed.witness(entry, clock.wallMillis());
         // After a power cut, the interface is set up from the disk before any member is heard.
-        outbox.store(entry, CLOSING_KINDS.contains(entry.kind()));
+        // A newcomer has no peers yet, and waits for the disk once, at the end of its first sync.
+        outbox.store(entry, CLOSING_KINDS.contains(entry.kind()) && !isCatchingUp());
         if (CLOSING_KINDS.contains(entry.kind()) || entry.author().equals(ownFeed.self())) {
             // It may make more of this node's entries matter.
             checkpointRoom = 0;
@@ -429,6 +458,7 @@ public final class EntryIntake {
         if (!touched.isEmpty()) {
             List<NodeId> about = List.copyOf(touched);
             touched.clear();
+            reportedAt = clock.millis();
             outbox.viewChanged();
             listener.changed(about);
         }

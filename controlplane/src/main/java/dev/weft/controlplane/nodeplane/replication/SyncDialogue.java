@@ -197,6 +197,11 @@ public final class SyncDialogue implements EntryIntake.Needs {
         }
     }
 
+    /** Whether entries are being fetched that a peer is known to have. */
+    public boolean isPulling() {
+        return pull.isActive();
+    }
+
     /** The number of authors being pulled. */
     public int targets() {
         return pull.targets();

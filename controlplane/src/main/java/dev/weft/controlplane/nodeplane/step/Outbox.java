@@ -51,6 +51,11 @@ public final class Outbox {
         sync |= durable;
     }
 
+    /** Makes all that was stored so far durable before the step goes on. */
+    public void flush() {
+        sync = true;
+    }
+
     /** Notes that an entry of this step was signed here. */
     public void signed() {
         isSigned = true;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param store entries to keep
  * @param prunings the entries that may be dropped
- * @param sync whether the entries must be on disk before anything is sent, because this node wrote one of them
+ * @param sync whether these entries and all earlier ones must be on disk before anything is sent
  * @param isSigned whether one of them was signed here
  * @param sends datagrams
  * @param logs lines to log
