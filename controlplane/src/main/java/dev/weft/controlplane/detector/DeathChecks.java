@@ -20,14 +20,18 @@ final class DeathChecks {
     private final Map<NodeId, Long> open = new TreeMap<>();
     private final Map<NodeId, Doubt> doubts = new TreeMap<>();
 
-    /** When this node first learned that the incarnation is in doubt. */
-    private record Doubt(Incarnation life, long since) {}
+    /**
+     * When this node first learned that the incarnation is in doubt.
+     *
+     * @param isAfresh whether the time has been set anew, because a split began to heal
+     */
+    private record Doubt(Incarnation life, long since, boolean isAfresh) {}
 
     /** Records that the node is suspected or declared dead. */
     void doubt(NodeId node, Incarnation life, long now) {
         Doubt known = doubts.get(node);
         if (known == null || !known.life.equals(life)) {
-            doubts.put(node, new Doubt(life, now));
+            doubts.put(node, new Doubt(life, now, false));
         }
     }
 
@@ -36,7 +40,7 @@ final class DeathChecks {
      * started.
      */
     void settle(NodeId node, Incarnation life) {
-        doubts.put(node, new Doubt(life, Long.MIN_VALUE / 2));
+        doubts.put(node, new Doubt(life, Long.MIN_VALUE / 2, false));
         confirm(node, life);
     }
 
@@ -62,8 +66,14 @@ final class DeathChecks {
 
     /** Schedules a probe, and counts the node's silence only from then on. */
     void checkAfresh(NodeId node, long at) {
-        doubts.computeIfPresent(node, (same, doubt) -> new Doubt(doubt.life, at));
+        doubts.computeIfPresent(node, (same, doubt) -> new Doubt(doubt.life, at, true));
         check(node, at);
+    }
+
+    /** Whether the node's silence is counted from a time that {@link #checkAfresh} has set. */
+    boolean isAfresh(NodeId node) {
+        Doubt known = doubts.get(node);
+        return known != null && known.isAfresh;
     }
 
     boolean isOpen(NodeId node) {

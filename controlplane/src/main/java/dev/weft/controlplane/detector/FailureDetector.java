@@ -50,6 +50,7 @@ import java.util.random.RandomGenerator;
  *   a verdict of others, after a call of its own    shown as dead, if the target did not answer that
  *   else, an outage of another lists the target     a verdict of others, checked once a stall would be over
  *   any verdict of others while a split heals       checked later: see {@link Reunion#settledAt}
+ *   an earlier check fails while it heals           the same
  *   a member that this node has listed answers      see {@link Reunion}
  * </pre>
  */
@@ -267,7 +268,7 @@ public final class FailureDetector {
     }
 
     private void scheduleCheck(NodeId target, long usualTime, long now) {
-        if (now < reunion.settledAt() && members.refusals(target) == 0) {
+        if (mayBeHealing(target, now)) {
             deaths.checkAfresh(target, reunion.settledAt());
         } else if (!members.outages().dead().contains(target)) {
             deaths.check(target, usualTime);
@@ -275,6 +276,10 @@ public final class FailureDetector {
             // One late check for each listed member, instead of an early one that proves nothing and a second.
             deaths.check(target, now + standstillMillis());
         }
+    }
+
+    private boolean mayBeHealing(NodeId target, long now) {
+        return now < reunion.settledAt() && members.refusals(target) == 0;
     }
 
     /** Records a message other than a probe response. The sender is alive, even if it cannot hear this node. */
@@ -468,6 +473,10 @@ public final class FailureDetector {
         if (life != null && (isChecked || status == MemberStatus.SUSPECT)) {
             if (evidence == Evidence.REFUSED) {
                 deaths.settle(target, life);
+            } else if (isChecked && mayBeHealing(target, now) && !deaths.isAfresh(target)) {
+                // Its pings were lost in the split. Only once, since a one-way split seems to heal all the time.
+                deaths.checkAfresh(target, reunion.settledAt());
+                return;
             } else if (isChecked && !couldRefute(target, now)) {
                 deaths.doubt(target, life, now);
                 deaths.check(target, now);

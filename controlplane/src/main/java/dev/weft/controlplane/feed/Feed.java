@@ -212,10 +212,7 @@ final class Feed {
     private void recount() {
         derived = new Derived();
         extent = Extent.of(held, rules, end);
-        digest = 0;
-        for (Entry entry : extent.counting()) {
-            digest ^= entry.shortHash();
-        }
+        digest = extent.counting().stream().mapToLong(Entry::shortHash).reduce(0, (a, b) -> a ^ b);
         branches = extent.isSettled() ? Branches.NONE : branches(cut);
     }
 

@@ -317,8 +317,8 @@ class PlantedBugsTest extends PlantedBugs {
                 bug(
                         "a list is believed at once while a split heals",
                         "detector/FailureDetector.java",
-                        "if (now < reunion.settledAt()",
-                        "if (now < Long.MIN_VALUE",
+                        "return now < reunion.settledAt()",
+                        "return now < Long.MIN_VALUE",
                         MassFailureTest.class),
                 bug(
                         "an old agent gets no verdict after an outage",

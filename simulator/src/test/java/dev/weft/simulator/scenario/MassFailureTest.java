@@ -207,6 +207,23 @@ public class MassFailureTest {
         heal("a stall", 15_000);
     }
 
+    /** Checks that began during the split have lost their pings, and in a starved mesh they end long after it. */
+    @ParameterizedTest
+    @ValueSource(longs = {1_000, 3_000, 5_000})
+    void aHealDuringTheChecksOfAnOutageShowsNoFurtherMemberAsDead(long afterOutageMillis) {
+        start(SIZE);
+        mesh.runOn(new SharedProcessors(0.3));
+        split(0, HALF, SIZE);
+        await("starved, outage", () -> mesh.counted("outages.written") > 0, 60_000);
+        run(afterOutageMillis);
+        mesh.heal();
+        // Each member tries a dead one within this time, and so learns of the heal.
+        run(1_500);
+        separated.removeIf(pair -> shown(pair.get(0), pair.get(1)).status() != MemberStatus.DEAD);
+
+        heal("during the checks", 60_000);
+    }
+
     @Test
     void aSplitThatFlaps() {
         start(SIZE);
