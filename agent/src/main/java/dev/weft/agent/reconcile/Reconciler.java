@@ -82,7 +82,7 @@ public final class Reconciler implements AutoCloseable {
 
     private final Backoff backoff = new Backoff(FIRST_RETRY_MILLIS, MAX_RETRY_MILLIS);
 
-    /** The time before which only a revocation, a rule or drift causes a pass. */
+    /** The time before which only a revocation, a rule, a silent member's return or drift causes a pass. */
     private long restedMillis = Long.MIN_VALUE / 2;
 
     /** Whether the last pass or look has failed; further looks wait for the next pass. */
@@ -374,7 +374,8 @@ public final class Reconciler implements AutoCloseable {
             boolean rests = now < restedMillis
                     && wake.hasUpdate()
                     && !wake.hasLinkEvent()
-                    && reconcilePass.isEnforced(snapshot);
+                    && reconcilePass.isEnforced(snapshot)
+                    && !hasReturned(snapshot);
             if (rests) {
                 nextPassMillis = Math.min(nextPassMillis, restedMillis);
             } else if (now >= nextPassMillis && maySkipPoll(now)) {
@@ -388,6 +389,13 @@ public final class Reconciler implements AutoCloseable {
             long lookMillis = Math.max(now + MIN_LOOK_GAP_MILLIS, reconcilePass.nextLookMillis());
             return looksFail ? nextPassMillis : Math.min(nextPassMillis, lookMillis);
         }
+    }
+
+    /** Whether a member is back whose traffic is being rejected. Programs wait for that, so it ends a rest. */
+    private boolean hasReturned(Snapshot snapshot) {
+        return reconcilePass.silentMembers().stream()
+                .flatMap(member -> snapshot.view().member(member).stream())
+                .anyMatch(member -> member.status().isPresent());
     }
 
     private boolean maySkipPoll(long nowMillis) {
