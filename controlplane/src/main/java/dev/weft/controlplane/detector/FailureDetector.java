@@ -383,7 +383,7 @@ public final class FailureDetector {
             }
             case DEAD -> {
                 boolean isAgreed = (queries.isAccuser(node) && !wasHeard) || deaths.isConfirmed(node, life);
-                if (rollCall.takeSilence(node, life, now)
+                if ((rollCall.takeSilence(node, life, now) && !mayBeHealing(node, now))
                         || (isAgreed && couldRefute(node, now) && !deaths.isOpen(node))) {
                     deaths.confirm(node, life);
                 } else if (!deaths.isOpen(node)) {

@@ -39,6 +39,7 @@ final class Reunion {
     private long remindAt = NEVER;
     private long settledAt = Long.MIN_VALUE;
     private int listedCount;
+    private int listingsOfSelf;
 
     Reunion(DetectorConfig config, Membership members, DetectorActions actions, Strain strain, RandomGenerator random) {
         this.config = config;
@@ -52,7 +53,10 @@ final class Reunion {
     void review(long now) {
         int listedBefore = listedCount;
         listedCount = members.outages().dead().size();
-        if (listedCount < listedBefore) {
+        int listingsBefore = listingsOfSelf;
+        listingsOfSelf = members.outages().listingSelf().size();
+        // Once off a list, this node believes the rest of it, which are the slowest of its own side.
+        if (listedCount < listedBefore || listingsOfSelf < listingsBefore) {
             noteHealing(now);
         }
         if (remindAt == NEVER && !members.outages().listingSelf().isEmpty()) {

@@ -207,6 +207,27 @@ public class MassFailureTest {
         heal("a stall", 15_000);
     }
 
+    /** Its side has long heard the other again when the other side's author takes everybody else off its list. */
+    @Test
+    void aMemberThatStallsWhileALateAuthorRetractsIsNotShownAsDeadByItsOwnSide() {
+        start(SIZE);
+        split(0, HALF, SIZE);
+        run(30_000);
+        List<SimulatedNode> authors = authors();
+        List<SimulatedNode> others = mesh.nodes.subList(0, HALF).stream()
+                .filter(node -> !authors.contains(node))
+                .toList();
+        mesh.heal();
+        authors.stream()
+                .filter(author -> author.index >= HALF)
+                .forEach(late -> others.forEach(other -> mesh.breakLink(late, other)));
+        run(5_500);
+        mesh.heal();
+        mesh.suspend(others.get(0), 3_500);
+
+        heal("a late author", 20_000);
+    }
+
     /** Checks that began during the split have lost their pings, and in a starved mesh they end long after it. */
     @ParameterizedTest
     @ValueSource(longs = {1_000, 3_000, 5_000})
