@@ -11,15 +11,15 @@ Usage: ./run bench NAME [OPTION…]
                   how soon commands have answered; beside wg show and Java's own hello
   agent [--parts start,rest,ledger,join] [--nodes 10] [--runs 5] [--settle 180] [--json FILE]
                   how fast an agent starts, also with a long ledger; memory and CPU at rest; a newcomer's first ping
-  history [--runs 5] [--weft FILE] [--json FILE]
+  history [--runs 5] [--weft FILE] [--beside FILE] [--json FILE]
                   an agent with five years of history, and with a tenth: start, previews, revocations, scrapes, a newcomer
   chat [--nodes 3,10] [--runs 3] [--json FILE]
                   the chat over a real mesh: messages a second, latency beside a TCP echo, recovery, memory
   membership [--nodes 3,10] [--runs 5] [--serf-profile matched] [--json FILE]
-                  how fast members are seen to come, go and fail, and what it costs; beside Serf if that is here
-  fleet [--nodes 10,100] [--parts rest,join,kill,loss,silence,split,restart] [--settle 180] [--rest 60] [--earlier] [--mixed] [--json FILE]
+                  fleet's kills, silences and leaves, more often; beside Serf if that is here, also with timers like Weft's
+  fleet [--nodes 10,100] [--parts rest,join,kill,loss,silence,leave,split,restart] [--settle 180] [--rest 60] [--earlier] [--mixed] [--json FILE]
                   a large mesh of whole agents: coming up, rest, a join, a kill, a split, a restart of all; beside Serf if that is here,
-                  with --earlier beside version 0.5, and with --mixed beside a mesh that is half 0.5
+                  with --earlier beside the previous version, and with --mixed beside a mesh that is half of each
   waiting [--nodes 4] [--cases up,half,offline,metered] [--settle 180] [--rest 80] [--runs 3] [--beside FILE] [--json FILE]
                   traffic, CPU and wake-ups of idle agents: all up, half switched off, without a network, and metered; beside Serf
   strain [--only starved|far] [--minutes 10] [--mixed] [--json FILE]
@@ -32,11 +32,11 @@ Usage: ./run bench NAME [OPTION…]
                   access rules: how soon all members enforce new ones, and what a thousand cost a transfer
   resolver [--earlier] [--json FILE]
                   DNS through an agent: single queries, bursts, loss, a slow server and a rate limit; beside dnsmasq and no forwarder;
-                  --earlier measures version 0.5 instead
+                  --earlier measures the previous version instead
   matrix [--only weft|nebula] [--json FILE]
                   each kind of NAT against each: the path, the time to the first ping, and 10 MB; beside Nebula
   paths [--runs 5] [--json FILE]
-                  throughput on a direct path, through a nested and a readable relay, and over TCP
+                  throughput on a direct path, through a nested and a readable relay, and over TCP; beside plain WireGuard and Nebula
   page [--nodes 10] [--runs 3] [--json FILE]
                   what an agent spends while a browser shows its page, and while none does
   endurance [--nodes 10] [--minutes 60] [--json FILE]
@@ -62,7 +62,7 @@ bench() {
             return
             ;;
         commands) class=dev.weft.bench.lab.CommandBench ;;
-        membership) class=dev.weft.bench.membership.MembershipBench ;;
+        membership) class=dev.weft.bench.fleet.MembershipBench ;;
         fleet) class=dev.weft.bench.fleet.FleetBench ;;
         waiting) class=dev.weft.bench.fleet.WaitingBench ;;
         strain) class=dev.weft.bench.fleet.StrainBench ;;
@@ -97,9 +97,9 @@ bench() {
     require_lab_tools
     [[ $class != *.PageBench ]] || require_browser
     [[ $class != *.reach.* ]] || command -v iperf3 >/dev/null || install_programs iperf3
-    [[ $class != *.MatrixBench ]] || hash nebula fping 2>/dev/null || install_programs nebula fping
+    [[ $class != *.reach.* ]] || hash nebula fping 2>/dev/null || install_programs nebula fping
     [[ $class != *.StrainBench ]] || hash vde_switch wirefilter 2>/dev/null || install_programs vde-switch vde-wirefilter
-    [[ $class != *.PathsBench ]] || tool versions
+    [[ $class != *.PathsBench ]] || tool versions 0.2
     [[ $class != *.ResolverBench ]] || require_programs dnsmasq:dnsmasq-base
     [[ " ${absolute[*]-} " != *" --"@(earlier|mixed)" "* ]] || tool versions --previous
     [[ " ${absolute[*]-} " != *" --serf-profile"[\ =]"matched "* ]] || require_matched_serf
@@ -111,7 +111,7 @@ bench() {
         labs=$folder
     fi
     trap 'as_root rm -rf "$folder"' EXIT
-    if [[ $class == *.ReconcileBench || $class == *.MembershipBench ]]; then # parts of the agent, so Java gets its flags
+    if [[ $class == *.ReconcileBench ]]; then # parts of the agent, so Java gets its flags
         read -ra flags < <(WEFT_JAVA="echo" "$launcher" agent)
         flags=("${flags[@]:0:${#flags[@]}-4}") # without the jar, its class and the command
     fi

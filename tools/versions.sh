@@ -51,9 +51,9 @@ prepare_version() { # folder
 }
 
 # It runs in the background, and so may outlive a run whose own build failed.
-versions() { # nothing for all, or --previous
+versions() { # nothing for all, --previous, or one version
     local version wanted=("${!commit_of[@]}")
-    [[ ${1:-} != --previous ]] || wanted=("$previous_version")
+    [[ -z ${1:-} ]] || wanted=("${1/#--previous/$previous_version}")
     mkdir -p "$logs"
     exec 8>"$logs/versions.lock"
     flock 8

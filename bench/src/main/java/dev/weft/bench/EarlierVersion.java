@@ -1,18 +1,22 @@
 package dev.weft.bench;
 
 import dev.weft.lab.process.Launcher;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
-/** The versions that {@code ./run} builds from the repository's history. */
-public enum EarlierVersion {
-    V0_2("0.2"),
-    V0_5("0.5");
-
-    private final String number;
-
-    EarlierVersion(String number) {
-        this.number = number;
+/** A version that {@code ./run} builds from the repository's history. */
+public record EarlierVersion(String number) {
+    /** The last of those that {@code tools/earlier-versions} lists. */
+    public static EarlierVersion previous() {
+        try {
+            List<String> lines = Files.readAllLines(Path.of("tools/earlier-versions"));
+            return new EarlierVersion(lines.get(lines.size() - 1).split(" ", 2)[0]);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     public Launcher launcher() {

@@ -9,29 +9,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads process and loopback interface statistics from {@code /proc}. */
+/** Reads statistics of processes and interfaces from {@code /proc}. */
 public final class ProcessUse {
     /** USER_HZ; the kernel reports in this unit on every architecture that Java runs on. */
     private static final double TICKS_PER_SECOND = 100.0;
 
     private ProcessUse() {}
-
-    /** Traffic on the loopback interface. Bytes include IP headers but not link-layer headers. */
-    public record Traffic(long packets, long bytes) {}
-
-    public static Traffic loopback() {
-        return loopback(lines("/proc/net/dev"));
-    }
-
-    public static Traffic loopback(List<String> lines) {
-        for (String line : lines) {
-            if (line.strip().startsWith("lo:")) {
-                String[] fields = line.strip().substring("lo:".length()).strip().split("\\s+", -1);
-                return new Traffic(Long.parseLong(fields[1]), Long.parseLong(fields[0]));
-            }
-        }
-        throw new IllegalStateException("/proc/net/dev has no lo");
-    }
 
     public static double cpuSeconds(long pid) {
         return cpuSeconds(String.join(" ", lines("/proc/" + pid + "/stat")));

@@ -6,28 +6,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;
 
-/**
- * One figure, measured several times. A run in which the awaited event never happened counts as a miss instead of being
- * dropped.
- */
+/** One figure, measured several times. A run in which the awaited event never happened counts as infinity. */
 public final class Series {
     private final List<Double> values = new ArrayList<>();
-    private int missed;
-
-    public void add(OptionalDouble value) {
-        if (value.isPresent()) {
-            values.add(value.getAsDouble());
-        } else {
-            missed++;
-        }
-    }
 
     public void add(double value) {
         values.add(value);
-    }
-
-    public int missed() {
-        return missed;
     }
 
     public List<Double> values() {
@@ -35,13 +19,13 @@ public final class Series {
     }
 
     public boolean isEmpty() {
-        return values.isEmpty() && missed == 0;
+        return values.isEmpty();
     }
 
-    /** Returns the median, counting a miss as longer than any value. Empty if the median is a miss. */
+    /** Empty if the median is a miss. */
     public OptionalDouble median() {
         List<Double> sorted = new ArrayList<>(values);
-        sorted.addAll(Collections.nCopies(missed, Double.POSITIVE_INFINITY));
+
         if (sorted.isEmpty()) {
             return OptionalDouble.empty();
         }
@@ -51,11 +35,8 @@ public final class Series {
         return Double.isInfinite(median) ? OptionalDouble.empty() : OptionalDouble.of(median);
     }
 
-    /** The largest value; empty when a run missed. */
     public OptionalDouble worst() {
-        return missed > 0
-                ? OptionalDouble.empty()
-                : values.stream().mapToDouble(Double::doubleValue).max();
+        return values.stream().mapToDouble(Double::doubleValue).max();
     }
 
     /** {@code 0.41 (worst 0.93)}. */
@@ -63,7 +44,7 @@ public final class Series {
         if (isEmpty()) {
             return "-";
         }
-        return values.size() + missed == 1
+        return values.size() == 1
                 ? number(median(), decimals)
                 : number(median(), decimals) + " (worst " + number(worst(), decimals) + ")";
     }
@@ -76,6 +57,8 @@ public final class Series {
     }
 
     private static String number(OptionalDouble value, int decimals) {
-        return value.isPresent() ? String.format(Locale.ROOT, "%." + decimals + "f", value.getAsDouble()) : "never";
+        return value.isPresent() && Double.isFinite(value.getAsDouble())
+                ? String.format(Locale.ROOT, "%." + decimals + "f", value.getAsDouble())
+                : "never";
     }
 }

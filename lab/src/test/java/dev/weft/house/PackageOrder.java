@@ -147,7 +147,6 @@ public final class PackageOrder {
             "simulator.scale",
             "simulator",
             "bench",
-            "bench.membership",
             "bench.load",
             "bench.lab",
             "bench.fleet",

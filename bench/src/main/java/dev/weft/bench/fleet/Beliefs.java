@@ -1,5 +1,6 @@
 package dev.weft.bench.fleet;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,18 +12,24 @@ final class Beliefs {
     enum State {
         ALIVE,
         SUSPECT,
-        DEAD
+        DEAD,
+        LEFT
     }
+
+    /** @param line that of the observer's log */
+    record Verdict(String observer, String member, long atMillis, String line) {}
 
     private record Belief(State state, long sinceMillis) {}
 
     private final Map<String, Map<String, Belief>> byObserver = new HashMap<>();
-    private long verdictsShown;
+    private final List<Verdict> verdicts = new ArrayList<>();
 
-    void add(String observer, String member, State state, long atMillis) {
+    void add(String observer, String member, State state, long atMillis, String line) {
         if (!observer.equals(member)) {
             byObserver.computeIfAbsent(observer, same -> new HashMap<>()).put(member, new Belief(state, atMillis));
-            verdictsShown += state == State.DEAD ? 1 : 0;
+            if (state == State.DEAD) {
+                verdicts.add(new Verdict(observer, member, atMillis, line));
+            }
         }
     }
 
@@ -31,9 +38,9 @@ final class Beliefs {
         byObserver.remove(observer);
     }
 
-    /** How often a node has shown a member as dead. */
-    long verdictsShown() {
-        return verdictsShown;
+    /** Each time that a node has shown a member as dead. */
+    List<Verdict> verdicts() {
+        return List.copyOf(verdicts);
     }
 
     /** When the last of the observers came to see all these members in that state; empty if one does not. */

@@ -67,6 +67,9 @@ abstract class Fleet implements AutoCloseable {
 
     abstract void restart(List<Integer> nodes);
 
+    /** Lets the node leave for good. */
+    abstract void leave(int number);
+
     /** The processes that work for these nodes. */
     abstract List<Long> pids(List<Integer> nodes);
 
@@ -84,6 +87,12 @@ abstract class Fleet implements AutoCloseable {
 
     final void readLogs() {
         logs.forEach((number, log) -> log.newLines().forEach(line -> read(LabState.nameOf(number), line)));
+    }
+
+    /** Each time so far that a node has shown a member as dead. */
+    final List<Beliefs.Verdict> verdicts() {
+        readLogs();
+        return beliefs.verdicts();
     }
 
     /** Waits until the observers see all these members in that state, and returns since when they do. */

@@ -4,6 +4,7 @@ import dev.weft.agent.os.ProcessRunner;
 import dev.weft.lab.network.LabState;
 import dev.weft.lab.network.Namespaces;
 import dev.weft.lab.process.Deadline;
+import dev.weft.lab.process.LabException;
 import dev.weft.lab.process.LabTool;
 import dev.weft.lab.process.Launcher;
 import dev.weft.lab.process.ProcessMark;
@@ -17,19 +18,21 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Serf with its LAN profile. Its log has only whole seconds, so a line counts from when it is read. */
+/** Serf's agents. Their log has only whole seconds, so a line counts from when it is read. */
 final class SerfFleet extends Fleet {
-    private static final Pattern EVENT = Pattern.compile("serf: EventMember(Join|Failed): (\\S+) ");
+    static final String LAN = "lan";
+
+    private static final Pattern EVENT = Pattern.compile("serf: EventMember(Join|Failed|Leave): (\\S+) ");
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     private final Map<Integer, ProcessMark> processes = new TreeMap<>();
 
-    SerfFleet(int hosts) {
-        this(LAB_NAME, hosts);
-    }
+    private final String profile;
 
-    SerfFleet(String labName, int hosts) {
+    /** @param profile Serf's timers */
+    SerfFleet(String labName, int hosts, String profile) {
         super(labName, hosts, Launcher.find());
+        this.profile = profile;
     }
 
     static boolean isInstalled() {
@@ -38,7 +41,7 @@ final class SerfFleet extends Fleet {
 
     @Override
     String name() {
-        return "Serf";
+        return profile.equals(LAN) ? "Serf" : "Serf " + profile;
     }
 
     @Override
@@ -65,8 +68,8 @@ final class SerfFleet extends Fleet {
         String first = state.find(1).orElseThrow().address();
         for (int number : nodes) {
             LabState.Node node = state.find(number).orElseThrow();
-            List<String> command =
-                    new ArrayList<>(List.of("serf", "agent", "-node=" + node.name(), "-bind=" + node.address()));
+            List<String> command = new ArrayList<>(
+                    List.of("serf", "agent", "-profile=" + profile, "-node=" + node.name(), "-bind=" + node.address()));
             if (number != 1) {
                 command.addAll(List.of("-retry-join=" + first, "-retry-interval=1s"));
             }
@@ -76,6 +79,14 @@ final class SerfFleet extends Fleet {
                             Namespaces.inNode(Objects.requireNonNull(node.host()), command),
                             lab.environment(),
                             lab.folder().node(node.name()).agentLog()));
+        }
+    }
+
+    @Override
+    void leave(int number) {
+        LabTool.Outcome outcome = lab.attempt(number, List.of("serf", "leave"));
+        if (outcome.exitCode() != 0) {
+            throw new LabException("serf leave failed: " + outcome.errors());
         }
     }
 
@@ -92,8 +103,12 @@ final class SerfFleet extends Fleet {
     protected void read(String node, String line) {
         Matcher event = EVENT.matcher(line);
         if (event.find()) {
-            Beliefs.State state = event.group(1).equals("Join") ? Beliefs.State.ALIVE : Beliefs.State.DEAD;
-            beliefs.add(node, event.group(2), state, nowMillis());
+            Beliefs.State state = switch (event.group(1)) {
+                case "Join" -> Beliefs.State.ALIVE;
+                case "Leave" -> Beliefs.State.LEFT;
+                default -> Beliefs.State.DEAD;
+            };
+            beliefs.add(node, event.group(2), state, nowMillis(), line);
         }
     }
 }

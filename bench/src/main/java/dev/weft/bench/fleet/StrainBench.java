@@ -56,7 +56,7 @@ final class StrainBench extends BenchCommand {
             description = "How long the agents stay far apart (default: ${DEFAULT-VALUE}).")
     private int minutes;
 
-    @Option(names = "--mixed", description = "Let every other agent be of version 0.5.")
+    @Option(names = "--mixed", description = "Let every other agent be of the previous version.")
     private boolean mixed;
 
     private final Figures figures = new Figures();
@@ -70,7 +70,9 @@ final class StrainBench extends BenchCommand {
     public Integer call() throws IOException {
         require(List.of("", "starved", "far").contains(only), "--only takes starved or far");
         require(minutes > 0, "--minutes takes 1 or more");
-        require(!mixed || EarlierVersion.V0_5.isBuilt(), "--mixed needs version 0.5, which a shallow clone lacks");
+        require(
+                !mixed || EarlierVersion.previous().isBuilt(),
+                "--mixed needs the previous version, which a shallow clone lacks");
         if (!only.equals("far")) {
             starved();
         }

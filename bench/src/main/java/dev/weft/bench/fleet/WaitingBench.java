@@ -132,7 +132,7 @@ final class WaitingBench extends BenchCommand {
             if (beside != null) {
                 meshes.add(new Mesh(situation, "Other", new WeftFleet(nextLabName(), size, new Launcher(beside))));
             }
-            meshes.add(new Mesh(situation, "Serf", new SerfFleet(nextLabName(), size)));
+            meshes.add(new Mesh(situation, "Serf", new SerfFleet(nextLabName(), size, SerfFleet.LAN)));
         }
     }
 

@@ -76,6 +76,11 @@ class WeftFleet extends Fleet {
         lab.start(nodes);
     }
 
+    @Override
+    void leave(int number) {
+        lab.leave(number);
+    }
+
     /** Each agent and its wireguard-go. */
     @Override
     List<Long> pids(List<Integer> nodes) {
@@ -106,9 +111,10 @@ class WeftFleet extends Fleet {
         String member = fields.getOrDefault("name", "");
         switch (event) {
             case "member-joined", "member-updated", "member-recovered" ->
-                beliefs.add(node, member, Beliefs.State.ALIVE, at);
-            case "member-suspected" -> beliefs.add(node, member, Beliefs.State.SUSPECT, at);
-            case "member-dead" -> beliefs.add(node, member, Beliefs.State.DEAD, at);
+                beliefs.add(node, member, Beliefs.State.ALIVE, at, line);
+            case "member-suspected" -> beliefs.add(node, member, Beliefs.State.SUSPECT, at, line);
+            case "member-dead" -> beliefs.add(node, member, Beliefs.State.DEAD, at, line);
+            case "member-left" -> beliefs.add(node, member, Beliefs.State.LEFT, at, line);
             default -> {}
         }
     }
@@ -148,6 +154,14 @@ class WeftFleet extends Fleet {
                 .map(number -> lab.folder().node(LabState.nameOf(number)).socket())
                 .flatMap(socket -> new AgentClient(socket).text("/metrics").lines())
                 .toList();
+    }
+
+    Map<String, Long> countersOf(int number) {
+        return lab.agents()
+                .status(lab.node(number))
+                .orElseThrow()
+                .controlPlane()
+                .counters();
     }
 
     long entriesHeldBy(int number) {

@@ -19,6 +19,7 @@ import dev.weft.lab.process.Launcher;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -57,11 +58,28 @@ final class HistoryBench extends BenchCommand {
     @Option(names = "--weft", paramLabel = "FILE", description = "Measure this program, by its absolute path.")
     private @Nullable Path program;
 
+    @Option(
+            names = "--beside",
+            paramLabel = "FILE",
+            description = "Measure this program too, in turns, and without limits.")
+    private @Nullable Path beside;
+
     /** Ignored, because the lab has its own folders. */
     @Parameters(hidden = true, description = "An empty folder.")
     void folder(Path unused) {}
 
     private final Figures figures = new Figures();
+
+    /**
+     * One program with one history.
+     *
+     * @param newcomer the host of its newcomer
+     */
+    private record Subject(Lab lab, int size, boolean isBeside, int newcomer) {
+        String key(String what) {
+            return (isBeside ? "beside, " : "") + HistoryBench.key(size, what);
+        }
+    }
 
     /** @param body null for a {@code GET} */
     private record Request(
@@ -80,9 +98,9 @@ final class HistoryBench extends BenchCommand {
         require(runs >= 1 && runs <= MAX_RUNS, "--runs takes 1 to " + MAX_RUNS);
         for (int halfYears : List.of(TENTH, FIVE_YEARS)) {
             LabFolder place = LabFolder.of("bench");
-            Lab lab = LabUp.bareHosts(place, 2, System.err::println);
+            Lab lab = LabUp.bareHosts(place, 3, System.err::println);
             try {
-                measure(program == null ? lab : lab.runBy(new Launcher(program)), halfYears);
+                measure(lab, halfYears);
             } catch (LabException e) {
                 figures.table().forEach(System.out::println);
                 throw e;
@@ -106,23 +124,35 @@ final class HistoryBench extends BenchCommand {
     private void measure(Lab lab, int size) throws IOException {
         System.err.println("signing " + size + " half years of history");
         YearsOfHistory history = YearsOfHistory.found(stateOf(lab, 1), size);
-        add(size, "entries held", null, history.entries());
+        List<Subject> subjects = new ArrayList<>(
+                List.of(new Subject(program == null ? lab : lab.runBy(new Launcher(program)), size, false, 2)));
+        if (beside != null) {
+            subjects.add(new Subject(lab.runBy(new Launcher(beside)), size, true, 3));
+        }
+        add(subjects.get(0), "entries held", null, history.entries());
         for (int run = 1; run <= runs; run++) {
             System.err.println("start " + run + " of " + runs);
-            history.store();
-            add(size, "start", MAX_START_MILLIS, 1e3 * AgentBench.secondsUntilReady(lab, 1));
-            add(size, "start, CPU", null, cpuMillis(lab, 1));
-            rest(AFTER_START);
-            double before = cpuMillis(lab, 1);
-            for (Request request : requests(history)) {
-                measure(lab, size, request);
+            for (Subject subject : subjects) {
+                measure(subject, history, run == runs);
             }
-            add(size, "all requests, CPU", null, cpuMillis(lab, 1) - before);
-            if (run == runs) {
-                join(lab, size);
-            }
-            lab.end(List.of(1), true);
         }
+    }
+
+    private void measure(Subject subject, YearsOfHistory history, boolean withNewcomer) throws IOException {
+        Lab lab = subject.lab;
+        history.store();
+        add(subject, "start", MAX_START_MILLIS, 1e3 * AgentBench.secondsUntilReady(lab, 1));
+        add(subject, "start, CPU", null, cpuMillis(lab, 1));
+        rest(AFTER_START);
+        double before = cpuMillis(lab, 1);
+        for (Request request : requests(history)) {
+            measure(subject, request);
+        }
+        add(subject, "all requests, CPU", null, cpuMillis(lab, 1) - before);
+        if (withNewcomer) {
+            join(subject);
+        }
+        lab.end(List.of(1), true);
     }
 
     /** Each is the first of its kind since the start, but for the second scrape. */
@@ -143,16 +173,17 @@ final class HistoryBench extends BenchCommand {
                 new Request("revoking an owner", null, "/v1/revocations", owner));
     }
 
-    private void measure(Lab lab, int size, Request request) throws IOException {
+    private void measure(Subject subject, Request request) throws IOException {
+        Lab lab = subject.lab;
         AgentClient client =
                 new AgentClient(lab.folder().node(LabState.nameOf(1)).socket(), PATIENCE);
         ProbingThread thread = new ProbingThread(pid(lab, 1));
         double before = cpuMillis(lab, 1);
         CompletableFuture<Double> millis = CompletableFuture.supplyAsync(() -> millisOf(client, request));
         double held = thread.longestHeldMillis(millis);
-        add(size, request.words(), request.limitMillis(), millis.join());
-        add(size, request.words() + ", CPU", null, cpuMillis(lab, 1) - before);
-        add(size, request.words() + ", probing held", MAX_HELD_MILLIS, held);
+        add(subject, request.words(), request.limitMillis(), millis.join());
+        add(subject, request.words() + ", CPU", null, cpuMillis(lab, 1) - before);
+        add(subject, request.words() + ", probing held", MAX_HELD_MILLIS, held);
     }
 
     /** A request that fails never ends. */
@@ -169,28 +200,30 @@ final class HistoryBench extends BenchCommand {
         return (System.nanoTime() - start) / 1e6;
     }
 
-    private void join(Lab lab, int size) {
+    private void join(Subject subject) {
+        Lab lab = subject.lab;
         System.err.println("a newcomer");
-        Enrolment.join(stateOf(lab, 2), lab.agents().invite(lab.node(1), 1));
+        Enrolment.join(stateOf(lab, subject.newcomer), lab.agents().invite(lab.node(1), 1));
         Deadline clock = Deadline.of(PATIENCE);
-        lab.start(List.of(2));
+        lab.start(List.of(subject.newcomer));
         boolean isMember = clock.until(() -> {
             rest(Duration.ofMillis(200)); // asking more often would add to its CPU
             return lab.agents()
-                    .status(lab.node(2))
+                    .status(lab.node(subject.newcomer))
                     .filter(status -> status.node().standing().equals(Snapshot.Standing.MEMBER.word()))
                     .isPresent();
         });
-        add(size, "a newcomer's first sync", null, isMember ? clock.elapsedMillis() : Double.POSITIVE_INFINITY);
-        add(size, "a newcomer's first sync, CPU", null, cpuMillis(lab, 2));
+        add(subject, "a newcomer's first sync", null, isMember ? clock.elapsedMillis() : Double.POSITIVE_INFINITY);
+        add(subject, "a newcomer's first sync, CPU", null, cpuMillis(lab, subject.newcomer));
+        lab.end(List.of(subject.newcomer), true);
     }
 
-    private void add(int size, String what, @Nullable Double limit, double value) {
-        String words = key(size, what) + (what.startsWith("entries") ? "" : ", ms");
-        if (limit == null) {
-            figures.add(key(size, what), words, 0, value);
+    private void add(Subject subject, String what, @Nullable Double limit, double value) {
+        String words = subject.key(what) + (what.startsWith("entries") ? "" : ", ms");
+        if (limit == null || subject.isBeside) {
+            figures.add(subject.key(what), words, 0, value);
         } else {
-            figures.add(key(size, what), words, 0, limit, value);
+            figures.add(subject.key(what), words, 0, limit, value);
         }
     }
 

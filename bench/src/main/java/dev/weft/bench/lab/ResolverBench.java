@@ -70,7 +70,7 @@ final class ResolverBench extends BenchCommand {
     @Parameters(hidden = true, description = "An empty folder.")
     Path folder;
 
-    @Option(names = "--earlier", description = "Measure version 0.5 in place of this one.")
+    @Option(names = "--earlier", description = "Measure the previous version in place of this one.")
     private boolean earlier;
 
     private final Figures figures = new Figures();
@@ -84,13 +84,15 @@ final class ResolverBench extends BenchCommand {
 
     @Override
     public Integer call() throws IOException {
-        require(!earlier || EarlierVersion.V0_5.isBuilt(), "--earlier needs version 0.5, which a shallow clone lacks");
+        require(
+                !earlier || EarlierVersion.previous().isBuilt(),
+                "--earlier needs the previous version, which a shallow clone lacks");
         table.add(new ArrayList<>(List.of("queries", "through")));
         table.get(0).addAll(COLUMNS);
         LabFolder place = LabFolder.of("bench");
         Lab hosts = LabUp.bareHosts(place, CLIENT, line -> {});
         try {
-            measure(earlier ? hosts.runBy(EarlierVersion.V0_5.launcher()) : hosts);
+            measure(earlier ? hosts.runBy(EarlierVersion.previous().launcher()) : hosts);
         } finally {
             LabDown.run(place);
         }
@@ -114,7 +116,10 @@ final class ResolverBench extends BenchCommand {
         List<Way> ways = List.of(
                 new Way("nothing", filter, 53),
                 new Way("dnsmasq", "127.0.0.1", 53),
-                new Way(earlier ? "Weft 0.5" : "Weft", mesh.addresses(CLIENT).get(0), NameDuties.DNS_PORT));
+                new Way(
+                        earlier ? "Weft " + EarlierVersion.previous().number() : "Weft",
+                        mesh.addresses(CLIENT).get(0),
+                        NameDuties.DNS_PORT));
         try (LoadProcess server = LoadProcess.start(lab, SERVER, FilterServer.class, filter, provider);
                 LoadProcess client = LoadProcess.start(lab, CLIENT, DnsLoad.class)) {
             server.ask("ready");

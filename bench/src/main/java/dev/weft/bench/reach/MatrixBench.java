@@ -48,6 +48,9 @@ final class MatrixBench extends BenchCommand {
             Uplink.DOUBLE,
             Uplink.IPV6_ONLY,
             Uplink.NO_UDP);
+    /** The one that the lab's routers forward. */
+    private static final int FORWARDED_PORT = 51_820;
+
     private static final long BYTES = 10_000_000;
     private static final Duration SETTLE = Duration.ofSeconds(20);
     private static final Duration PING_LIMIT = Duration.ofSeconds(30);
@@ -77,7 +80,7 @@ final class MatrixBench extends BenchCommand {
                     "failedNebula",
                     "Nebula, pairs that failed",
                     0,
-                    measure("Nebula", hosts -> new NebulaOverlay(hosts, folder)));
+                    measure("Nebula", hosts -> new NebulaOverlay(hosts, folder, FORWARDED_PORT)));
         }
         figures.table().forEach(System.out::println);
         return end(figures, Map.of("bytes", BYTES));

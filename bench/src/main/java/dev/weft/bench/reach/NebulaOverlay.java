@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Nebula, with the hub as its lighthouse and relay, hole punching on, and the port that the lab's routers forward. */
+/** Nebula, with the hub as its lighthouse and relay, and hole punching on. */
 final class NebulaOverlay implements Overlay {
     private static final String SETTINGS = """
             pki: { ca: %1$s/ca.crt, cert: %1$s/%2$d.crt, key: %1$s/%2$d.key }
-            listen: { host: "[::]", port: 51820 }
+            listen: { host: "[::]", port: %3$d }
             punchy: { punch: true, respond: true }
             firewall:
               outbound: [ { port: any, proto: any, host: any } ]
@@ -25,17 +25,19 @@ final class NebulaOverlay implements Overlay {
             relay: { am_relay: true }
             """;
     private static final String OF_OTHERS = """
-            static_host_map: { "%1$s": [ "%2$s:51820", "[%3$s]:51820" ] }
+            static_host_map: { "%1$s": [ "%2$s:%4$d", "[%3$s]:%4$d" ] }
             lighthouse: { hosts: [ "%1$s" ] }
             relay: { relays: [ "%1$s" ], use_relays: true }
             """;
 
     private final Hosts hosts;
     private final Path keys;
+    private final int port;
     private final Map<Integer, ProcessMark> running = new HashMap<>();
 
     /** @param keys an empty folder that every host sees */
-    NebulaOverlay(Hosts hosts, Path keys) {
+    NebulaOverlay(Hosts hosts, Path keys, int port) {
+        this.port = port;
         this.hosts = hosts;
         this.keys = keys;
     }
@@ -61,9 +63,10 @@ final class NebulaOverlay implements Overlay {
                         address(node) + "/16"),
                 "");
         LabState.Node hub = hosts.lab().node(Hosts.HUB);
-        String role =
-                node == Hosts.HUB ? OF_HUB : OF_OTHERS.formatted(address(Hosts.HUB), hub.address(), hub.ipv6Address());
-        hosts.write(node, "nebula.yml", SETTINGS.formatted(keys, node) + role);
+        String role = node == Hosts.HUB
+                ? OF_HUB
+                : OF_OTHERS.formatted(address(Hosts.HUB), hub.address(), hub.ipv6Address(), port);
+        hosts.write(node, "nebula.yml", SETTINGS.formatted(keys, node, port) + role);
     }
 
     @Override

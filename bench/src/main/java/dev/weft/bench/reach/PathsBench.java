@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -25,13 +26,18 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "./run bench paths",
         description =
-                "Measures TCP throughput on a direct path, through both kinds of relay, and where UDP is blocked.",
+                "Measures TCP throughput on a direct path, through both kinds of relay, and where UDP is blocked; beside plain WireGuard and Nebula on the same hosts.",
         sortOptions = false)
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs the command
 final class PathsBench extends BenchCommand {
     private static final Duration LIMIT = Duration.ofSeconds(90);
+    private static final String PLAIN = "plain";
+    private static final String NEBULA_DIRECT = "nebulaDirect";
+    private static final String NEBULA_RELAYED = "nebulaRelayed";
+    private static final int NEBULA_PORT = 4_242;
     private static final int MAX_RUNS = 100;
     private static final int SECONDS = 5;
+    private static final EarlierVersion READS_RELAYED = new EarlierVersion("0.2");
 
     /** A client's place, and how the server's {@code weft members} must describe the tunnel. */
     private enum TunnelPath {
@@ -51,6 +57,9 @@ final class PathsBench extends BenchCommand {
         }
     }
 
+    /** One way for a client to fetch from the server. */
+    private record Way(String key, String words, int client, String address, boolean isRelayed) {}
+
     @Parameters(hidden = true, description = "An empty folder.")
     Path folder;
 
@@ -68,36 +77,78 @@ final class PathsBench extends BenchCommand {
     @Override
     public Integer call() throws IOException {
         require(runs >= 1 && runs <= MAX_RUNS, "--runs takes 1 to " + MAX_RUNS);
-        require(EarlierVersion.V0_2.isBuilt(), "the readable relay needs version 0.2, which a shallow clone lacks");
+        require(READS_RELAYED.isBuilt(), "the readable relay needs version 0.2, which a shallow clone lacks");
         List<TunnelPath> paths = List.of(TunnelPath.values());
         int server = Hosts.node(paths.size());
         Figures figures = new Figures();
         List<String> loads = new ArrayList<>();
         try (Hosts hosts = new Hosts(Stream.concat(paths.stream().map(path -> path.uplink), Stream.of(Uplink.SYMMETRIC))
                 .toList())) {
-            String address = connect(hosts, paths, server);
+            List<Way> ways = ways(hosts, paths, server);
             for (int run = 0; run < runs; run++) {
-                for (TunnelPath path : paths) {
-                    Hosts.Transfer transfer =
-                            hosts.fetch(Hosts.node(paths.indexOf(path)), address, "--time", Integer.toString(SECONDS));
-                    if (transfer.bytes() == 0 || transfer.isRelayed() == (path == TunnelPath.DIRECT)) {
-                        throw new LabException("the transfer did not take the path '" + path.words + "': " + transfer);
+                Map<String, Double> megabits = new HashMap<>();
+                for (Way way : ways) {
+                    Hosts.Transfer transfer = hosts.fetch(way.client, way.address, "--time", Integer.toString(SECONDS));
+                    if (transfer.bytes() == 0 || transfer.isRelayed() != way.isRelayed) {
+                        throw new LabException("the transfer did not take the path '" + way.words + "': " + transfer);
                     }
-                    figures.add(
-                            path.name().toLowerCase(Locale.ROOT),
-                            path.words + ", ms for 10 MB",
-                            0,
-                            1e10 * transfer.seconds() / transfer.bytes());
+                    megabits.put(way.key, 8e-6 * transfer.bytes() / transfer.seconds());
+                    figures.add(way.key, way.words + ", ms for 10 MB", 0, 1e10 * transfer.seconds() / transfer.bytes());
                 }
+                ways.forEach(way -> compare(way, megabits, figures));
                 loads.add(Hosts.load());
             }
         }
-        figures.table().forEach(System.out::println);
+        figures.tableOfRanges().forEach(System.out::println);
         System.out.println("load after each run: " + String.join(" ", loads));
         return end(figures, Map.of("runs", runs, "loads", loads));
     }
 
-    /** Starts everything, and returns the server's address once each client reaches it in its own way. */
+    /** Each ratio is of transfers within seconds of each other, since the machine's speed varies. */
+    private static void compare(Way way, Map<String, Double> megabits, Figures figures) {
+        double own = megabits.getOrDefault(way.key, 0.0);
+        figures.add(way.key + "Megabits", way.words + ", Mbit/s", 0, own);
+        figures.add(way.key + "ToPlain", "  to plain WireGuard", 2, own / megabits.getOrDefault(PLAIN, 0.0));
+        figures.add(
+                way.key + "ToNebula",
+                "  to Nebula, " + (way.isRelayed ? "relayed" : "direct"),
+                2,
+                own / megabits.getOrDefault(way.isRelayed ? NEBULA_RELAYED : NEBULA_DIRECT, 0.0));
+    }
+
+    private List<Way> ways(Hosts hosts, List<TunnelPath> paths, int server) {
+        String byWeft = connect(hosts, paths, server);
+        int direct = Hosts.node(paths.indexOf(TunnelPath.DIRECT));
+        int relayed = Hosts.node(paths.indexOf(TunnelPath.NESTED));
+        NebulaOverlay nebula = new NebulaOverlay(hosts, folder, NEBULA_PORT);
+        nebula.found();
+        for (int node : List.of(server, direct, relayed)) {
+            nebula.enrol(node);
+            nebula.start(node);
+        }
+        // Nebula takes the relay for a peer that it cannot reach first, but the server can reach this one.
+        awaitPing(hosts, server, nebula.address(direct));
+        List<Way> ways = new ArrayList<>(List.of(
+                new Way(PLAIN, "plain WireGuard", direct, PlainWireGuard.connect(hosts, server, direct), false),
+                new Way(NEBULA_DIRECT, "Nebula, direct", direct, nebula.address(server), false),
+                new Way(NEBULA_RELAYED, "Nebula, relayed", relayed, nebula.address(server), true)));
+        ways.forEach(way -> awaitPing(hosts, way.client, way.address));
+        paths.forEach(path -> ways.add(new Way(
+                path.name().toLowerCase(Locale.ROOT),
+                path.words,
+                Hosts.node(paths.indexOf(path)),
+                byWeft,
+                path != TunnelPath.DIRECT)));
+        return ways;
+    }
+
+    private static void awaitPing(Hosts hosts, int node, String address) {
+        if (!Deadline.of(LIMIT).until(() -> new Mesh(hosts.lab()).pings(node, address))) {
+            throw new LabException("node" + node + " does not reach " + address);
+        }
+    }
+
+    /** Starts Weft, and returns the server's address once each client reaches it in its own way. */
     private static String connect(Hosts hosts, List<TunnelPath> paths, int server) {
         Lab lab = hosts.lab();
         WeftOverlay weft = new WeftOverlay(hosts);
@@ -106,7 +157,7 @@ final class PathsBench extends BenchCommand {
         weft.foundWithoutTcp();
         weft.enrol(old);
         weft.offerTcp();
-        lab.runBy(EarlierVersion.V0_2.launcher()).start(List.of(old));
+        lab.runBy(READS_RELAYED.launcher()).start(List.of(old));
         hosts.write(server, "weft.toml", "readableRelays = true\n");
         for (int node = Hosts.node(0); node <= server; node++) {
             if (node != old) {
