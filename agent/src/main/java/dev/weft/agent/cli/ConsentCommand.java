@@ -57,7 +57,7 @@ abstract class ConsentCommand extends WeftCommand {
         if (accepts && !domains.stream().allMatch(consent::accepts)) {
             throw new CliException("a wider domain in declineDomains still keeps this machine from using that");
         } else if (accepts && !json) {
-            out().println("The network's owners can now redirect every name in " + DomainConsent.describe(domains)
+            out().println("The network's owners can now redirect the names in " + DomainConsent.describe(domains)
                     + ".");
         }
     }

@@ -10,6 +10,7 @@ import dev.weft.agent.cli.text.Table;
 import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.DnsJson;
 import dev.weft.agent.http.json.NamedNodeJson;
+import dev.weft.controlplane.naming.DomainName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -139,7 +140,7 @@ final class DnsCommand extends WeftCommand {
                 domain = Slip.settle(this, domain, "is a domain of that name, and not every domain", ".");
             }
             DnsJson.Request request = new DnsJson.Request(domain, new ArrayList<>(servers));
-            propose("Set the DNS servers for '" + domain + "'.", Api.addDns(request))
+            propose("Set the DNS servers for " + DomainName.inWords(domain) + ".", Api.addDns(request))
                     .then(state -> print(state, output, this));
             if (!dryRun) {
                 DnsTrial.report(this, domain, json);
@@ -161,12 +162,12 @@ final class DnsCommand extends WeftCommand {
 
         @Override
         protected void run() {
-            propose("Remove the DNS servers for '" + domain + "'.", Api.removeDns(domain))
+            propose("Remove the DNS servers for " + DomainName.inWords(domain) + ".", Api.removeDns(domain))
                     .then(state -> {
                         if (!state.domains().isEmpty()) {
                             print(state, output, this);
                         }
-                        out().println("Removed the DNS servers for '" + domain + "'.");
+                        out().println("Removed the DNS servers for " + DomainName.inWords(domain) + ".");
                     });
         }
     }

@@ -140,7 +140,10 @@ final class DoctorCommand extends WeftCommand {
             facts.print(
                     finding.topic(),
                     style,
-                    finding.state().word() + ": " + finding.text()
+                    (finding.topic().equals(Doctor.WARNING)
+                                    ? ""
+                                    : finding.state().word() + ": ")
+                            + finding.text()
                             + (finding.code() == null ? "" : " [" + finding.code() + "]"));
             facts.printWhole(new Remedy(finding.commands()).lines(needsSudo()));
         }

@@ -14,6 +14,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.plan.DomainPlan;
 import dev.weft.controlplane.naming.Alias;
 import dev.weft.controlplane.naming.DnsServers;
+import dev.weft.controlplane.naming.DomainName;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.GuestState;
 import dev.weft.controlplane.routing.Offer;
@@ -90,8 +91,8 @@ public final class Dependents {
                             .ifPresent(cause -> add(
                                     "dns",
                                     stated.domain().text(),
-                                    "a DNS server for " + (stated.domain().isRoot() ? "everything" : stated.domain())
-                                            + ", because " + cause));
+                                    "a DNS server for "
+                                            + DomainName.inWords(stated.domain().text()) + ", because " + cause));
                 }
             }
         }

@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks this machine from an agent's point of view, and reports what is fine, what is not, and what to do. */
 public final class Doctor {
+    /** The topic of a finding that no check covers. It says by itself that something is wrong. */
+    public static final String WARNING = "warning";
+
     private static final int BYTES_PER_MEGABYTE = 1_000_000;
 
     /** The faults that both the agent and a check from outside can find, with the topic of that check. */
@@ -104,7 +107,7 @@ public final class Doctor {
         }
         Optional<String> shared = Code.of(finding.code()).map(SHARED::get);
         shared.ifPresent(topic -> checks.removeIf(check -> check.topic().equals(topic)));
-        checks.add(Check.of(shared.orElse(finding.needsAction() ? "warning" : "network"), finding));
+        checks.add(Check.of(shared.orElse(finding.needsAction() ? WARNING : "network"), finding));
     }
 
     /**

@@ -102,7 +102,7 @@ class NamingCommandsTest {
         assertThat(print("explain photos.home.example.org")).contains("nas is alive");
 
         assertThat(print("dns remove . --dry-run")).contains("-> none");
-        assertThat(print("dns remove .")).contains("Removed the DNS servers");
+        assertThat(print("dns remove .")).contains("Removed the DNS servers for everything.");
         assertThat(print("name remove photos.home.example.org")).doesNotContain("photos.weft");
         assertThat(print("domain remove")).contains("Removed the domain");
         assertThat(print("ledger"))

@@ -322,5 +322,12 @@ class TeamRulesCommandsTest {
         assertThat(run(1, "explain node3 --to node1:22", "").out())
                 .contains("the rules of node2", "out of the rules of the network")
                 .doesNotContain(mesh.id(second).toString());
+        String printed = type(1, "rules");
+        assertThat(printed)
+                .contains("# Signed by node2 (" + mesh.id(second).shortText() + ")")
+                .doesNotContain(mesh.id(second).toString());
+
+        type(1, "rules apply -", printed + "deny node1 to node3\n");
+        assertThat(mesh.view().rules()).noneMatch(rules -> rules.text().contains("Signed by"));
     }
 }

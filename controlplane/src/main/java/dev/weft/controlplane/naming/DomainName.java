@@ -78,6 +78,11 @@ public record DomainName(String text) {
         return text.equals(".") ? List.of() : List.of(text.split("\\.", -1));
     }
 
+    /** A domain as a sentence names it, where a lone dot would be overlooked. */
+    public static String inWords(String domain) {
+        return domain.strip().equals(ROOT.text) ? "everything" : domain;
+    }
+
     public boolean isRoot() {
         return equals(ROOT);
     }

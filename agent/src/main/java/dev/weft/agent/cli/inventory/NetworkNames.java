@@ -92,15 +92,16 @@ final class NetworkNames {
             if (!servers.isEmpty()) {
                 if (present == null || !are(servers, present)) {
                     decisions.put(
-                            "send the queries for '" + domain + "' to " + String.join(", ", servers),
+                            "send the queries for " + DomainName.inWords(domain) + " to " + String.join(", ", servers),
                             Api.addDns(new DnsJson.Request(domain, new ArrayList<>(servers))));
                 }
             } else if (present != null) {
-                planRemoval("the DNS servers for '" + domain + "'", true, Api.removeDns(domain));
+                planRemoval("the DNS servers for " + DomainName.inWords(domain), true, Api.removeDns(domain));
             }
         });
         now.keySet()
-                .forEach(domain -> planRemoval("the DNS servers for '" + domain + "'", false, Api.removeDns(domain)));
+                .forEach(domain ->
+                        planRemoval("the DNS servers for " + DomainName.inWords(domain), false, Api.removeDns(domain)));
     }
 
     private boolean are(List<String> typed, List<DnsJson.ServerJson> servers) {

@@ -7,6 +7,7 @@ import dev.weft.agent.http.client.Api;
 import dev.weft.agent.rules.RulesDraftJson;
 import dev.weft.agent.rules.RulesJson;
 import dev.weft.agent.rules.edit.Remarks;
+import dev.weft.controlplane.identity.NodeId;
 import java.io.PrintWriter;
 import java.util.Comparator;
 import java.util.Optional;
@@ -86,8 +87,7 @@ public final class RulesCommand extends WeftCommand {
      * @param author an id; null for this machine
      * @param draft this machine's rules, merged if several versions apply
      */
-    private static void print(
-            RulesJson rules, @Nullable String author, @Nullable RulesDraftJson draft, PrintWriter out) {
+    private void print(RulesJson rules, @Nullable String author, @Nullable RulesDraftJson draft, PrintWriter out) {
         if (rules.rules().isEmpty()) {
             out.println("# No access rules: every member reaches every port of every other.");
         }
@@ -103,11 +103,11 @@ public final class RulesCommand extends WeftCommand {
             out.println(
                     signed.entry().isEmpty()
                             ? "# From this machine's weft.toml; they bind only this machine."
-                            : "# Signed by " + signed.author() + " at " + TimeText.local(signed.since())
+                            : "# Signed by " + signer(signed) + " at " + TimeText.local(signed.since())
                                     + "; they bind "
                                     + (signed.binds().isEmpty() ? "nobody" : String.join(", ", signed.binds())) + ".");
             if (signed.trialSecondsLeft() > 0) {
-                out.println("# On trial: they lapse in " + signed.trialSecondsLeft() + " s unless " + signed.author()
+                out.println("# On trial: they lapse in " + signed.trialSecondsLeft() + " s unless " + signer(signed)
                         + " says 'weft rules keep'.");
             }
             Notes.print(signed.notes(), "# ", out);
@@ -130,5 +130,18 @@ public final class RulesCommand extends WeftCommand {
             out.println("# Not enforced, or not yet, by " + String.join(", ", rules.open()) + ".");
         }
         out.flush();
+    }
+
+    /** The agent gives the id of a signer whose name no longer means it, such as one that was replaced. */
+    private String signer(RulesJson.SignedJson signed) {
+        if (!signed.author().equals(signed.id())) {
+            return signed.author();
+        }
+        String shortId = NodeId.parse(signed.id()).shortText();
+        return ask(Api.members()).members().stream()
+                .filter(member -> member.id().equals(signed.id()))
+                .map(member -> member.name() + " (" + shortId + ")")
+                .findFirst()
+                .orElse(shortId);
     }
 }

@@ -19,8 +19,8 @@ public final class Remarks {
     private static final Pattern UNMISTAKABLE = Pattern.compile(String.join(
             "|",
             Pattern.quote(EXAMPLES),
-            "# Signed by \\S+ at [^;]+; they bind .+\\.",
-            "# On trial: they lapse in [0-9]+ s unless \\S+ says 'weft rules keep'\\.",
+            "# Signed by \\S+( \\(\\w+\\))? at [^;]+; they bind .+\\.",
+            "# On trial: they lapse in [0-9]+ s unless \\S+( \\(\\w+\\))? says 'weft rules keep'\\.",
             "# From this machine's weft\\.toml; they bind only this machine\\.",
             "# No access rules: every member reaches every port of every other\\.",
             "# Not enforced, or not yet, by .+\\.",

@@ -51,7 +51,7 @@ public enum FactKind {
             EntryTopic.NAMES,
             new FactDescription<>(
                     DnsServers.TOPIC,
-                    key -> "the list of DNS servers for " + (new DomainName(key).isRoot() ? "everything" : key),
+                    key -> "the list of DNS servers for " + DomainName.inWords(key),
                     DnsServers::text,
                     DnsServers::stricter,
                     key -> "weft dns add " + key + " SERVER")),
