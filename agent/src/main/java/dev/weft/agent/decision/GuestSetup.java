@@ -85,7 +85,7 @@ public record GuestSetup(
         List<String> notes = new ArrayList<>();
         Member announced = view.member(gateway.id()).orElse(gateway);
         Inbound inbound = Inbound.of(announced, view);
-        if (givenEndpoint == null && inbound.isOpen()) {
+        if (givenEndpoint == null && inbound.isOpen() && !gateway.id().equals(plan.self())) {
             notes.add("its gateway is " + gateway.name() + ", which " + inbound.evidence());
         }
         notes.addAll(endpoint.notes(gateway.name(), receiving.port()));

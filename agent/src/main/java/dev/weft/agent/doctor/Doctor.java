@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Checks this machine from an agent's point of view, and reports what is fine, what is not, and what to do. */
@@ -213,7 +214,10 @@ public final class Doctor {
                             "routes",
                             Code.RANGE_SHARED,
                             "the mesh shares its range " + all.get(0) + " with the route " + route))
-                    .orElseGet(() -> Check.fine("routes", "no other route lies in " + String.join(" or ", ranges))));
+                    .orElseGet(() -> Check.fine(
+                            "routes",
+                            "no other route lies in "
+                                    + all.stream().map(Ranges::text).collect(Collectors.joining(" or ")))));
         } catch (MachineException e) {
             checks.add(Check.found("routes", Code.ROUTE_CONFLICT, String.valueOf(e.getMessage())));
         }

@@ -89,9 +89,9 @@ public record DomainConsent(Set<DomainName> listed, Set<DomainName> declined) {
     }
 
     public static String describe(List<DomainName> domains) {
-        return domains.contains(DomainName.ROOT)
-                ? "all domains"
-                : domains.stream().map(DomainName::text).collect(Collectors.joining(" and "));
+        return domains.stream()
+                .map(domain -> domain.isRoot() ? "all domains" : domain.text())
+                .collect(Collectors.joining(" and "));
     }
 
     public static Remedy declining(List<DomainName> domains) {

@@ -185,6 +185,15 @@ class GuestCommandsTest {
     }
 
     @Test
+    void thisMachineIsNotToldWhereItIs() {
+        announces(1, Inbound.PUBLIC);
+
+        assertThat(run("guest add one --output -").err())
+                .contains("node1 can read all of this guest's traffic")
+                .doesNotContain("its gateway is");
+    }
+
+    @Test
     void scriptKeepsItsGatewayAndIsWarned() {
         announces(1, Inbound.CLOSED);
         assertThat(run("guest add one --output -").err())

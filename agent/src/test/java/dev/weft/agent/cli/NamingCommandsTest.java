@@ -219,7 +219,7 @@ class NamingCommandsTest {
         mesh.sign(new TrustChange.Revoke(mesh.id(nas)));
         int claimant = mesh.join("photos");
         assertThat(print("name")).contains("its member is gone");
-        assertThat(print("dns")).contains("nas (gone)", "no longer a member");
+        assertThat(print("dns")).contains("nas (gone)", "the DNS server nas", "no longer a member");
         assertThat(refusal(1, "ping photos")).contains("an alias of a member that has left or was revoked");
 
         String successor = mesh.id(mesh.join("new", JoinTerms.replacing(mesh.id(nas), List.of())))

@@ -96,7 +96,7 @@ public final class Enrolment {
             List<Entry> feed = bootstrap == null
                     ? List.of(genesis)
                     : List.of(genesis, rendezvous(crypto, keys, genesis, bootstrap));
-            finish(folder, crypto, keys, feed, network, List.of());
+            finish(folder, keys, feed, network, List.of());
             return network;
         }
     }
@@ -134,7 +134,7 @@ public final class Enrolment {
         try (StateFolder folder = lockFresh(stateFolder)) {
             IdentityKeys keys = IdentityKeys.random(Entropy.secure());
             Entry admission = FirstEntry.admission(crypto, keys, token, wallMillis);
-            finish(folder, crypto, keys, List.of(admission), network, token.contacts());
+            finish(folder, keys, List.of(admission), network, token.contacts());
             folder.noteInvite(token.invite().inviteKey());
             return network;
         }
@@ -220,12 +220,7 @@ public final class Enrolment {
     }
 
     private static void finish(
-            StateFolder folder,
-            Crypto crypto,
-            IdentityKeys keys,
-            List<Entry> feed,
-            NetworkId network,
-            List<Contact> contacts) {
+            StateFolder folder, IdentityKeys keys, List<Entry> feed, NetworkId network, List<Contact> contacts) {
         folder.removeUnfinished();
         keys.save(folder.path());
         try (SqliteFeedStore store = SqliteFeedStore.open(folder.ledgerFile(), network, LedgerLimits.MAX_ENTRY_BYTES)) {

@@ -206,7 +206,7 @@ class NodePlaneTest {
         }
 
         Collection<Long> meanwhile =
-                viewsByEntries.subMap(entries / 10L, entries * 9 / 10L).values();
+                viewsByEntries.subMap(entries / 10L, entries * 9L / 10).values();
         assertThat(meanwhile).hasSizeGreaterThan(5);
         // One may fall between two rounds of the pull.
         assertThat(Collections.max(meanwhile) - Collections.min(meanwhile)).isLessThanOrEqualTo(1);

@@ -123,7 +123,8 @@ public record DomainPlan(View view) {
         String name = server.text(names::label);
         IpPrefix host = server.addressIn(view).map(IpPrefix::host).orElse(null);
         if (host == null) {
-            return Optional.of(name + " is no longer a member: run 'weft dns add " + domain + " SERVER'");
+            return Optional.of(
+                    "the DNS server " + name + " is no longer a member: run 'weft dns add " + domain + " SERVER'");
         } else if (server instanceof DnsServers.AtAddress && !isRouted(host)) {
             return Optional.of("no approved route leads to " + name + ", so the members do not ask it:"
                             + " run 'weft route add' on a member beside the server")
