@@ -45,13 +45,17 @@ final class PlainWireGuard {
                                 new BouncyCastleCrypto().agreementPublicKey(peer),
                                 address(0),
                                 ofPeer));
-        String script = """
-                ip link add %1$s type wireguard || wireguard-go %1$s >/dev/null 2>&1
-                wg setconf %1$s /etc/weft/plain.conf
-                ip address add %2$s/24 dev %1$s
-                ip link set %1$s up
-                """.formatted(INTERFACE, address(node));
-        LabTool.Outcome outcome = hosts.lab().attempt(node, List.of("sh", "-ec", script));
+        List<String> ofKernel = List.of("ip", "link", "add", INTERFACE, "type", "wireguard");
+        if (hosts.lab().attempt(node, ofKernel).exitCode() != 0) {
+            run(hosts, node, "wireguard-go", INTERFACE);
+        }
+        run(hosts, node, "wg", "setconf", INTERFACE, "/etc/weft/plain.conf");
+        run(hosts, node, "ip", "address", "add", address(node) + "/24", "dev", INTERFACE);
+        run(hosts, node, "ip", "link", "set", INTERFACE, "up");
+    }
+
+    private static void run(Hosts hosts, int node, String... command) {
+        LabTool.Outcome outcome = hosts.lab().attempt(node, List.of(command));
         if (outcome.exitCode() != 0) {
             throw new LabException("the plain tunnel cannot be set up: " + outcome.errors());
         }
