@@ -191,6 +191,8 @@ class AgentPageTest extends PageInBrowser {
                     browser.awaitText("#view-" + view, note);
                     assertThat(amber()).as(view).isEmpty();
                 });
+        browser.click("#tabs [data-view=routes]");
+        assertThat(browser.text("#view-routes .note code")).isEqualTo("sudo weft doctor --fix");
 
         agent.findings = List.of(Code.DISK_FULL.found("5 KiB are left"));
         open("");

@@ -11,9 +11,12 @@ let current = null;
 
 export const paragraph = (text, className = '') => el('p', className, ...withCommands(text));
 
-/** A sentence from the agent, with the commands that it quotes set apart. */
+/** The command of a remedy, which follows a colon and ends its sentence. A lone dot is a domain. */
+const REMEDY = /(?<=: )sudo weft [^']*?(?=(?<! )\.(?: |$)|$)/g;
+
+/** A sentence from the agent, with its commands set apart, so that no line ends inside an option. */
 export function withCommands(text) {
-  return words.dated(text).split(/'((?:sudo )?weft [^']*)'/).map((part, place) => (place % 2 === 1 ? el('code', '', part) : isolated(part)));
+  return words.dated(text).replace(REMEDY, "'$&'").split(/'((?:sudo )?weft [^']*)'/).map((part, place) => (place % 2 === 1 ? el('code', '', part) : isolated(part)));
 }
 
 /** Lines for a terminal, with a button that copies them. */
