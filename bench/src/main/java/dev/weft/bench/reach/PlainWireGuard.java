@@ -1,5 +1,6 @@
 package dev.weft.bench.reach;
 
+import dev.weft.agent.os.machine.WgInput;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.Entropy;
 import dev.weft.controlplane.identity.PrivateKey32;
@@ -35,27 +36,26 @@ final class PlainWireGuard {
     }
 
     private static void setUp(Hosts hosts, int node, PrivateKey32 own, PrivateKey32 peer, String ofPeer) {
-        hosts.write(
-                node,
-                "plain.conf",
+        String configuration =
                 "[Interface]\nPrivateKey = %s\nListenPort = %d\n[Peer]\nPublicKey = %s\nAllowedIPs = %s/24\n%s"
                         .formatted(
                                 Base64.getEncoder().encodeToString(own.toBytes()),
                                 PORT,
                                 new BouncyCastleCrypto().agreementPublicKey(peer),
                                 address(0),
-                                ofPeer));
+                                ofPeer);
         List<String> ofKernel = List.of("ip", "link", "add", INTERFACE, "type", "wireguard");
         if (hosts.lab().attempt(node, ofKernel).exitCode() != 0) {
-            run(hosts, node, "wireguard-go", INTERFACE);
+            run(hosts, node, "", "wireguard-go", INTERFACE);
         }
-        run(hosts, node, "wg", "setconf", INTERFACE, "/etc/weft/plain.conf");
-        run(hosts, node, "ip", "address", "add", address(node) + "/24", "dev", INTERFACE);
-        run(hosts, node, "ip", "link", "set", INTERFACE, "up");
+        run(hosts, node, configuration, "wg", "setconf", INTERFACE, WgInput.PIPE);
+        run(hosts, node, "", "ip", "address", "add", address(node) + "/24", "dev", INTERFACE);
+        run(hosts, node, "", "ip", "link", "set", INTERFACE, "up");
     }
 
-    private static void run(Hosts hosts, int node, String... command) {
-        LabTool.Outcome outcome = hosts.lab().attempt(node, List.of(command));
+    private static void run(Hosts hosts, int node, String input, String... command) {
+        LabTool.Outcome outcome = LabTool.attempt(
+                hosts.lab().inNode(node, List.of(command)), input, hosts.lab().environment());
         if (outcome.exitCode() != 0) {
             throw new LabException("the plain tunnel cannot be set up: " + outcome.errors());
         }
