@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 public final class MemberStore implements FeedStore {
     private final Path file;
     private final NetworkId network;
-
     private final int maxEntryBytes;
     private final boolean mayWrite;
     private @Nullable SqliteFeedStore open;
@@ -21,7 +20,6 @@ public final class MemberStore implements FeedStore {
     public MemberStore(Path file, NetworkId network, int maxEntryBytes, boolean mayWrite) {
         this.file = file;
         this.network = network;
-
         this.maxEntryBytes = maxEntryBytes;
         this.mayWrite = mayWrite;
     }

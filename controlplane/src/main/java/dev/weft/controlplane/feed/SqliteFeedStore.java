@@ -55,7 +55,6 @@ public final class SqliteFeedStore implements FeedStore {
 
     private final Path file;
     private final String remedy;
-
     private final int maxEntryBytes;
     private final Connection connection;
     private final DiskReserve reserve;
@@ -64,7 +63,6 @@ public final class SqliteFeedStore implements FeedStore {
     private SqliteFeedStore(Path file, String remedy, int maxEntryBytes, Connection connection, DiskReserve reserve) {
         this.remedy = remedy;
         this.file = file;
-
         this.maxEntryBytes = maxEntryBytes;
         this.connection = connection;
         this.reserve = reserve;

@@ -251,7 +251,6 @@ public final class Trust {
      * @return whether fates may have changed, so that {@link #settle} is due
      */
     public boolean taken(Entry entry, Event event) {
-
         ownership.taken(entry, event);
         if (event instanceof Event.Genesis && entry.sequence() == 1) {
             appointments = ownership.settle();
@@ -349,7 +348,6 @@ public final class Trust {
     public Set<NodeId> settle() {
         Appointments before = appointments;
         appointments = ownership.settle();
-
         tombstoneKeeper.settle(appointments);
         Map<NodeId, Fate> settled = new HashMap<>();
         inviteUses.invalidateLastUses();

@@ -308,8 +308,12 @@ public final class EntryIntake {
     /** Takes, from a packet that is otherwise ignored, the entries that can reverse an expulsion. */
     public void takeReversing(List<byte[]> wires) {
         for (Entry entry : decode(wires)) {
-            if (ledger.mayReverseExpulsion(entry)) {
-                takeOne(entry, null, null);
+            try {
+                if (ledger.mayReverseExpulsion(entry)) {
+                    takeOne(entry, null, null);
+                }
+            } catch (IllegalArgumentException e) {
+                outbox.count(DropReason.MALFORMED_ENTRY.counter());
             }
         }
         finish();
