@@ -13,6 +13,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>dev.weft</groupId>
+      <artifactId>weft-controlplane</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>

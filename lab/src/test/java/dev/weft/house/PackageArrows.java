@@ -35,14 +35,24 @@ final class PackageArrows {
         PackageArrows arrows = new PackageArrows(root);
         arrows.rules.put("order", PackageOrder.below(root));
         arrows.mayKnowOnly("encoding", "controlplane.encoding");
-        arrows.mayKnowOnly("identity", "controlplane.identity", "controlplane.encoding", "controlplane.collection");
-        arrows.mayKnowOnly("feed", "controlplane.feed", "controlplane.encoding", "controlplane.identity");
+        arrows.mayKnowOnly(
+                "identity",
+                "controlplane.identity",
+                "controlplane.encoding",
+                "controlplane.collection",
+                "controlplane.surroundings");
+        arrows.mayKnowOnly(
+                "feed",
+                "controlplane.feed",
+                "controlplane.encoding",
+                "controlplane.identity",
+                "controlplane.surroundings");
         arrows.mustNotKnow(
                 "nodeplane", "controlplane.nodeplane..", "controlplane.planes..", "controlplane.coordinator..");
         arrows.mustNotKnow("detector", "controlplane.detector..", "controlplane.nodeplane..", "controlplane.feed..");
         arrows.noSockets("detector without sockets", "controlplane.detector..");
-        arrows.mayKnowOnlyBelow("program", "program..", "program..");
-        arrows.mayKnowOnly("agent.instance", "agent.instance", "agent.os");
+        arrows.mayKnowOnlyBelow("program", "program..", "program..", "controlplane.surroundings");
+        arrows.mayKnowOnly("agent.instance", "agent.instance", "agent.os", "controlplane.surroundings");
         arrows.mustNotKnow("agent.doctor", "agent.doctor..", "agent.reconcile..", "agent.cli..");
         arrows.mustNotKnow("agent.http", "agent.http..", "agent.reconcile..", "agent.wireguard..");
         arrows.mayKnowOnlyBelow(

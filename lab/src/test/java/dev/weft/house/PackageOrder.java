@@ -18,6 +18,7 @@ public final class PackageOrder {
     static final List<String> PACKAGES = List.of(
             "controlplane.collection",
             "controlplane.encoding",
+            "controlplane.surroundings",
             "controlplane.time",
             "controlplane.udp",
             "controlplane.underlay",

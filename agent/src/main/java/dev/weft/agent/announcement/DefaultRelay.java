@@ -8,6 +8,7 @@ import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.invite.Contact;
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -34,7 +35,8 @@ record DefaultRelay(AgentConfig config, BooleanSupplier forwards) {
 
     private static boolean forwardsEverywhere(String family) {
         try {
-            return !Files.readString(Path.of("/proc/sys/net", family, "conf/all/forwarding"))
+            return !Files.readString(
+                            Surroundings.current().file(Path.of("/proc/sys/net", family, "conf/all/forwarding")))
                     .startsWith("0");
         } catch (NoSuchFileException e) {
             return false;

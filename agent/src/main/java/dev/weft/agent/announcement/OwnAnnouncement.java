@@ -24,6 +24,7 @@ import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.ledger.event.Invitees;
 import dev.weft.controlplane.routing.Gateway;
 import dev.weft.controlplane.routing.Resident;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Loops;
 import java.net.InetAddress;
 import java.util.List;
@@ -46,7 +47,7 @@ public final class OwnAnnouncement {
 
     private final FactsSource facts;
     private final Reconciler reconciler;
-    private final Loops.Loop stating = Loops.PROCESS.open("facts");
+    private final Loops.Loop stating = Loops.ofProcess().open("facts");
     private final ControlPlane controlPlane;
     private final OwnAddresses addresses;
     private final FaultStatements faults = new FaultStatements();
@@ -159,11 +160,12 @@ public final class OwnAnnouncement {
         try {
             long incarnation =
                     snapshot.view().member(snapshot.self()).orElseThrow().incarnation();
-            controlPlane
-                    .governance()
-                    .state(StopNotice.TOPIC, StopNotice.KEY, new StopNotice(purpose, incarnation))
-                    .orTimeout(NOTICE_SECONDS, TimeUnit.SECONDS)
-                    .join();
+            Surroundings.current()
+                    .join(
+                            controlPlane
+                                    .governance()
+                                    .state(StopNotice.TOPIC, StopNotice.KEY, new StopNotice(purpose, incarnation)),
+                            TimeUnit.SECONDS.toMillis(NOTICE_SECONDS));
         } catch (RuntimeException e) {
             LOG.atInfo()
                     .addKeyValue(
@@ -176,7 +178,7 @@ public final class OwnAnnouncement {
     /** Other members judge this machine by the plane that it announces. */
     public void announcePlane() {
         try {
-            announceFacts().get(ANNOUNCE_SECONDS, TimeUnit.SECONDS);
+            Surroundings.current().get(announceFacts(), TimeUnit.SECONDS.toMillis(ANNOUNCE_SECONDS));
         } catch (ExecutionException | TimeoutException | RuntimeException e) {
             LOG.warn("cannot announce the control plane of this machine yet", e);
         } catch (InterruptedException e) {

@@ -11,6 +11,7 @@ import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.os.ProcessRunner;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.program.command.Terminal;
 import java.net.URI;
 import java.nio.file.Path;
@@ -62,7 +63,7 @@ record LinkAdvice(WeftCommand command, ConsoleJson.NewLink link) {
         IpPrefix source = IpPrefix.host(Endpoint.parseAddress(device.address()));
         List<String> obstacles = new ArrayList<>(device.notes());
         String doctor = "'sudo " + command.commandWithoutSudo() + " doctor --fix' on this machine";
-        Firewalls.read(ProcessRunner.local(), Path.of("/"))
+        Firewalls.read(ProcessRunner.local(), Surroundings.current().file(Path.of("/")))
                 .ifPresentOrElse(
                         firewalls -> firewalls
                                 .gaps(needs.page(source, device.ownGuest(), page.port()))

@@ -11,7 +11,7 @@ import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.link.Cause;
-import dev.weft.agent.os.Echo;
+import dev.weft.agent.os.Host;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.program.command.CliException;
@@ -159,7 +159,8 @@ final class PingCommand extends WeftCommand {
     private static List<Double> roundTripsMillis(String address) {
         List<Double> roundTrips = new ArrayList<>();
         for (int request = 0; request < REQUESTS; request++) {
-            Echo.roundTrip(Endpoint.parseAddress(address))
+            Host.current()
+                    .ping(Endpoint.parseAddress(address))
                     .ifPresent(took -> roundTrips.add(Math.round(took.toNanos() / 1e5) / 10.0));
         }
         return roundTrips;

@@ -9,6 +9,7 @@ import dev.weft.agent.instance.FolderOwner;
 import dev.weft.agent.os.Change;
 import dev.weft.agent.os.ProcessRunner;
 import dev.weft.agent.reconcile.Reconciler;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.program.command.CliException;
 import dev.weft.program.command.Terminal;
 import java.io.PrintWriter;
@@ -108,11 +109,7 @@ final class RepairDialog {
                         .anyMatch(code -> code.word().equals(check.code())))) {
             return checks;
         }
-        try {
-            Thread.sleep(2 * Reconciler.DEFAULT_POLL_MILLIS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Surroundings.current().pause(2 * Reconciler.DEFAULT_POLL_MILLIS);
         return doctor.get();
     }
 }

@@ -4,6 +4,7 @@ import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.coordinator.CoordinatorAddress;
 import dev.weft.controlplane.identity.NodeName;
 import dev.weft.controlplane.planes.PlaneKind;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.program.log.LogFormat;
 import dev.weft.program.log.LogLevel;
 import java.io.IOException;
@@ -111,12 +112,12 @@ public final class AgentConfigReader {
                 toml.flag(ConfigKey.ANNOUNCE_LOCAL_ADDRESSES, true),
                 toml.loopbackOrOff(ConfigKey.HTTP_LISTEN, AgentConfig.DEFAULT_HTTP_LISTEN),
                 toml.numberOrZero(ConfigKey.METRICS_PORT, 0, 1, MAX_PORT),
-                toml.fileOrOff(ConfigKey.HOSTS_FILE, AgentConfig.DEFAULT_HOSTS_FILE),
+                toml.fileOrOff(ConfigKey.HOSTS_FILE, Surroundings.current().file(AgentConfig.DEFAULT_HOSTS_FILE)),
                 toml.texts(ConfigKey.SHORT_NAMES, label -> NodeName.isValid(label) && !label.equals("localhost")),
                 toml.domains(ConfigKey.ACCEPT_DOMAINS),
                 toml.domains(ConfigKey.DECLINE_DOMAINS),
                 toml.flag(ConfigKey.STRICT_DNS, false),
-                toml.fileOrOff(ConfigKey.SSH_HOST_KEY, AgentConfig.DEFAULT_SSH_HOST_KEY),
+                toml.fileOrOff(ConfigKey.SSH_HOST_KEY, Surroundings.current().file(AgentConfig.DEFAULT_SSH_HOST_KEY)),
                 relay,
                 toml.has(ConfigKey.READABLE_RELAYS) ? toml.flag(ConfigKey.READABLE_RELAYS, false) : null,
                 metered,

@@ -46,6 +46,7 @@ import dev.weft.controlplane.naming.DnsServers;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.replication.CloneEvidence;
 import dev.weft.controlplane.routing.Gateway;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Loops;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -53,10 +54,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -117,12 +118,8 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     private final String interfaceName;
     private final CloneEvidence cloneEvidence = new CloneEvidence();
     private final LoopWatch loopWatch = new LoopWatch(Clock.system());
-    private final CountDownLatch stopAsked = new CountDownLatch(1);
-    private final ScheduledThreadPoolExecutor worker = new ScheduledThreadPoolExecutor(1, task -> {
-        Thread thread = new Thread(task, "agent");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final CompletableFuture<Void> stopAsked = new CompletableFuture<>();
+    private final ScheduledExecutorService worker = Surroundings.current().worker("agent");
     private final KeyRotation rotation;
     private ControlPlane.@Nullable Subscription subscription;
     private @Nullable AgentServer server;
@@ -143,7 +140,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     private final DelayedTask rotateNow;
     private final DelayedTask namesSoon =
             new DelayedTask("names", worker, NAMES_SETTLE_MILLIS, this::restMillis, this::updateNames);
-    private boolean closed;
+    private final AtomicBoolean closed = new AtomicBoolean();
 
     private AgentDaemon(Parts parts, String version, AnswerText text, String interfaceName) {
         this.parts = parts;
@@ -198,7 +195,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
                 checkAddressesSoon();
             }
         });
-        Loops.Loop changes = Loops.PROCESS.open("changes");
+        Loops.Loop changes = Loops.ofProcess().open("changes");
         subscription = controlPlane().subscribe((snapshot, events) -> changes.run(() -> changed(snapshot)));
         parts.hints().start(controlPlane()::snapshot);
         parts.health().register(this::diagnose);
@@ -215,7 +212,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     }
 
     private void every(String name, int seconds, Runnable task) {
-        Loops.Loop loop = Loops.PROCESS.open(name);
+        Loops.Loop loop = Loops.ofProcess().open(name);
         worker.scheduleWithFixedDelay(() -> loop.run(task), seconds, seconds, TimeUnit.SECONDS);
     }
 
@@ -403,8 +400,8 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     }
 
     /** Blocks until a stop is requested. */
-    void awaitStop() throws InterruptedException {
-        stopAsked.await();
+    void awaitStop() {
+        Surroundings.current().awaitUnlessInterrupted(stopAsked, Surroundings.FOREVER);
     }
 
     @Override
@@ -492,7 +489,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
 
     @Override
     public void stop() {
-        stopAsked.countDown();
+        stopAsked.complete(null);
     }
 
     /** Call it before {@link #close}, unless the agent ends because it has failed. */
@@ -502,12 +499,11 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
 
     /** Stops everything and leaves the interface as it is. May be called twice. */
     @Override
-    public synchronized void close() {
-        if (closed) {
+    public void close() {
+        if (closed.getAndSet(true)) {
             return;
         }
-        closed = true;
-        stopAsked.countDown();
+        stopAsked.complete(null);
         if (server != null) {
             quietly(server::close);
         }

@@ -27,17 +27,18 @@ import dev.weft.agent.http.view.AnswerText;
 import dev.weft.agent.instance.FolderOwner;
 import dev.weft.agent.kernel.InterfaceConfig;
 import dev.weft.agent.metrics.DiskMetrics;
-import dev.weft.agent.os.Abandoned;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.CommandRunner;
+import dev.weft.agent.os.Host;
 import dev.weft.agent.os.PortHolder;
 import dev.weft.agent.os.ProcessRunner;
 import dev.weft.agent.os.ServiceManager;
 import dev.weft.agent.os.SpawnWatch;
 import dev.weft.agent.os.SteadyTime;
 import dev.weft.agent.os.TimedRunner;
+import dev.weft.agent.os.machine.KernelAccess;
 import dev.weft.agent.os.machine.Machine;
-import dev.weft.agent.os.netlink.Netlink;
+import dev.weft.agent.os.network.NetworkState;
 import dev.weft.agent.plane.PlaneKeeper;
 import dev.weft.agent.reconcile.LocalSettings;
 import dev.weft.agent.reconcile.ReconcilePass;
@@ -60,6 +61,7 @@ import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.NodePlaneConfig;
 import dev.weft.controlplane.nodeplane.StoredContacts;
 import dev.weft.controlplane.planes.PlaneSwitch;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Loops;
 import java.net.BindException;
 import java.net.InetSocketAddress;
@@ -93,7 +95,7 @@ public final class AgentLauncher {
             RunningSettings settings, Consumer<AgentConfig> beforeStart, String version, AnswerText text) {
         while (true) {
             beforeStart.accept(settings.config());
-            Loops.PROCESS.clear();
+            Loops.ofProcess().clear();
             try {
                 runOnce(settings, version, text);
             } catch (RuntimeException e) {
@@ -107,7 +109,7 @@ public final class AgentLauncher {
                 return;
             }
             settings.beginAgain();
-            Abandoned.closeNow();
+            Host.current().closeAbandoned();
         }
     }
 
@@ -141,12 +143,12 @@ public final class AgentLauncher {
             hook.close();
             throw e;
         }
-        daemon.answerFor(Loops.PROCESS);
+        daemon.answerFor(Loops.ofProcess());
         running.started();
 
-        ServiceManager manager = ServiceManager.of(System.getenv());
+        ServiceManager manager = ServiceManager.of(Host.current().environment());
         AtomicBoolean ended = new AtomicBoolean();
-        Thread onSignal = endOnSignal(ended, daemon, manager, () -> paths.keepOwner(owner));
+        Runnable forgetSignal = endOnSignal(ended, daemon, manager, () -> paths.keepOwner(owner));
         daemon.onLoopAnswer(manager::alive);
         paths.keepOwner(owner);
         // An agent that cannot continue exits rather than show stale state forever; its interface stays as it is.
@@ -164,14 +166,10 @@ public final class AgentLauncher {
             manager.ready(
                     "in network " + plane.snapshot().view().networkName() + ", interface " + config.interfaceName());
         });
-        try {
-            daemon.awaitStop();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        daemon.awaitStop();
         if (ended.compareAndSet(false, true)) {
             if (running.isRestarting()) {
-                Runtime.getRuntime().removeShutdownHook(onSignal);
+                forgetSignal.run();
                 manager.alive();
                 if (running.givesUpPorts()) {
                     daemon.releasePorts();
@@ -190,15 +188,17 @@ public final class AgentLauncher {
             paths.keepOwner(owner);
             LOG.info("stopped");
             if (failing.isDone()) {
-                throw new AgentException(failure.join());
+                throw new AgentException(Surroundings.current().join(failure));
             }
         }
     }
 
     /** Delays a failure, so that the reconciler can close what it can and tell the other members. */
     private static CompletableFuture<String> afterClosing(CompletableFuture<String> failure) {
-        return failure.thenCompose(
-                reason -> new CompletableFuture<String>().completeOnTimeout(reason, CLOSING_SECONDS, TimeUnit.SECONDS));
+        CompletableFuture<String> later = new CompletableFuture<>();
+        failure.thenAccept(reason ->
+                Surroundings.current().after(TimeUnit.SECONDS.toMillis(CLOSING_SECONDS), () -> later.complete(reason)));
+        return later;
     }
 
     /**
@@ -241,7 +241,7 @@ public final class AgentLauncher {
             long startMillis) {
         // Another unit may write the names, and a machine on which this start was slow is slow to run that too.
         Path hosts = config.hostsFile();
-        Netlink network = new Netlink();
+        NetworkState network = KernelAccess.open().network();
         DomainConsent consent = dns.consent();
         return new NameService(
                 new HostsKeeper(
@@ -306,11 +306,11 @@ public final class AgentLauncher {
                         List.of(
                                 new NameSource(uplink::resolve, health),
                                 rendezvous,
-                                new LanSource(plane, new Netlink()::links, config),
+                                new LanSource(plane, KernelAccess.open().network()::links, config),
                                 new SuccessorSource(plane, uplink::resolve),
                                 new ManualSource(plane, uplink::resolve, clock),
                                 new Nat64Discovery(
-                                        new Netlink(),
+                                        KernelAccess.open().network(),
                                         config.interfaceName(),
                                         uplink::resolve,
                                         plane::setTranslation,
@@ -326,11 +326,11 @@ public final class AgentLauncher {
                                         clock)),
                         hints -> {
                             reconciler.hints(hints);
-                            plane.setContacts(hints.contacts(), hints.control()).join();
+                            Surroundings.current().join(plane.setContacts(hints.contacts(), hints.control()));
                         },
                         plane::call),
                 Optional.of(rendezvous),
-                new RouteWatch(new Netlink(), ProcessRunner.local(), config.interfaceName()),
+                new RouteWatch(KernelAccess.open().network(), ProcessRunner.local(), config.interfaceName()),
                 running,
                 text -> {
                     hook.writeMetrics(text);
@@ -399,27 +399,22 @@ public final class AgentLauncher {
     }
 
     /** The interface stays as it is, so that sessions survive a restart. */
-    private static Thread endOnSignal(
+    private static Runnable endOnSignal(
             AtomicBoolean ended, AgentDaemon daemon, ServiceManager manager, Runnable afterwards) {
-        Thread hook = new Thread(
-                () -> {
-                    if (ended.compareAndSet(false, true)) {
-                        LOG.info("stopping on a signal");
-                        manager.stopping();
-                        if (EphemeralLeave.run(daemon)) {
-                            daemon.down();
-                        }
-                        daemon.giveNotice();
-                        daemon.close();
-                        afterwards.run();
-                        LOG.info("stopped");
-                        // The JVM would exit with 143, but this is a clean shutdown.
-                        Runtime.getRuntime().halt(0);
-                    }
-                },
-                "shutdown");
-        Runtime.getRuntime().addShutdownHook(hook);
-        return hook;
+        return Host.current().onSignal("shutdown", () -> {
+            if (ended.compareAndSet(false, true)) {
+                LOG.info("stopping on a signal");
+                manager.stopping();
+                if (EphemeralLeave.run(daemon)) {
+                    daemon.down();
+                }
+                daemon.giveNotice();
+                daemon.close();
+                afterwards.run();
+                LOG.info("stopped");
+                Host.current().exitCleanly();
+            }
+        });
     }
 
     private static void notifyReady(Snapshot snapshot, RunningSettings running) {

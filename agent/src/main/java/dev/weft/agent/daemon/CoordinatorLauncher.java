@@ -1,13 +1,13 @@
 package dev.weft.agent.daemon;
 
+import dev.weft.agent.os.Host;
 import dev.weft.agent.os.ServiceManager;
 import dev.weft.controlplane.coordinator.service.CoordinatorService;
 import dev.weft.controlplane.coordinator.service.CoordinatorSettings;
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,17 +25,13 @@ public final class CoordinatorLauncher {
      * @param running called once the coordinator is serving
      */
     public static void run(CoordinatorSettings settings, String version, Consumer<CoordinatorService> running) {
-        ServiceManager manager = ServiceManager.of(System.getenv());
+        ServiceManager manager = ServiceManager.of(Host.current().environment());
         CoordinatorService service = CoordinatorService.start(settings);
-        Runtime.getRuntime()
-                .addShutdownHook(new Thread(
-                        () -> {
-                            manager.stopping();
-                            service.close();
-                            // The JVM would exit with 143, but this is a clean shutdown.
-                            Runtime.getRuntime().halt(0);
-                        },
-                        "shutdown"));
+        Host.current().onSignal("shutdown", () -> {
+            manager.stopping();
+            service.close();
+            Host.current().exitCleanly();
+        });
         LOG.atInfo()
                 .addKeyValue("version", version)
                 .addKeyValue("network", service.network())
@@ -50,12 +46,12 @@ public final class CoordinatorLauncher {
     private static String failure(CoordinatorService service, ServiceManager manager) {
         while (true) {
             try {
-                String reason = service.ended().get(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+                String reason = Surroundings.current().get(service.ended(), POLL_INTERVAL.toMillis());
                 if (!reason.isEmpty()) {
                     return reason;
                 }
                 // A signal stopped the service, and the process is about to exit.
-                LockSupport.park();
+                Surroundings.current().pause(Surroundings.FOREVER);
             } catch (TimeoutException e) {
                 if (service.isAlive(POLL_INTERVAL)) {
                     manager.alive();

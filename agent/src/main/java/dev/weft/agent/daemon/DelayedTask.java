@@ -34,7 +34,7 @@ final class DelayedTask {
         this.worker = worker;
         this.settleMillis = settleMillis;
         this.task = task;
-        this.loop = Loops.PROCESS.open(name);
+        this.loop = Loops.ofProcess().open(name);
     }
 
     /** Requests a run without blocking. */

@@ -8,7 +8,7 @@ import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.http.json.SettingsJson;
 import dev.weft.agent.http.view.SettingsControl;
-import dev.weft.agent.os.ProcessAge;
+import dev.weft.agent.os.Host;
 import dev.weft.controlplane.StopNotice;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,7 +56,7 @@ public final class RunningSettings implements SettingsControl {
 
     /** The time since this start began. */
     synchronized long ageMillis() {
-        return ProcessAge.millis() - beganMillis;
+        return Host.current().ageMillis() - beganMillis;
     }
 
     @Override
@@ -127,7 +127,7 @@ public final class RunningSettings implements SettingsControl {
         refused = reason;
         wanted = null;
         start++;
-        beganMillis = ProcessAge.millis();
+        beganMillis = Host.current().ageMillis();
         judgedVersion = List.of();
     }
 

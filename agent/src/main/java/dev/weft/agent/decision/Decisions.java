@@ -9,6 +9,7 @@ import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.ledger.inquiry.ExpectationGuard;
+import dev.weft.controlplane.surroundings.Mutex;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -29,6 +30,7 @@ public final class Decisions {
     private final LongSupplier epochSeconds;
     private final Origins origins;
     private final Dependents.Sessions sessions;
+    private final Mutex signing = new Mutex();
     private Set<String> closed = Set.of();
 
     /**
@@ -70,19 +72,23 @@ public final class Decisions {
     /** Returns the decision's answer. Times count from its preview, so that what was shown is what is signed. */
     public Object sign(LongFunction<Decision> request, Terms terms) {
         Digest shown = terms.digest();
-        Decision decision;
-        Governance.Decided done;
+        record Committed(Decision decision, Governance.Decided done) {}
         // Many decisions are an edited copy of what the last one has left.
-        synchronized (this) {
+        Committed committed = signing.get(() -> {
             requirePresent(terms.device());
             long now = epochSeconds.getAsLong();
-            decision = request.apply(shown == null ? now : Math.min(now, shown.epochSeconds()));
-            done = commit(changesOf(decision), preview -> check(outcome(decision, preview), terms));
+            Decision decision = request.apply(shown == null ? now : Math.min(now, shown.epochSeconds()));
+            Governance.Decided done = commit(changesOf(decision), preview -> check(outcome(decision, preview), terms));
             origins.add(done.first(), done.last(), terms.device());
-        }
+            return new Committed(decision, done);
+        });
+        Governance.Decided done = committed.done();
         Terms unseen = new Terms(null, terms.override(), terms.device());
-        return decision.answer.apply(new Decision.Signed(
-                done.before(), done.after(), done.token(), sequel -> sign(second -> sequel, unseen)));
+        return committed
+                .decision()
+                .answer
+                .apply(new Decision.Signed(
+                        done.before(), done.after(), done.token(), sequel -> sign(second -> sequel, unseen)));
     }
 
     /** Its request may have waited here while it was being removed. */

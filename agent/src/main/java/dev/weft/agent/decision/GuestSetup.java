@@ -17,6 +17,7 @@ import dev.weft.controlplane.ledger.plan.GuestPlan;
 import dev.weft.controlplane.ledger.plan.OldMembers;
 import dev.weft.controlplane.routing.Gateway;
 import dev.weft.controlplane.routing.Guest;
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -146,8 +147,8 @@ public record GuestSetup(
                         .filter(gateway -> isUpToDate(snapshot.view()))
                         .ifPresent(gateway -> found.complete(Optional.of(gateway))));
         try {
-            return found.completeOnTimeout(Optional.empty(), GATEWAY_WITHIN_SECONDS, TimeUnit.SECONDS)
-                    .join();
+            Surroundings.current().awaitUnlessInterrupted(found, TimeUnit.SECONDS.toMillis(GATEWAY_WITHIN_SECONDS));
+            return found.getNow(Optional.empty());
         } finally {
             subscription.close();
         }

@@ -5,13 +5,13 @@ import dev.weft.agent.os.LineFile;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.underlay.Underlay;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
@@ -125,7 +125,7 @@ public final class DhtClient {
 
     private List<DhtResult> lookUp(List<DhtRequest> requests, List<Endpoint> firstNodes) throws IOException {
         try (DatagramChannel channel = underlay.udpChannel();
-                Selector selector = Selector.open()) {
+                Selector selector = Surroundings.current().sockets().openSelector()) {
             channel.bind(null).configureBlocking(false).register(selector, SelectionKey.OP_READ);
             Lookup.Context context = new Lookup.Context(
                     crypto,
@@ -177,10 +177,9 @@ public final class DhtClient {
     }
 
     private static List<IpPrefix> links() throws SocketException {
-        return NetworkInterface.networkInterfaces()
-                .flatMap(link -> link.getInterfaceAddresses().stream())
-                .filter(own -> own.getAddress() instanceof Inet4Address)
-                .map(own -> new IpPrefix(own.getAddress(), own.getNetworkPrefixLength()))
+        return Surroundings.current().addresses().stream()
+                .filter(own -> own.address() instanceof Inet4Address)
+                .map(own -> new IpPrefix(own.address(), own.prefixLength()))
                 .toList();
     }
 }

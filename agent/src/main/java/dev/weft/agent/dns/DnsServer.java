@@ -2,6 +2,7 @@ package dev.weft.agent.dns;
 
 import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Loops;
 import java.io.Closeable;
 import java.io.IOException;
@@ -46,7 +47,7 @@ final class DnsServer implements AutoCloseable {
     private static final int IDLE_CHECK_MILLIS = 1_000;
     private static final Logger LOG = LoggerFactory.getLogger(DnsServer.class);
 
-    private final Loops.Loop loop = Loops.PROCESS.open("dns");
+    private final Loops.Loop loop = Loops.ofProcess().open("dns");
     private final Clock clock;
 
     // These three belong to the thread.
@@ -99,8 +100,8 @@ final class DnsServer implements AutoCloseable {
         DatagramChannel udp = null;
         ServerSocketChannel tcp = null;
         try {
-            udp = DatagramChannel.open();
-            tcp = ServerSocketChannel.open();
+            udp = Surroundings.current().sockets().openDatagramChannel();
+            tcp = Surroundings.current().sockets().openServerSocketChannel();
             udp.setOption(StandardSocketOptions.SO_RCVBUF, RECEIVE_BUFFER_BYTES)
                     .bind(address)
                     .configureBlocking(false);
@@ -127,10 +128,8 @@ final class DnsServer implements AutoCloseable {
 
     private Selector selector() throws IOException {
         if (selector == null) {
-            Selector opened = Selector.open();
-            Thread thread = new Thread(() -> run(opened), "dns");
-            thread.setDaemon(true);
-            loop.start(thread);
+            Selector opened = Surroundings.current().sockets().openSelector();
+            loop.start("dns", () -> run(opened));
             selector = opened;
         }
         return selector;
@@ -216,7 +215,7 @@ final class DnsServer implements AutoCloseable {
         if (connection == null) {
             return;
         }
-        InetAddress address = connection.socket().getInetAddress();
+        InetAddress address = ((InetSocketAddress) connection.getRemoteAddress()).getAddress();
         Directory now = directory;
         if (now == null || !now.answers(address) || !connections.take(address)) {
             connection.close();

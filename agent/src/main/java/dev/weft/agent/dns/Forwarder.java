@@ -4,6 +4,7 @@ import dev.weft.agent.dns.Handling.Action;
 import dev.weft.agent.dns.Handling.Via;
 import dev.weft.agent.hosts.NameDuties;
 import dev.weft.controlplane.naming.DnsServers;
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,7 +38,9 @@ record Forwarder(
                 isTcp,
                 failover.turns(handling, meshIndex),
                 failover,
-                action == Action.FAIL ? null : () -> usual(action, Path.of("/")));
+                action == Action.FAIL
+                        ? null
+                        : () -> usual(action, Surroundings.current().file(Path.of("/"))));
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.weft.agent.dns;
 
 import dev.weft.agent.os.ClientSocket;
 import dev.weft.agent.os.Clock;
+import dev.weft.agent.os.Host;
 import dev.weft.agent.os.SocketWatch;
 import dev.weft.controlplane.time.Loops;
 import java.io.IOException;
@@ -31,7 +32,7 @@ final class LookupLoop implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LookupLoop.class);
 
     private final Clock clock;
-    private final SocketWatch watch = new SocketWatch();
+    private final SocketWatch watch = Host.current().newWatch();
     private final Queue<Runnable> tasks = new ArrayBlockingQueue<>(MAX_TASKS);
     private final Set<Running> running = new LinkedHashSet<>();
     private int streams;
@@ -47,10 +48,9 @@ final class LookupLoop implements AutoCloseable {
     /** A loop with a thread of its own. */
     static LookupLoop inBackground(Clock clock) throws IOException {
         LookupLoop loop = new LookupLoop(clock);
-        Thread thread = new Thread(() -> loop.run(false), "dns-lookups");
-        thread.setDaemon(true);
-        loop.answers = Loops.PROCESS.open("dns-answers");
-        loop.answers.start(thread);
+
+        loop.answers = Loops.ofProcess().open("dns-answers");
+        loop.answers.start("dns-lookups", () -> loop.run(false));
         return loop;
     }
 

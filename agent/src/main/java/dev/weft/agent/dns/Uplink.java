@@ -8,10 +8,10 @@ import dev.weft.controlplane.View;
 import dev.weft.controlplane.naming.DnsServers;
 import dev.weft.controlplane.naming.DomainName;
 import dev.weft.controlplane.routing.LostAddresses;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.underlay.Underlay;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.NetworkInterface;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.UnknownHostException;
@@ -35,7 +35,7 @@ public final class Uplink implements Underlay {
         this.settings = settings;
         this.snapshot = snapshot;
         this.resolver = new UplinkResolver(
-                new ResolverFiles(Path.of("/")),
+                new ResolverFiles(Surroundings.current().file(Path.of("/"))),
                 address -> !isOwn(address) && !isInMesh(address, snapshot.get()),
                 servers -> (query, isTcp) -> ask(servers, query, isTcp, clock),
                 SYSTEM::resolve,
@@ -101,7 +101,8 @@ public final class Uplink implements Underlay {
         try {
             return address.isLoopbackAddress()
                     || address.isAnyLocalAddress()
-                    || NetworkInterface.getByInetAddress(address) != null;
+                    || Surroundings.current().addresses().stream()
+                            .anyMatch(own -> own.address().equals(address));
         } catch (SocketException e) {
             return false;
         }

@@ -20,6 +20,7 @@ import dev.weft.controlplane.feed.DiskReserve;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.routing.Ranges;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.program.command.Remedy;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -142,7 +143,9 @@ public final class Doctor {
                 .filter(range -> hasIpv6 || range.isIpv4())
                 .toList();
         checks.addAll(FirewallChecks.of(
-                Firewalls.read(runner, Path.of("/")), new Needs(config, mesh, routes, forwardsIpv6), duties));
+                Firewalls.read(runner, Surroundings.current().file(Path.of("/"))),
+                new Needs(config, mesh, routes, forwardsIpv6),
+                duties));
         if (hasIpv6) {
             Set<String> uplinks = UnderlayRoutes.devicesTo(
                     Ranges.EVERYTHING.get(1), UnderlayRoutes.without(config.interfaceName(), routes));

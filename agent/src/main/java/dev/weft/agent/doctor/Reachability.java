@@ -1,7 +1,8 @@
 package dev.weft.agent.doctor;
 
 import dev.weft.agent.finding.Code;
-import dev.weft.agent.os.Echo;
+import dev.weft.agent.os.Host;
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +32,7 @@ final class Reachability {
 
     /** Probes with one ping each or, if this user may not ping, with a connection attempt that need not succeed. */
     static Reachability byPing() {
-        return new Reachability(address -> Echo.roundTrip(address).isPresent());
+        return new Reachability(address -> Host.current().ping(address).isPresent());
     }
 
     Check check(List<KnownMember> others) {
@@ -50,9 +51,10 @@ final class Reachability {
                 .collect(Collectors.toMap(
                         address -> address,
                         address -> CompletableFuture.supplyAsync(
-                                () -> answers.test(address), task -> new Thread(task, "echo").start())));
+                                () -> answers.test(address),
+                                Surroundings.current().threads("echo"))));
         Predicate<InetAddress> hasAnswered =
-                address -> Objects.requireNonNull(answered.get(address)).join();
+                address -> Surroundings.current().join(Objects.requireNonNull(answered.get(address)));
         asked.stream()
                 .map(member -> new Answer(
                         member.name(),

@@ -1,14 +1,15 @@
 package dev.weft.agent.endpoint;
 
+import dev.weft.agent.path.Candidates;
 import dev.weft.agent.path.Hints;
 import dev.weft.agent.path.PathReport;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.invite.Contact;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Loops;
 import java.util.List;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -31,17 +32,13 @@ public final class EndpointSources implements AutoCloseable {
 
     private final Supplier<List<Contact>> stored;
     private final List<EndpointSource> sources;
-    private final Loops.Loop loop = Loops.PROCESS.open("endpoints");
-    private final Loops.Loop asking = Loops.PROCESS.open("endpoint-sources");
+    private final Loops.Loop loop = Loops.ofProcess().open("endpoints");
+    private final Loops.Loop asking = Loops.ofProcess().open("endpoint-sources");
 
-    private final Loops.Loop calls = Loops.PROCESS.open("calls");
+    private final Loops.Loop calls = Loops.ofProcess().open("calls");
     private final Consumer<Hints> receiver;
     private final BiConsumer<NodeId, List<Endpoint>> caller;
-    private final ScheduledExecutorService worker = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "endpoints");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService worker = Surroundings.current().worker("endpoints");
 
     /** Bounds the worker's queue. */
     private final AtomicBoolean isRefreshQueued = new AtomicBoolean();

@@ -2,11 +2,10 @@ package dev.weft.agent.endpoint;
 
 import dev.weft.agent.path.Candidates;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Holds each member's latest candidates for a while. Any thread may use it. */
@@ -26,12 +25,11 @@ final class ExpiringCandidates {
         Held latest = new Held(puts.incrementAndGet(), candidates);
         held.put(member, latest);
         changed.run();
-        CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, Runnable::run)
-                .execute(() -> {
-                    if (held.remove(member, latest)) {
-                        changed.run();
-                    }
-                });
+        Surroundings.current().after(millis, () -> {
+            if (held.remove(member, latest)) {
+                changed.run();
+            }
+        });
     }
 
     Map<NodeId, Candidates> all() {

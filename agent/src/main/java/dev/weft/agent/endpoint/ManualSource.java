@@ -10,6 +10,7 @@ import dev.weft.controlplane.Member;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.nodeplane.MemberCaller;
 import dev.weft.controlplane.nodeplane.NodePlaneConfig;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.underlay.Underlay;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -21,7 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -115,7 +115,7 @@ public final class ManualSource implements EndpointSource {
             Optional<NodeId> member = named.get().filter(Member::hasAnnounced).map(Member::id);
             if (!member.equals(watched)) {
                 // What was heard before proves nothing about the present.
-                member.ifPresent(id -> plane.takeSources(id).join());
+                member.ifPresent(id -> Surroundings.current().join(plane.takeSources(id)));
                 heard.clear();
                 watched = member;
             }
@@ -124,11 +124,11 @@ public final class ManualSource implements EndpointSource {
                 plane.callAt(tried);
                 member.ifPresent(id -> plane.call(id, tried));
             }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
+            Surroundings.current().pause(POLL_MILLIS);
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
-            member.ifPresent(id -> heard.addAll(plane.takeSources(id).join()));
+            member.ifPresent(id -> heard.addAll(Surroundings.current().join(plane.takeSources(id))));
         }
         return new Outcome(tried, List.copyOf(heard));
     }

@@ -1,6 +1,7 @@
 package dev.weft.agent.endpoint;
 
 import dev.weft.controlplane.ledger.event.LedgerLimits;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.underlay.Underlay;
 import java.net.Inet4Address;
 import java.net.Inet6Address;
@@ -11,9 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ExecutorService;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +23,7 @@ public final class NameLookups implements AutoCloseable {
     private static final int MAX_PER_FAMILY = 1;
 
     private static final int MAX_THREADS = 4;
-    private static final int IDLE_SECONDS = 30;
+
     private static final String CHECK_RECORD = ": check its DNS record, and the DNS server of this machine";
     private static final Logger LOG = LoggerFactory.getLogger(NameLookups.class);
 
@@ -33,12 +32,7 @@ public final class NameLookups implements AutoCloseable {
     /** Bounds the queue: a name is in it at most once. */
     private final Set<String> pending = ConcurrentHashMap.newKeySet();
 
-    private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
-            MAX_THREADS, MAX_THREADS, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-                Thread thread = new Thread(task, "dns");
-                thread.setDaemon(true);
-                return thread;
-            });
+    private final ExecutorService threads = Surroundings.current().pool("dns-names", MAX_THREADS);
 
     /** Looks a name up; may block. Answers are cached for up to 30 s, which spares the DNS server. */
     public interface Resolver {
@@ -50,7 +44,6 @@ public final class NameLookups implements AutoCloseable {
 
     NameLookups(Resolver resolver) {
         this.resolver = resolver;
-        threads.allowCoreThreadTimeOut(true);
     }
 
     /** Empty until the first lookup has ended. */

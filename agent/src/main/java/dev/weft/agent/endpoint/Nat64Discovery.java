@@ -17,6 +17,7 @@ import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.nodeplane.reach.Nat64;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Backoff;
 import dev.weft.controlplane.underlay.Translation;
 import java.net.Inet6Address;
@@ -125,21 +126,17 @@ public final class Nat64Discovery implements EndpointSource {
 
     private void ask(View view) {
         if (lookup != null && lookup.isDone()) {
-            take(lookup.join(), view);
+            take(lookup.getNow(List.of()), view);
             lookup = null;
         }
         if (lookup == null && clock.monotonicMillis() >= dueMillis) {
             dueMillis = clock.monotonicMillis() + retries.next();
             CompletableFuture<List<InetAddress>> begun = new CompletableFuture<>();
             lookup = begun;
-            Thread thread = new Thread(
-                    () -> {
-                        begun.complete(resolve());
-                        answered.run();
-                    },
-                    "nat64");
-            thread.setDaemon(true);
-            thread.start();
+            Surroundings.current().threads("nat64").execute(() -> {
+                begun.complete(resolve());
+                answered.run();
+            });
         }
     }
 

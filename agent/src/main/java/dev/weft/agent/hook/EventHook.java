@@ -8,11 +8,12 @@ import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.MembershipEvent;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.metrics.MetricsText;
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,7 @@ public final class EventHook implements AutoCloseable {
     private final EventQueue queue = new EventQueue();
     private final AtomicLong done = new AtomicLong();
     private final AtomicLong failed = new AtomicLong();
-    private final ScheduledThreadPoolExecutor worker;
+    private final ScheduledExecutorService worker = Surroundings.current().worker("event-hook");
     private @Nullable Snapshot last;
     private boolean isCheckScheduled;
     private long busySinceMillis = Long.MAX_VALUE;
@@ -40,12 +41,6 @@ public final class EventHook implements AutoCloseable {
     EventHook(@Nullable Starter starter, Clock clock) {
         this.starter = starter;
         this.clock = clock;
-        // No thread before the first task.
-        this.worker = new ScheduledThreadPoolExecutor(1, task -> {
-            Thread thread = new Thread(task, "event-hook");
-            thread.setDaemon(true);
-            return thread;
-        });
     }
 
     /**

@@ -4,6 +4,7 @@ import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.ProcessRunner;
 import dev.weft.controlplane.identity.NetworkId;
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ public record MachineNames(KnownHostsKeeper knownHosts, ResolvedKeeper resolved)
                 new KnownHostsKeeper(hosts, wantedNames.resolveSibling(KnownHostsKeeper.FILE), consent, Clock.system()),
                 new ResolvedKeeper(
                         wantedNames.resolveSibling(ResolvedLink.FILE),
-                        () -> Files.exists(ResolvedLink.RESOLVED_SOCKET),
+                        () -> Files.exists(Surroundings.current().file(ResolvedLink.RESOLVED_SOCKET)),
                         ProcessRunner.local().withTimeLimit(BUS_LIMIT_MILLIS),
                         Clock.system()));
     }

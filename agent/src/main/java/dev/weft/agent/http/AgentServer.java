@@ -14,15 +14,15 @@ import dev.weft.agent.http.monitoring.MembershipTimes;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.ControlPlane;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Loops;
 import java.io.IOException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Delayed;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -42,19 +42,14 @@ public final class AgentServer implements AutoCloseable {
     private static final int CLOSE_WITHIN_MILLIS = 2_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(AgentServer.class);
-    private static final Clock CLOCK = Clock.system();
 
     private final AgentNode agent;
     private final ListenAddresses listen;
     private final long requestWithinMillis;
     private final ServerSocketChannel socket;
-    private final MembershipTimes times = new MembershipTimes(CLOCK);
-    private final Loops.Loop maintenance = Loops.PROCESS.open("http-ports");
-    private final ScheduledThreadPoolExecutor worker = new ScheduledThreadPoolExecutor(1, task -> {
-        Thread thread = new Thread(task, "http-worker");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final MembershipTimes times = new MembershipTimes(Clock.system());
+    private final Loops.Loop maintenance = Loops.ofProcess().open("http-ports");
+    private final ScheduledExecutorService worker = Surroundings.current().worker("http-worker");
     private final AtomicBoolean maintenanceDue = new AtomicBoolean();
     private final EventHub hub;
     private final SocketActivation activation = new SocketActivation(this::serve);
@@ -76,7 +71,7 @@ public final class AgentServer implements AutoCloseable {
         this.decisions = new Decisions(
                 agent.controlPlane(), agent.routing()::epochSeconds, new Origins(agent::stateFile), keeper::working);
         this.hub = new EventHub(
-                Long.toString(CLOCK.epochSeconds(), Character.MAX_RADIX),
+                Long.toString(Clock.system().epochSeconds(), Character.MAX_RADIX),
                 agent.controlPlane().snapshot(),
                 worker);
         activation.watch(socket);
@@ -114,7 +109,7 @@ public final class AgentServer implements AutoCloseable {
         begun.start(this::scheduleMaintenance);
         server = begun;
         scheduleMaintenance();
-        Loops.Loop beats = Loops.PROCESS.open("event-streams");
+        Loops.Loop beats = Loops.ofProcess().open("event-streams");
         worker.scheduleWithFixedDelay(
                 () -> beats.run(hub::heartbeat), HEARTBEAT_MILLIS, HEARTBEAT_MILLIS, TimeUnit.MILLISECONDS);
     }
@@ -138,8 +133,7 @@ public final class AgentServer implements AutoCloseable {
         }
     }
 
-    /** Does now what is otherwise due within a second of a change. */
-    public synchronized void maintain() {
+    public void maintain() {
         maintenanceDue.set(false);
         if (!maintenance.run(this::maintainPorts)) {
             scheduleMaintenance();
@@ -174,12 +168,6 @@ public final class AgentServer implements AutoCloseable {
     /** Finishes the tasks that are already due, such as ending streams, and drops those scheduled for later. */
     private void endWorker() {
         worker.shutdown();
-        for (Runnable task : worker.getQueue()) {
-            // Otherwise termination would wait for delayed tasks.
-            if (task instanceof Delayed later && later.getDelay(TimeUnit.MILLISECONDS) > 0) {
-                worker.remove(task);
-            }
-        }
         try {
             if (!worker.awaitTermination(CLOSE_WITHIN_MILLIS, TimeUnit.MILLISECONDS)) {
                 LOG.warn("http.worker-hangs");

@@ -2,6 +2,7 @@ package dev.weft.agent.http;
 
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -31,7 +32,7 @@ public final class EphemeralLeave {
             return false;
         }
         try {
-            agent.controlPlane().leave().get(LIMIT_SECONDS, TimeUnit.SECONDS);
+            Surroundings.current().get(agent.controlPlane().leave(), TimeUnit.SECONDS.toMillis(LIMIT_SECONDS));
             LOG.info("left the network, as an ephemeral member does when it is stopped");
             return true;
         } catch (ExecutionException | TimeoutException e) {

@@ -4,6 +4,7 @@ import dev.weft.agent.decision.Decisions;
 import dev.weft.agent.http.connection.Connectors;
 import dev.weft.agent.http.connection.SlowClients;
 import dev.weft.agent.http.connection.TcpListeners;
+import dev.weft.agent.http.connection.Transport;
 import dev.weft.agent.http.console.Console;
 import dev.weft.agent.http.console.Doorkeeper;
 import dev.weft.agent.http.event.EventHub;
@@ -26,7 +27,6 @@ import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.LowResourceMonitor;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.handler.EagerContentHandler;
-import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,9 +34,9 @@ import org.slf4j.LoggerFactory;
 /** Handles requests with few threads, and limits every resource that a client can consume. */
 final class HttpServer {
     static final int MAX_THREADS = 12;
-    private static final int MIN_THREADS = 3;
+
     private static final int MAX_HEADER_BYTES = 8 * 1024;
-    private static final int THREAD_IDLE_MILLIS = 30_000;
+
     private static final int STOP_MILLIS = 1_000;
     /** Jetty's default is every second; slow clients are disconnected without this monitor anyway. */
     private static final int LOW_RESOURCES_MILLIS = 10_000;
@@ -100,7 +100,7 @@ final class HttpServer {
         config.startup.startupWatcherEnabled = false;
         config.http.maxRequestSize = AgentServer.MAX_BODY_BYTES;
         config.http.prefer405over404 = true;
-        config.jetty.threadPool = threads();
+        config.jetty.threadPool = Transport.current().threads(MAX_THREADS);
         config.jetty.modifyServer(this::modify);
         config.jetty.modifyHttpConfiguration(HttpServer::modify);
     }
@@ -121,15 +121,6 @@ final class HttpServer {
         http.setRequestHeaderSize(MAX_HEADER_BYTES);
         http.setSendServerVersion(false);
         http.addCustomizer((request, responseHeaders) -> ProxyRequest.strip(request));
-    }
-
-    private static QueuedThreadPool threads() {
-        // Its queue is bounded by the number of connections.
-        QueuedThreadPool threads = new QueuedThreadPool(MAX_THREADS, MIN_THREADS, THREAD_IDLE_MILLIS);
-        threads.setReservedThreads(0);
-        threads.setName("http");
-        threads.setDaemon(true);
-        return threads;
     }
 
     /** Starts serving. */

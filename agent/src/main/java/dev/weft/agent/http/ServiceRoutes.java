@@ -9,6 +9,7 @@ import dev.weft.agent.routing.Statements;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.invite.NamedEndpoint;
 import dev.weft.controlplane.ledger.plan.RequestException;
+import dev.weft.controlplane.surroundings.Mutex;
 import dev.weft.program.http.Problem;
 import dev.weft.program.http.RequestBody;
 import io.javalin.config.RoutesConfig;
@@ -25,6 +26,7 @@ final class ServiceRoutes {
     private static final int ANY_PORT = 1;
 
     private final AgentNode agent;
+    private final Mutex editing = new Mutex();
 
     ServiceRoutes(AgentNode agent) {
         this.agent = agent;
@@ -35,31 +37,37 @@ final class ServiceRoutes {
         routes.delete("/v1/services/{name}", this::delete);
     }
 
-    private synchronized void put(Context context) throws IOException {
+    private void put(Context context) throws IOException {
         String name = name(context);
         Service service =
                 service(name, RequestBody.read(context, ServiceRequestJson.class, AgentServer.MAX_BODY_BYTES));
-        List<Service> services = new ArrayList<>(agent.services());
-        services.removeIf(other -> other.name().equals(name));
-        if (services.size() >= agent.maxServices()) {
-            throw new Problem(
-                    409,
-                    "this machine announces " + services.size() + " services, which is the maximum; withdraw one of "
-                            + String.join(
-                                    ", ", services.stream().map(Service::name).toList()));
-        }
-        services.add(service);
-        Statements.await(agent.announceServices(services));
+        editing.run(() -> {
+            List<Service> services = new ArrayList<>(agent.services());
+            services.removeIf(other -> other.name().equals(name));
+            if (services.size() >= agent.maxServices()) {
+                throw new Problem(
+                        409,
+                        "this machine announces " + services.size()
+                                + " services, which is the maximum; withdraw one of "
+                                + String.join(
+                                        ", ",
+                                        services.stream().map(Service::name).toList()));
+            }
+            services.add(service);
+            Statements.await(agent.announceServices(services));
+        });
         Answers.json(context, ServiceJson.of(service));
     }
 
-    private synchronized void delete(Context context) {
+    private void delete(Context context) {
         String name = name(context);
-        List<Service> services = new ArrayList<>(agent.services());
-        if (!services.removeIf(other -> other.name().equals(name))) {
-            throw new Problem(404, "this machine announces no service '" + name + "'");
-        }
-        Statements.await(agent.announceServices(services));
+        editing.run(() -> {
+            List<Service> services = new ArrayList<>(agent.services());
+            if (!services.removeIf(other -> other.name().equals(name))) {
+                throw new Problem(404, "this machine announces no service '" + name + "'");
+            }
+            Statements.await(agent.announceServices(services));
+        });
         context.status(204);
     }
 

@@ -1,5 +1,6 @@
 package dev.weft.agent.instance;
 
+import dev.weft.agent.os.Host;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -27,7 +28,6 @@ import java.util.Optional;
 public record FolderOwner(UserPrincipal user, GroupPrincipal group) {
     private static final String NAME = "weft";
     private static final Path SELF = Path.of("/proc/self");
-    private static final int ROOT = 0;
 
     /** Empty if this process is not root, or the user or group does not exist. */
     public static Optional<FolderOwner> find() {
@@ -47,11 +47,7 @@ public record FolderOwner(UserPrincipal user, GroupPrincipal group) {
 
     /** Whether this process runs as root. */
     public static boolean isRoot() {
-        try {
-            return Integer.valueOf(ROOT).equals(Files.getAttribute(SELF, "unix:uid"));
-        } catch (IOException e) {
-            return false;
-        }
+        return Host.current().isRoot();
     }
 
     /** Recursively changes the folder's owner to this user, without following links. */

@@ -3,6 +3,7 @@ package dev.weft.agent.instance;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.ProcessRunner;
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -56,7 +57,7 @@ public final class Service {
 
     /** Empty if systemd is not running or the unit is not installed. */
     public static Optional<Service> of(String instance) {
-        boolean isInstalled = Files.isDirectory(BOOTED)
+        boolean isInstalled = Files.isDirectory(Surroundings.current().file(BOOTED))
                 && UNIT_FOLDERS.stream().anyMatch(folder -> Files.exists(folder.resolve(UNIT_FILE)));
         return isInstalled
                 ? Optional.of(new Service(instance, ProcessRunner.local().withTimeLimit(TIME_LIMIT_MILLIS)))

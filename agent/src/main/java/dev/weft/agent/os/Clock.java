@@ -1,5 +1,7 @@
 package dev.weft.agent.os;
 
+import dev.weft.controlplane.surroundings.Surroundings;
+
 /** The time source, injected so that tests can substitute their own. */
 public interface Clock {
     /** Milliseconds since some fixed moment; never jumps. */
@@ -13,12 +15,12 @@ public interface Clock {
         return new Clock() {
             @Override
             public long monotonicMillis() {
-                return System.nanoTime() / 1_000_000;
+                return Surroundings.current().monotonicMillis();
             }
 
             @Override
             public long epochSeconds() {
-                return System.currentTimeMillis() / 1_000;
+                return Surroundings.current().wallMillis() / 1_000;
             }
         };
     }

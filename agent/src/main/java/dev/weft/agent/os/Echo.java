@@ -33,13 +33,13 @@ public final class Echo {
     /** Empty without an answer. Who may not send ICMP tries TCP port 7, where a refusal is an answer too. */
     public static Optional<Duration> roundTrip(InetAddress address) {
         try {
-            Optional<ClientSocket> icmp = open(address);
+            Optional<NativeSocket> icmp = open(address);
             if (icmp.isEmpty()) {
                 long startNanos = System.nanoTime();
                 return address.isReachable(TIMEOUT_MILLIS) ? Optional.of(since(startNanos)) : Optional.empty();
             }
-            try (ClientSocket socket = icmp.get();
-                    SocketWatch watch = new SocketWatch()) {
+            try (NativeSocket socket = icmp.get();
+                    NativeWatch watch = new NativeWatch()) {
                 return exchange(socket, watch, address instanceof Inet6Address);
             }
         } catch (IOException e) {
@@ -48,15 +48,15 @@ public final class Echo {
         }
     }
 
-    private static Optional<ClientSocket> open(InetAddress address) {
+    private static Optional<NativeSocket> open(InetAddress address) {
         try {
-            return Optional.of(ClientSocket.icmp(address));
+            return Optional.of(NativeSocket.icmp(address));
         } catch (IOException | LinkageError e) {
             return Optional.empty();
         }
     }
 
-    private static Optional<Duration> exchange(ClientSocket socket, SocketWatch watch, boolean isIpv6)
+    private static Optional<Duration> exchange(NativeSocket socket, NativeWatch watch, boolean isIpv6)
             throws IOException {
         byte[] request = request(isIpv6, System.nanoTime());
         // The first wait loads classes, which must not count as part of the round trip.

@@ -1,6 +1,7 @@
 package dev.weft.agent.os;
 
 import com.sun.jna.NativeLong;
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,7 +18,7 @@ public final class HostName {
     /** The name, or an empty string. */
     public static String read() {
         try {
-            return Files.readString(KERNEL).strip();
+            return Files.readString(Surroundings.current().file(KERNEL)).strip();
         } catch (IOException e) {
             // A sandbox hides all of /proc but the processes.
             return ask();

@@ -1,5 +1,6 @@
 package dev.weft.agent.os;
 
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ public final class Privileges {
     /** @throws MachineException when CAP_NET_ADMIN is missing */
     public static void requireNetAdmin() {
         try {
-            requireNetAdmin(Files.readString(STATUS));
+            requireNetAdmin(Files.readString(Surroundings.current().file(STATUS)));
         } catch (IOException e) {
             throw new MachineException("cannot read " + STATUS + ": " + e.getMessage(), e);
         }

@@ -1,5 +1,6 @@
 package dev.weft.agent.os;
 
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -106,11 +107,30 @@ public final class ProcessRunner implements CommandRunner {
 
     @Override
     public boolean has(String program) {
-        return find(program).isPresent();
+        return spawner().has(program);
+    }
+
+    /** Starting programs is an edge of the {@link Surroundings}. */
+    private CommandRunner spawner() {
+        return Surroundings.current().edge(CommandRunner.class, () -> new CommandRunner() {
+            @Override
+            public boolean has(String program) {
+                return find(program).isPresent();
+            }
+
+            @Override
+            public String run(List<String> command, String input) {
+                return spawn(command, input);
+            }
+        });
     }
 
     @Override
     public String run(List<String> command, String input) {
+        return spawner().run(command, input);
+    }
+
+    private String spawn(List<String> command, String input) {
         List<String> full = new ArrayList<>(prefix);
         full.addAll(command);
         // The inner program is looked up as well: the error of a prefix would not say what is missing.

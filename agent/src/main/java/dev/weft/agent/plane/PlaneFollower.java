@@ -2,10 +2,11 @@ package dev.weft.agent.plane;
 
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Loops;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
@@ -22,14 +23,10 @@ final class PlaneFollower implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PlaneFollower.class);
 
     private final PlaneKeeper keeper;
-    private final Loops.Loop loop = Loops.PROCESS.open("plane-order");
+    private final Loops.Loop loop = Loops.ofProcess().open("plane-order");
 
     /** A switch may take several seconds and must not block anything else. */
-    private final ScheduledThreadPoolExecutor worker = new ScheduledThreadPoolExecutor(1, task -> {
-        Thread thread = new Thread(task, "plane-follower");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService worker = Surroundings.current().worker("plane-follower");
 
     private boolean planned;
 

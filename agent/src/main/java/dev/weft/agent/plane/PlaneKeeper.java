@@ -15,6 +15,8 @@ import dev.weft.controlplane.planes.PlaneComparison;
 import dev.weft.controlplane.planes.PlaneKind;
 import dev.weft.controlplane.planes.PlaneState;
 import dev.weft.controlplane.planes.PlaneSwitch;
+import dev.weft.controlplane.surroundings.Mutex;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.underlay.Underlay;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -31,6 +33,7 @@ public final class PlaneKeeper implements PlaneControl {
     private final PlaneSwitch planes;
     private final PlaneSettings settings;
     private final Path stateFolder;
+    private final Mutex changing = new Mutex();
     private final InstantSource clock;
     private final PlaneFollower follower = new PlaneFollower(this);
     private volatile StoredPlaneChoice note;
@@ -193,25 +196,27 @@ public final class PlaneKeeper implements PlaneControl {
         return note.followedMillis();
     }
 
-    private synchronized void change(PlaneChoice choice, long followedMillis, @Nullable PlaneOrder order) {
-        StoredPlaneChoice before = note;
-        // Other nodes learn of this from the announcement after the switch.
-        note = StoredPlaneChoice.of(choice, settings, followedMillis, order);
-        try {
-            planes.use(choice);
-        } catch (RuntimeException e) {
-            note = before;
-            throw e;
-        }
-        refusal = "";
-        note.write(stateFolder);
+    private void change(PlaneChoice choice, long followedMillis, @Nullable PlaneOrder order) {
+        changing.run(() -> {
+            StoredPlaneChoice before = note;
+            // Other nodes learn of this from the announcement after the switch.
+            note = StoredPlaneChoice.of(choice, settings, followedMillis, order);
+            try {
+                planes.use(choice);
+            } catch (RuntimeException e) {
+                note = before;
+                throw e;
+            }
+            refusal = "";
+            note.write(stateFolder);
+        });
     }
 
     @Override
     public String export() {
         LedgerCopy ledger;
         try {
-            ledger = planes.ledger().join();
+            ledger = Surroundings.current().join(planes.ledger());
         } catch (CompletionException e) {
             throw e.getCause() instanceof ControlPlaneException cause ? cause : e;
         }

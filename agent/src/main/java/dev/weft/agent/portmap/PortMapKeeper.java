@@ -3,13 +3,14 @@ package dev.weft.agent.portmap;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.DefaultGateway;
 import dev.weft.agent.os.MachineException;
-import dev.weft.agent.os.netlink.Netlink;
+import dev.weft.agent.os.machine.KernelAccess;
+import dev.weft.agent.os.network.NetworkState;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Loops;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Objects;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -29,12 +30,8 @@ public final class PortMapKeeper implements AutoCloseable {
     private final int listenPort;
     private final int controlPort;
     private final Clock clock = Clock.system();
-    private final Netlink network = new Netlink();
-    private final ScheduledExecutorService worker = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "port-mapping");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final NetworkState network = KernelAccess.open().network();
+    private final ScheduledExecutorService worker = Surroundings.current().worker("port-mapping");
 
     private volatile int guestPort;
     private volatile Runnable poll = () -> {};
@@ -55,7 +52,7 @@ public final class PortMapKeeper implements AutoCloseable {
      * @param listener is notified of each change
      */
     public void start(BooleanSupplier isDoubted, Consumer<PortMapping> listener) {
-        Loops.Loop loop = Loops.PROCESS.open("port-mapping");
+        Loops.Loop loop = Loops.ofProcess().open("port-mapping");
         poll = () -> loop.run(() -> poll(isDoubted, listener));
         worker.scheduleWithFixedDelay(poll, 0, POLL_SECONDS, TimeUnit.SECONDS);
     }
@@ -77,8 +74,9 @@ public final class PortMapKeeper implements AutoCloseable {
             return;
         }
         try {
-            Gateway gateway =
-                    Gateway.in(DefaultGateway.read(ROUTES), network::sourceTo).orElse(null);
+            Gateway gateway = Gateway.in(
+                            DefaultGateway.read(Surroundings.current().file(ROUTES)), network::sourceTo)
+                    .orElse(null);
             if (!Objects.equals(gateway, sockets == null ? null : sockets.gateway())) {
                 switchGateway(gateway);
             }

@@ -18,6 +18,7 @@ import dev.weft.controlplane.MeshSize;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Backoff;
 import dev.weft.controlplane.time.Loops;
 import java.net.InetAddress;
@@ -25,9 +26,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -68,8 +68,10 @@ public final class Reconciler implements AutoCloseable {
     private final ReconcilePass reconcilePass;
     private final LocalSettings settings;
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
-    private final Thread thread = new Thread(this::loop, "reconciler");
+    /** Completed by the next event, to end the thread's wait. */
+    private CompletableFuture<Void> changed = new CompletableFuture<>();
+
+    private volatile CompletableFuture<Void> thread = CompletableFuture.completedFuture(null);
 
     /** The newest snapshot as it was given, and with the hints added. */
     private @Nullable Snapshot given;
@@ -107,7 +109,6 @@ public final class Reconciler implements AutoCloseable {
         this.clock = new SteadyTime(clock);
         this.pollMillis = pollMillis;
         this.reconcilePass = new ReconcilePass(machine, settings, health, this.clock);
-        thread.setDaemon(true);
     }
 
     /**
@@ -117,7 +118,7 @@ public final class Reconciler implements AutoCloseable {
      */
     public void start() {
         begin();
-        thread.start();
+        thread = Surroundings.current().start("reconciler", this::loop);
     }
 
     /** Starts without the thread, for a caller that takes each {@link #turn} itself. */
@@ -169,7 +170,7 @@ public final class Reconciler implements AutoCloseable {
         lock.lock();
         try {
             hasLinkEvent = true;
-            changed.signalAll();
+            changed.complete(null);
         } finally {
             lock.unlock();
         }
@@ -186,7 +187,7 @@ public final class Reconciler implements AutoCloseable {
             given = snapshot;
             latest = hints.addTo(snapshot);
             hasUpdate = true;
-            changed.signalAll();
+            changed.complete(null);
         } finally {
             lock.unlock();
         }
@@ -320,16 +321,12 @@ public final class Reconciler implements AutoCloseable {
         lock.lock();
         try {
             closed = true;
-            changed.signalAll();
+            changed.complete(null);
         } finally {
             lock.unlock();
         }
         closeWatch();
-        try {
-            thread.join(CLOSE_WITHIN_MILLIS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Surroundings.current().awaitUnlessInterrupted(thread, CLOSE_WITHIN_MILLIS);
     }
 
     private void closeWatch() {
@@ -353,7 +350,7 @@ public final class Reconciler implements AutoCloseable {
     }
 
     private void loop() {
-        Loops.Loop loop = Loops.PROCESS.open("interface");
+        Loops.Loop loop = Loops.ofProcess().open("interface");
         AtomicLong wakeMillis = new AtomicLong(Long.MIN_VALUE / 2);
         while (await(wakeMillis.get())) {
             if (!loop.run(() -> wakeMillis.set(turn()))) {
@@ -432,19 +429,18 @@ public final class Reconciler implements AutoCloseable {
 
     /** Waits for an event or until that time, and returns whether to go on. */
     private boolean await(long untilMillis) {
+        CompletableFuture<Void> event = new CompletableFuture<>();
         lock.lock();
         try {
-            long leftNanos = TimeUnit.MILLISECONDS.toNanos(Math.max(0, untilMillis - clock.monotonicMillis()));
-            while (!hasUpdate && !hasLinkEvent && !closed && leftNanos > 0) {
-                leftNanos = changed.awaitNanos(leftNanos);
+            if (hasUpdate || hasLinkEvent || closed) {
+                return !closed;
             }
-            return !closed;
-        } catch (InterruptedException e) {
-            closed = true;
-            return false;
+            changed = event;
         } finally {
             lock.unlock();
         }
+        Surroundings.current().awaitUnlessInterrupted(event, Math.max(0, untilMillis - clock.monotonicMillis()));
+        return !isClosed() && !Thread.currentThread().isInterrupted();
     }
 
     private boolean isClosed() {

@@ -14,6 +14,7 @@ import dev.weft.controlplane.invite.Rendezvous;
 import dev.weft.controlplane.ledger.NodeRecord;
 import dev.weft.controlplane.ledger.inquiry.Invites;
 import dev.weft.controlplane.nodeplane.NodePlane;
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -99,11 +100,13 @@ final class Partners {
         String digest = plane.status().ledgerDigest();
         if (mayHaveNewInvite.getAndSet(false) || (!invites.isEmpty() && !digest.equals(ledgerDigest))) {
             NodeId self = plane.snapshot().self();
-            invites = Invites.of(plane.ledger().join(), Instant.ofEpochSecond(clock.epochSeconds())).stream()
-                    .filter(item -> item.state() == Invites.State.OPEN
-                            && item.invite().inviterId().equals(self))
-                    .map(Invites.Item::invite)
-                    .toList();
+            invites =
+                    Invites.of(Surroundings.current().join(plane.ledger()), Instant.ofEpochSecond(clock.epochSeconds()))
+                            .stream()
+                            .filter(item -> item.state() == Invites.State.OPEN
+                                    && item.invite().inviterId().equals(self))
+                            .map(Invites.Item::invite)
+                            .toList();
             ledgerDigest = digest;
         }
         return invites.stream()
@@ -119,9 +122,9 @@ final class Partners {
             return Optional.of(
                     Mailbox.ofInvite(crypto, network, issuer.stored().ticket().secret(), false));
         }
-        return plane.read(ledger ->
-                        ledger.record(((Partner.Silent) partner).member()).map(NodeRecord::controlKey))
-                .join()
+        return Surroundings.current()
+                .join(plane.read(ledger ->
+                        ledger.record(((Partner.Silent) partner).member()).map(NodeRecord::controlKey)))
                 .flatMap(other -> Mailbox.ofPair(crypto, network, plane.keys().control(), other));
     }
 

@@ -19,13 +19,15 @@ import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.invite.Rendezvous;
 import dev.weft.controlplane.invite.RendezvousTicket;
 import dev.weft.controlplane.nodeplane.NodePlane;
+import dev.weft.controlplane.surroundings.Mutex;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Loops;
 import dev.weft.controlplane.underlay.Underlay;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -39,13 +41,10 @@ public final class RendezvousSource implements EndpointSource, RendezvousControl
 
     private final Crypto crypto = new BouncyCastleCrypto();
     private final Schedule schedule = new Schedule(Entropy.secure());
-    private final ScheduledThreadPoolExecutor worker = new ScheduledThreadPoolExecutor(1, task -> {
-        Thread thread = new Thread(task, "rendezvous");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService worker = Surroundings.current().worker("rendezvous");
+    private final Mutex mutex = new Mutex();
     private final Supplier<Snapshot> snapshot;
-    private final Loops.Loop loop = Loops.PROCESS.open("rendezvous");
+    private final Loops.Loop loop = Loops.ofProcess().open("rendezvous");
     private final Path stateFolder;
     private final Partners partners;
     private final Underlay underlay;
@@ -65,7 +64,6 @@ public final class RendezvousSource implements EndpointSource, RendezvousControl
         this.underlay = underlay;
         this.findings = health.register();
         this.clock = clock;
-        worker.setRemoveOnCancelPolicy(true);
     }
 
     @Override
@@ -81,12 +79,17 @@ public final class RendezvousSource implements EndpointSource, RendezvousControl
     }
 
     @Override
-    public synchronized List<SearchJson> searches() {
-        return schedule.describe(partner -> partner.label(snapshot.get().view()), clock.monotonicMillis());
+    public List<SearchJson> searches() {
+        return mutex.get(
+                () -> schedule.describe(partner -> partner.label(snapshot.get().view()), clock.monotonicMillis()));
     }
 
     @Override
-    public synchronized Hints hints(Search search) {
+    public Hints hints(Search search) {
+        return mutex.get(() -> follow(search));
+    }
+
+    private Hints follow(Search search) {
         Partners.Wanted wanted = partners.wanted(search);
         long now = clock.monotonicMillis();
         if (!wanted.partners().isEmpty() && (dht == null || !dht.isFor(wanted.bootstrap()))) {
@@ -151,20 +154,18 @@ public final class RendezvousSource implements EndpointSource, RendezvousControl
     }
 
     private void lookUp() {
-        List<Exchange.Task> tasks;
-        DhtAccess asked;
-        synchronized (this) {
-            tasks = schedule.begin(clock.monotonicMillis(), clock.epochSeconds());
-            asked = dht;
-        }
+        record Begun(List<Exchange.Task> tasks, @Nullable DhtAccess asked) {}
+        Begun begun = mutex.get(() -> new Begun(schedule.begin(clock.monotonicMillis(), clock.epochSeconds()), dht));
+        List<Exchange.Task> tasks = begun.tasks();
+        DhtAccess asked = begun.asked();
         if (asked != null && !tasks.isEmpty()) {
             List<DhtResult> results =
                     asked.run(tasks.stream().map(Exchange.Task::request).toList());
-            synchronized (this) {
+            mutex.run(() -> {
                 for (int i = 0; i < results.size(); i++) {
                     tasks.get(i).done().accept(results.get(i), clock.monotonicMillis());
                 }
-            }
+            });
         }
         changed.run();
     }

@@ -2,6 +2,7 @@ package dev.weft.agent.routing;
 
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.Topic;
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -28,9 +29,7 @@ public final class Statements {
     /** Returns the control plane's answer, or throws its refusal. */
     public static <T> T await(CompletableFuture<T> answer) {
         try {
-            return answer.copy()
-                    .orTimeout(ANSWER_WITHIN_SECONDS, TimeUnit.SECONDS)
-                    .join();
+            return Surroundings.current().join(answer, TimeUnit.SECONDS.toMillis(ANSWER_WITHIN_SECONDS));
         } catch (CompletionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }

@@ -3,6 +3,7 @@ package dev.weft.agent.tcp;
 import dev.weft.agent.path.TcpEndpoints;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -17,7 +18,6 @@ import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,7 +54,7 @@ final class Bridge implements Closeable {
     }
 
     static Bridge open(InetAddress address, Ports ports) throws IOException {
-        Selector selector = Selector.open();
+        Selector selector = Surroundings.current().sockets().openSelector();
         DatagramChannel control = null;
         try {
             control = connect(address, ports.control(), selector);
@@ -69,7 +69,7 @@ final class Bridge implements Closeable {
     }
 
     private static DatagramChannel connect(InetAddress address, int port, Selector selector) throws IOException {
-        DatagramChannel channel = DatagramChannel.open(StandardProtocolFamily.INET);
+        DatagramChannel channel = Surroundings.current().sockets().openDatagramChannel(StandardProtocolFamily.INET);
         try {
             channel.setOption(StandardSocketOptions.SO_RCVBUF, SOCKET_BUFFER_BYTES)
                     .bind(new InetSocketAddress(address, 0))
@@ -96,9 +96,7 @@ final class Bridge implements Closeable {
      * @param isMember until it holds, the other end's datagrams do not reach WireGuard
      */
     void carry(WebSocket socket, Closeable connection, BooleanSupplier isMember) throws IOException {
-        Thread sender = new Thread(() -> send(socket, connection), "tcp-send");
-        sender.setDaemon(true);
-        sender.start();
+        CompletableFuture<Void> sender = Surroundings.current().start("tcp-send", () -> send(socket, connection));
         Records records = new Records(socket);
         try {
             while (true) {
@@ -111,23 +109,15 @@ final class Bridge implements Closeable {
             }
         } finally {
             close();
-            awaitCloseFrame(sender);
-        }
-    }
-
-    private static void awaitCloseFrame(Thread sender) {
-        try {
-            sender.join(CLOSE_MILLIS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            // It sends the Close frame.
+            Surroundings.current().awaitUnlessInterrupted(sender, CLOSE_MILLIS);
         }
     }
 
     /** Stops carrying at once, and cuts the connection unless the Close frames end it first. It does not wait. */
     void hangUp(Closeable connection) {
         close();
-        CompletableFuture.delayedExecutor(CLOSE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
-                .execute(() -> closeQuietly(connection));
+        Surroundings.current().after(CLOSE_MILLIS, () -> closeQuietly(connection));
     }
 
     private static void deliver(ByteBuffer datagram, DatagramChannel to) throws IOException {

@@ -4,6 +4,7 @@ import dev.weft.agent.path.TcpEndpoints;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.invite.TcpUrl;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.underlay.Underlay;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
@@ -59,9 +60,7 @@ final class TcpLink implements OutgoingConnection {
 
     static TcpLink open(Setup setup, NodeId member, TcpUrl url, CompletableFuture<PublicKey32> controlKey) {
         TcpLink link = new TcpLink(setup, member, url);
-        Thread thread = new Thread(() -> link.run(controlKey), "tcp-receive");
-        thread.setDaemon(true);
-        thread.start();
+        Surroundings.current().threads("tcp-receive").execute(() -> link.run(controlKey));
         return link;
     }
 
@@ -81,7 +80,7 @@ final class TcpLink implements OutgoingConnection {
             WebSocket webSocket = setup.handshake()
                     .connect(
                             url,
-                            controlKey.join(),
+                            Surroundings.current().join(controlKey),
                             new BufferedInputStream(secure.getInputStream()),
                             secure.getOutputStream());
             try (Bridge bridge = Bridge.open(TcpEndpoints.OUTGOING, setup.ports())) {

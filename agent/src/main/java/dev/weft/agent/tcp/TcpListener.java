@@ -3,6 +3,7 @@ package dev.weft.agent.tcp;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.path.TcpEndpoints;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Loops;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
@@ -17,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
@@ -85,14 +85,14 @@ final class TcpListener implements Closeable {
         this.ports = ports;
         this.isMember = isMember;
         this.clock = clock;
-        this.server = new ServerSocket(address.getPort(), MAX_MEMBERS, address.getAddress());
-        Loops.PROCESS.open("tcp-port").start(daemon("tcp-accept", this::acceptAll));
-    }
-
-    private static Thread daemon(String name, Runnable task) {
-        Thread thread = new Thread(task, name);
-        thread.setDaemon(true);
-        return thread;
+        this.server = Surroundings.current().tcpListener();
+        try {
+            server.bind(address, MAX_MEMBERS);
+        } catch (IOException e) {
+            server.close();
+            throw e;
+        }
+        Loops.ofProcess().open("tcp-port").start("tcp-accept", this::acceptAll);
     }
 
     int port() {
@@ -106,11 +106,11 @@ final class TcpListener implements Closeable {
                 try {
                     Connection connection = new Connection(server.accept(), clock.monotonicMillis());
                     add(connection);
-                    daemon("tcp-receive", () -> serve(connection)).start();
+                    Surroundings.current().threads("tcp-receive").execute(() -> serve(connection));
                 } catch (IOException e) {
                     // The port was closed, or the process has no file descriptor left for now.
                     threads.release();
-                    TimeUnit.MILLISECONDS.sleep(ACCEPT_PAUSE_MILLIS);
+                    Surroundings.current().pause(ACCEPT_PAUSE_MILLIS);
                 }
             }
         } catch (InterruptedException e) {

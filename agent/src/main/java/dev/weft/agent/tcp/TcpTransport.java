@@ -7,6 +7,7 @@ import dev.weft.agent.endpoint.Search;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Health;
 import dev.weft.agent.os.Clock;
+import dev.weft.agent.os.Host;
 import dev.weft.agent.path.Hints;
 import dev.weft.agent.path.TcpEndpoints;
 import dev.weft.controlplane.DataPath;
@@ -19,13 +20,13 @@ import dev.weft.controlplane.identity.SelfSignedTls;
 import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.ledger.NodeRecord;
 import dev.weft.controlplane.nodeplane.NodePlane;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Loops;
 import dev.weft.controlplane.underlay.Underlay;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -109,12 +110,8 @@ public final class TcpTransport implements EndpointSource {
     }
 
     private final class Running {
-        private final ScheduledExecutorService worker = Executors.newSingleThreadScheduledExecutor(task -> {
-            Thread thread = new Thread(task, "tcp");
-            thread.setDaemon(true);
-            return thread;
-        });
-        private final Loops.Loop loop = Loops.PROCESS.open("tcp");
+        private final ScheduledExecutorService worker = Surroundings.current().worker("tcp");
+        private final Loops.Loop loop = Loops.ofProcess().open("tcp");
         private final Fallback fallback = new Fallback(this::dial, clock.monotonicMillis());
         private final Bridge.Ports ports = new Bridge.Ports(config.listenPort(), config.controlPort());
         private final Handshake handshake = new Handshake(
@@ -193,7 +190,12 @@ public final class TcpTransport implements EndpointSource {
                     .thenApply(known -> known.or(() -> invited).orElseThrow());
             return TcpLink.open(
                     new TcpLink.Setup(
-                            handshake, ports, underlay, System.getenv(), TcpLink::isElsewhere, this::pollSoon),
+                            handshake,
+                            ports,
+                            underlay,
+                            Host.current().environment(),
+                            TcpLink::isElsewhere,
+                            this::pollSoon),
                     offer.member(),
                     offer.url(),
                     key);

@@ -14,6 +14,7 @@ import dev.weft.agent.os.network.NetworkState;
 import dev.weft.agent.os.network.Route;
 import dev.weft.agent.os.network.Rule;
 import dev.weft.agent.os.network.TableRoute;
+import dev.weft.agent.wireguard.WireGuardState;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.IpPrefix;
@@ -154,7 +155,20 @@ public class FakeKernel implements NetworkState, CommandRunner {
             throw new MachineException("injected failure");
         }
         action.run();
+        changed();
         observer.accept(words);
+    }
+
+    /** Is called after each change. */
+    protected void changed() {}
+
+    protected synchronized Optional<FakeWireGuard> wireguardOf(String name) {
+        return Optional.ofNullable(devices.get(name)).map(device -> device.wireguard);
+    }
+
+    /** As netlink reads it. */
+    public synchronized Optional<WireGuardState> readWireGuard(String name) {
+        return wireguardOf(name).map(FakeWireGuard::state);
     }
 
     private void report(String name) {

@@ -1,12 +1,16 @@
 package dev.weft.agent.testing;
 
+import dev.weft.agent.wireguard.PeerState;
+import dev.weft.agent.wireguard.WireGuardState;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -73,6 +77,21 @@ public class FakeWireGuard {
         peers.values().forEach(other -> other.allowedIps.removeAll(ranges));
         peer.allowedIps.clear();
         peer.allowedIps.addAll(ranges);
+    }
+
+    WireGuardState state() {
+        SortedMap<PublicKey32, PeerState> states = new TreeMap<>();
+        peers.forEach((name, peer) -> states.put(
+                name,
+                new PeerState(
+                        name,
+                        Optional.ofNullable(peer.endpoint),
+                        new TreeSet<>(peer.allowedIps),
+                        peer.handshakeSeconds,
+                        peer.receivedBytes,
+                        peer.sentBytes,
+                        peer.keepaliveSeconds)));
+        return new WireGuardState(Optional.ofNullable(key), port, states, List.of());
     }
 
     /** What {@code wg show NAME dump} prints. */

@@ -12,13 +12,21 @@ import java.util.stream.Stream;
 public final class Folders {
     private Folders() {}
 
-    /** Replaces the target with a copy of the source. */
-    public static void replace(Path source, Path target) {
-        try (Stream<Path> former = Files.exists(target) ? Files.walk(target) : Stream.empty();
-                Stream<Path> files = Files.walk(source)) {
+    /** Deletes a file or a whole folder, if it exists. */
+    public static void delete(Path target) {
+        try (Stream<Path> former = Files.exists(target) ? Files.walk(target) : Stream.empty()) {
             for (Path file : former.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
             }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Replaces the target with a copy of the source. */
+    public static void replace(Path source, Path target) {
+        delete(target);
+        try (Stream<Path> files = Files.walk(source)) {
             for (Path file : files.toList()) {
                 Files.copy(file, target.resolve(source.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
             }

@@ -7,6 +7,7 @@ import dev.weft.controlplane.coordinator.Outgoing.Ask;
 import dev.weft.controlplane.coordinator.Outgoing.Failure;
 import dev.weft.controlplane.coordinator.protocol.Datagram;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Loops;
 import dev.weft.controlplane.time.Moment;
 import dev.weft.controlplane.time.SystemTime;
@@ -23,9 +24,8 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -45,13 +45,14 @@ final class ClientLoop {
     private final Listener listener;
     private final Selector selector;
     private final BlockingQueue<Consumer<Moment>> commands = new ArrayBlockingQueue<>(MAX_COMMANDS);
-    private final BlockingQueue<Ask> asks = new ArrayBlockingQueue<>(1);
+
     private final ByteBuffer buffer = ByteBuffer.allocate(Datagram.MAX_BYTES + 1);
-    private final CountDownLatch goodbye = new CountDownLatch(1);
-    private final Loops.Loop turns = Loops.PROCESS.open("coordinator");
-    private final Loops.Loop requests = Loops.PROCESS.open("coordinator-requests");
-    private final Thread thread;
-    private final Thread asking;
+    private final CompletableFuture<Void> goodbye = new CompletableFuture<>();
+    private final Loops.Loop turns = Loops.ofProcess().open("coordinator");
+    private final Loops.Loop requests = Loops.ofProcess().open("coordinator-requests");
+    private final ExecutorService asking = Surroundings.current().pool("weft-coordinator-https", 1);
+    private volatile CompletableFuture<Void> ended = CompletableFuture.completedFuture(null);
+    private volatile @Nullable Thread thread;
     private @Nullable DatagramChannel channel;
     private @Nullable InetSocketAddress connectedTo;
     private volatile boolean stopping;
@@ -64,17 +65,17 @@ final class ClientLoop {
         this.listener = listener;
         this.selector = selector;
         this.published = core.expiringState();
-        this.thread = new Thread(this::run, "weft-coordinator-client");
-        this.asking = new Thread(this::answerAsks, "weft-coordinator-https");
-        thread.setDaemon(true);
-        asking.setDaemon(true);
     }
 
     static ClientLoop start(HttpsLink https, Underlay underlay, ClientCore core, Listener listener) {
         try {
-            ClientLoop loop = new ClientLoop(https, underlay, core, listener, Selector.open());
-            loop.turns.start(loop.thread);
-            loop.requests.start(loop.asking);
+            ClientLoop loop = new ClientLoop(
+                    https,
+                    underlay,
+                    core,
+                    listener,
+                    Surroundings.current().sockets().openSelector());
+            loop.ended = loop.turns.start("weft-coordinator-client", loop::run);
             return loop;
         } catch (IOException e) {
             throw new IllegalStateException("cannot watch sockets: " + e.getMessage(), e);
@@ -98,11 +99,7 @@ final class ClientLoop {
     /** Notifies the coordinator that this machine is leaving it, and waits for confirmation. */
     void leave(long atMostMillis) {
         submit(core::leave);
-        try {
-            goodbye.await(atMostMillis, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Surroundings.current().awaitUnlessInterrupted(goodbye, atMostMillis);
     }
 
     void stop() {
@@ -110,33 +107,25 @@ final class ClientLoop {
         turns.close();
         requests.close();
         selector.wakeup();
-        asking.interrupt();
-        try {
-            if (Thread.currentThread() != thread) {
-                thread.join(STOP_MILLIS);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        if (!Thread.currentThread().equals(thread)) {
+            Surroundings.current().awaitUnlessInterrupted(ended, STOP_MILLIS);
         }
     }
 
-    private void answerAsks() {
-        while (!stopping) {
-            try {
-                Ask ask = asks.take();
-                Answer answer = answer(ask);
-                commands.put(now -> {
-                    if (ask.path().equals(RegistrationClient.PATH)) {
-                        // Responses may have stopped because this machine's address no longer matches the socket's.
-                        connectedTo = null;
-                    }
-                    core.answered(answer, now);
-                });
-                selector.wakeup();
-            } catch (InterruptedException e) {
-                // Only stop() interrupts this thread.
-                return;
-            }
+    private void request(Ask ask) {
+        Answer answer = answer(ask);
+        try {
+            commands.put(now -> {
+                if (ask.path().equals(RegistrationClient.PATH)) {
+                    // Responses may have stopped because this machine's address no longer matches the socket's.
+                    connectedTo = null;
+                }
+                core.answered(answer, now);
+            });
+            selector.wakeup();
+        } catch (InterruptedException e) {
+            // The loop has ended.
+            Thread.currentThread().interrupt();
         }
     }
 
@@ -153,13 +142,15 @@ final class ClientLoop {
     }
 
     private void run() {
+        thread = Thread.currentThread();
         listener.state(published.state());
         while (!stopping) {
             if (!turns.run(this::turn) && !stopping) {
                 // Waiting on the selector would return at once while a datagram is unread.
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LONGEST_WAIT_MILLIS));
+                Surroundings.current().pause(LONGEST_WAIT_MILLIS);
             }
         }
+        asking.shutdownNow();
         closeQuietly();
     }
 
@@ -204,7 +195,7 @@ final class ClientLoop {
 
     private void carryOut() {
         if (core.isGone()) {
-            goodbye.countDown();
+            goodbye.complete(null);
         }
         Outgoing.Step step = core.takeStep();
         for (byte[] datagram : step.datagrams()) {
@@ -213,7 +204,7 @@ final class ClientLoop {
         Ask ask = step.ask();
         if (ask != null) {
             // At most one request is ever pending.
-            asks.offer(ask);
+            asking.execute(() -> request(ask));
         }
         if (!step.entries().isEmpty()) {
             listener.entries(step.entries());

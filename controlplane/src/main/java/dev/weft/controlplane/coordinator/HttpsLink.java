@@ -3,6 +3,7 @@ package dev.weft.controlplane.coordinator;
 import dev.weft.controlplane.coordinator.Outgoing.Answer;
 import dev.weft.controlplane.coordinator.Outgoing.Ask;
 import dev.weft.controlplane.coordinator.Outgoing.Failure;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.underlay.Underlay;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,6 +31,11 @@ final class HttpsLink {
     private final SSLSocketFactory sockets;
     private volatile @Nullable InetSocketAddress reached;
 
+    /** One request to one address, which is an edge of the {@link Surroundings}. */
+    interface Exchange {
+        Answer ask(InetSocketAddress server, Ask ask);
+    }
+
     HttpsLink(CoordinatorAddress coordinator, Underlay underlay) {
         this.coordinator = coordinator;
         this.underlay = underlay;
@@ -53,16 +59,19 @@ final class HttpsLink {
         }
         Answer answer = Answer.none(Failure.UNREACHABLE, coordinator + " has no address");
         for (InetAddress address : addresses) {
-            answer = ask(address, ask);
+            InetSocketAddress server = new InetSocketAddress(address, coordinator.port());
+            answer =
+                    Surroundings.current().edge(Exchange.class, () -> this::ask).ask(server, ask);
             if (answer.failure() == Failure.NONE) {
-                reached = new InetSocketAddress(address, coordinator.port());
+                reached = server;
                 return answer;
             }
         }
         return answer;
     }
 
-    private Answer ask(InetAddress address, Ask ask) {
+    private Answer ask(InetSocketAddress server, Ask ask) {
+        InetAddress address = server.getAddress();
         String text = address.getHostAddress();
         String host = address instanceof Inet6Address ? "[" + text.replace("%", "%25") + "]" : text;
         try {

@@ -1,5 +1,6 @@
 package dev.weft.controlplane.feed;
 
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -84,7 +85,7 @@ public final class DiskReserve {
                 channel.write(filling);
             }
             // A file system may not allocate the space until it writes the data.
-            channel.force(true);
+            Surroundings.current().sync(channel);
             held = true;
         } catch (IOException e) {
             delete();

@@ -1,6 +1,6 @@
 package dev.weft.controlplane.identity;
 
-import java.security.SecureRandom;
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.util.random.RandomGenerator;
 
 /** The machine's secure random source, for keys and for the runtimes that drive the cores. */
@@ -8,6 +8,6 @@ public final class Entropy {
     private Entropy() {}
 
     public static RandomGenerator secure() {
-        return new SecureRandom();
+        return Surroundings.current().random();
     }
 }

@@ -1,5 +1,6 @@
 package dev.weft.controlplane.identity;
 
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -49,11 +50,11 @@ public final class SecretFiles {
                 while (buffer.hasRemaining()) {
                     channel.write(buffer);
                 }
-                channel.force(true);
+                Surroundings.current().sync(channel);
             }
             Path unusedPath = Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
             try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-                channel.force(true);
+                Surroundings.current().sync(channel);
             }
         } catch (IOException e) {
             KeyFileException failed = new KeyFileException(

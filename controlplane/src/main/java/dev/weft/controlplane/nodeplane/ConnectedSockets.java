@@ -1,6 +1,7 @@
 package dev.weft.controlplane.nodeplane;
 
 import dev.weft.controlplane.nodeplane.step.Step;
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -102,8 +103,9 @@ final class ConnectedSockets implements AutoCloseable {
 
     private Connected connect(InetSocketAddress address, Step.Probe probe) throws IOException {
         boolean ipv4 = address.getAddress() instanceof Inet4Address;
-        DatagramChannel channel =
-                DatagramChannel.open(ipv4 ? StandardProtocolFamily.INET : StandardProtocolFamily.INET6);
+        DatagramChannel channel = Surroundings.current()
+                .sockets()
+                .openDatagramChannel(ipv4 ? StandardProtocolFamily.INET : StandardProtocolFamily.INET6);
         InetAddress bindTo = local.getAddress();
         if (bindTo.isAnyLocalAddress()) {
             bindTo = InetAddress.getByName(ipv4 ? "0.0.0.0" : "::");

@@ -15,6 +15,7 @@ import dev.weft.controlplane.ledger.plan.Plan;
 import dev.weft.controlplane.ledger.plan.Planner;
 import dev.weft.controlplane.ledger.plan.Rehearsal;
 import dev.weft.controlplane.nodeplane.core.NodeCore;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Moment;
 import java.time.Duration;
 import java.util.HashSet;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -38,6 +40,7 @@ final class CoreGovernance implements Governance {
 
     private final Supplier<NodeCore> core;
     private final Loop loop;
+    private final Executor planning = Surroundings.current().threads("weft-planning");
     private final Supplier<Set<NodeId>> awareOfLeave;
     private final Set<TrustChange> asked = new HashSet<>();
 
@@ -64,7 +67,7 @@ final class CoreGovernance implements Governance {
     }
 
     private <T> CompletableFuture<T> rehearse(List<TrustChange> changes, Function<Rehearsal, T> work) {
-        return loop.submit(now -> core.get().rehearsal(changes, now)).thenApplyAsync(work);
+        return loop.submit(now -> core.get().rehearsal(changes, now)).thenApplyAsync(work, planning);
     }
 
     private CompletableFuture<Plan> plan(TrustChange change) {
@@ -92,7 +95,7 @@ final class CoreGovernance implements Governance {
             if (asked.add(change)) {
                 // The caller may hold locks that submitting a command would wait for.
                 CompletableFuture.completedFuture(change)
-                        .thenComposeAsync(this::commit)
+                        .thenComposeAsync(this::commit, planning)
                         .exceptionally(refusal -> {
                             LOG.atWarn()
                                     .setMessage("retirement.refused")

@@ -9,6 +9,7 @@ import dev.weft.controlplane.feed.FeedStore;
 import dev.weft.controlplane.feed.StoreException;
 import dev.weft.controlplane.nodeplane.core.Phase;
 import dev.weft.controlplane.nodeplane.step.Step;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Moment;
 import dev.weft.controlplane.time.SystemTime;
 import dev.weft.controlplane.underlay.Translation;
@@ -20,9 +21,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,7 +51,6 @@ final class EventLoop {
     private static final long STATUS_IDLE_MILLIS = 15_000;
 
     private static final long STOP_MILLIS = 5_000;
-    private static final long IDLE_ANSWERS_MILLIS = 60_000;
 
     private final UdpSockets sockets;
     private final CurrentCore core;
@@ -68,14 +65,13 @@ final class EventLoop {
     private final AtomicLong submitted = new AtomicLong();
     private final UdpSockets.Receiver receiver = new CoreReceiver();
     private volatile Translation translation = Translation.NONE;
-    private final Thread thread;
+    private volatile CompletableFuture<Void> thread = CompletableFuture.completedFuture(null);
 
     /**
      * Completes the futures of commands, in order. What a caller chains to a future runs on the thread that completes
      * it, which therefore must not be the one that probes.
      */
-    private final Executor answers = new ThreadPoolExecutor(
-            0, 1, IDLE_ANSWERS_MILLIS, TimeUnit.MILLISECONDS, new LinkedBlockingQueue<>(), EventLoop::answeringThread);
+    private final Executor answers = Surroundings.current().pool("weft-answers", 1);
 
     private volatile boolean stopping;
     private long statusFrom;
@@ -106,13 +102,6 @@ final class EventLoop {
         this.backlog = new Backlog(store);
         this.publisher = publisher;
         this.guard = new StepGuard(core);
-        this.thread = new Thread(this::run, "weft-nodeplane");
-    }
-
-    private static Thread answeringThread(Runnable work) {
-        Thread answering = new Thread(work, "weft-answers");
-        answering.setDaemon(true);
-        return answering;
     }
 
     static EventLoop bind(InetSocketAddress listen, CurrentCore core, FeedStore store, Publisher publisher) {
@@ -125,7 +114,7 @@ final class EventLoop {
 
     void start(LocalFacts facts) {
         commands.add(() -> begin(facts));
-        thread.start();
+        thread = Surroundings.current().startLasting("weft-nodeplane", this::run);
     }
 
     /** A partial failure may recover later, but a node that has not started at all is useless. */
@@ -203,11 +192,7 @@ final class EventLoop {
     void stop() {
         stopping = true;
         sockets.wakeUp();
-        try {
-            thread.join(STOP_MILLIS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Surroundings.current().awaitUnlessInterrupted(thread, STOP_MILLIS);
         gone.completeExceptionally(new ControlPlaneException("the control plane was stopped"));
     }
 

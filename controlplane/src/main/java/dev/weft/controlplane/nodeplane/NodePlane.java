@@ -37,6 +37,7 @@ import dev.weft.controlplane.ledger.event.LedgerLimits;
 import dev.weft.controlplane.ledger.plan.Plan;
 import dev.weft.controlplane.nodeplane.core.NodeCore;
 import dev.weft.controlplane.nodeplane.delivery.LanAddress;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.SystemTime;
 import dev.weft.controlplane.underlay.Translation;
 import java.nio.file.Path;
@@ -46,7 +47,6 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -122,8 +122,14 @@ public final class NodePlane implements ControlPlane, MemberCaller {
             if (!folder.hasLedger()) {
                 throw new StoreException(folder.ledgerFile() + " is missing. " + SqliteFeedStore.MEMBERS_REMEDY);
             }
-            FeedStore entries = new MemberStore(
-                    folder.ledgerFile(), membership.network(), LedgerLimits.MAX_ENTRY_BYTES, !folder.isReadOnly());
+            FeedStore entries = Surroundings.current()
+                    .edge(
+                            FeedStore.class,
+                            () -> new MemberStore(
+                                    folder.ledgerFile(),
+                                    membership.network(),
+                                    LedgerLimits.MAX_ENTRY_BYTES,
+                                    !folder.isReadOnly()));
             store = entries;
             Supplier<Ledger> stored =
                     () -> fill(new Ledger(membership.network(), crypto, self), entries.load(), folder.ledgerFile());
@@ -440,11 +446,14 @@ public final class NodePlane implements ControlPlane, MemberCaller {
 
     private CompletableFuture<Map<PublicKey32, GuestContact>> surveyGuests(boolean mayAsk) {
         return submit(now -> core.get().reachability().surveyGuests(mayAsk, now))
-                .thenCompose(known -> known.isAwaited()
-                        ? new CompletableFuture<Boolean>()
-                                .completeOnTimeout(false, GUESTS_POLL_MILLIS, TimeUnit.MILLISECONDS)
-                                .thenCompose(this::surveyGuests)
-                        : CompletableFuture.completedFuture(known.contacts()));
+                .thenCompose(known -> {
+                    if (!known.isAwaited()) {
+                        return CompletableFuture.completedFuture(known.contacts());
+                    }
+                    CompletableFuture<Boolean> later = new CompletableFuture<>();
+                    Surroundings.current().after(GUESTS_POLL_MILLIS, () -> later.complete(false));
+                    return later.thenCompose(this::surveyGuests);
+                });
     }
 
     @Override

@@ -2,12 +2,10 @@ package dev.weft.controlplane.nodeplane;
 
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.Crypto;
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.util.concurrent.BlockingDeque;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingDeque;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -17,8 +15,6 @@ import java.util.function.Consumer;
 final class SignatureChecks implements Consumer<Entry> {
     /** More than the entries of one answer to a sync. */
     static final int MAX_WAITING = 1_024;
-
-    private static final long IDLE_SECONDS = 5;
 
     private final Crypto crypto;
     private final Executor threads;
@@ -31,20 +27,11 @@ final class SignatureChecks implements Consumer<Entry> {
 
     /** Its threads end when there is nothing to verify. */
     static Consumer<Entry> onSpareProcessors(Crypto crypto) {
-        int spare = Runtime.getRuntime().availableProcessors() - 1;
+        int spare = Surroundings.current().processors() - 1;
         if (spare == 0) {
             return entry -> {};
         }
-        ThreadPoolExecutor threads = new ThreadPoolExecutor(
-                spare, spare, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), SignatureChecks::thread);
-        threads.allowCoreThreadTimeOut(true);
-        return new SignatureChecks(crypto, threads);
-    }
-
-    private static Thread thread(Runnable work) {
-        Thread thread = new Thread(work, "weft-signatures");
-        thread.setDaemon(true);
-        return thread;
+        return new SignatureChecks(crypto, Surroundings.current().pool("weft-signatures", spare));
     }
 
     @Override

@@ -14,6 +14,7 @@ import dev.weft.controlplane.identity.SecretFiles;
 import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.invite.NamedEndpoint;
 import dev.weft.controlplane.invite.TcpUrl;
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -79,13 +80,13 @@ final class StateFolder implements AutoCloseable {
             Path file = folder.resolve(LOCK_FILE);
             boolean isReadOnly = false;
             try {
-                channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                channel = Surroundings.current().openForLock(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             } catch (FileSystemException e) {
                 isReadOnly = readOnlyWillDo && !(e instanceof AccessDeniedException) && Files.exists(file);
                 if (!isReadOnly) {
                     throw e;
                 }
-                channel = FileChannel.open(file, StandardOpenOption.READ);
+                channel = Surroundings.current().openForLock(file, StandardOpenOption.READ);
             }
             FileLock lock = channel.tryLock(0, Long.MAX_VALUE, isReadOnly);
             if (lock == null) {

@@ -43,7 +43,7 @@ final class StepGuard {
      * @throws StoreException if the action throws it
      */
     boolean survives(String part, Runnable action) {
-        Loops.Loop loop = parts.computeIfAbsent(part, name -> Loops.PROCESS.open("node-" + name));
+        Loops.Loop loop = parts.computeIfAbsent(part, name -> Loops.ofProcess().open("node-" + name));
         try {
             action.run();
             loop.worked();

@@ -4,6 +4,7 @@ import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.nodeplane.ConnectedSockets.Connected;
 import dev.weft.controlplane.nodeplane.step.Step;
 import dev.weft.controlplane.nodeplane.wire.Beacons;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.udp.AddressSockets;
 import java.io.IOException;
 import java.net.BindException;
@@ -60,7 +61,7 @@ final class UdpSockets implements AutoCloseable {
     static UdpSockets bind(InetSocketAddress listen) {
         try {
             DatagramChannel channel = openCommon(listen);
-            Selector selector = Selector.open();
+            Selector selector = Surroundings.current().sockets().openSelector();
             channel.register(selector, SelectionKey.OP_READ);
             return new UdpSockets(channel, selector, (InetSocketAddress) channel.getLocalAddress());
         } catch (IOException e) {
@@ -77,7 +78,7 @@ final class UdpSockets implements AutoCloseable {
      * longer.
      */
     private static DatagramChannel openCommon(InetSocketAddress listen) throws IOException {
-        DatagramChannel channel = DatagramChannel.open();
+        DatagramChannel channel = Surroundings.current().sockets().openDatagramChannel();
         try {
             prepare(channel);
             channel.bind(listen);

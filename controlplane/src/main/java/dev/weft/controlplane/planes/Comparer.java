@@ -14,6 +14,7 @@ import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Replay;
 import dev.weft.controlplane.nodeplane.NodePlane;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.underlay.Underlay;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -54,7 +55,7 @@ final class Comparer {
 
     private LedgerCopy held() {
         try {
-            return node.ledger().join();
+            return Surroundings.current().join(node.ledger());
         } catch (CompletionException e) {
             throw e.getCause() instanceof ControlPlaneException cause ? cause : e;
         }

@@ -3,6 +3,7 @@ package dev.weft.controlplane.planes;
 import dev.weft.controlplane.coordinator.LocalEntries;
 import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.nodeplane.NodePlane;
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
@@ -17,7 +18,7 @@ final class NodeEntries implements LocalEntries {
     @Override
     public <T> T read(Function<FeedSet, T> reader) {
         try {
-            return node.read(ledger -> reader.apply(ledger.feeds())).join();
+            return Surroundings.current().join(node.read(ledger -> reader.apply(ledger.feeds())));
         } catch (CompletionException e) {
             throw new IllegalStateException("the node has ended: " + e.getCause(), e);
         }

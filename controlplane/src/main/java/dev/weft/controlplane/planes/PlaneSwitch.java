@@ -18,6 +18,7 @@ import dev.weft.controlplane.coordinator.CoordinatorAddress;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.nodeplane.NodePlane;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.SystemTime;
 import dev.weft.controlplane.underlay.Underlay;
 import java.nio.file.Path;
@@ -30,7 +31,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
@@ -104,11 +104,13 @@ public final class PlaneSwitch implements ControlPlane {
      * @param clock for times shown to the user
      */
     public static PlaneSwitch of(NodePlane node, PlaneChoice first, Underlay underlay, InstantSource clock) {
-        return of(node, first, underlay, clock, READY_LIMIT, new ScheduledThreadPoolExecutor(1, task -> {
-            Thread thread = new Thread(task, "weft-planes");
-            thread.setDaemon(true);
-            return thread;
-        }));
+        return of(
+                node,
+                first,
+                underlay,
+                clock,
+                READY_LIMIT,
+                Surroundings.current().worker("weft-planes"));
     }
 
     /** Like the public factory, with a custom timeout for a new plane to become ready, and the thread for timers. */
@@ -202,7 +204,7 @@ public final class PlaneSwitch implements ControlPlane {
                 awaitReady(led, choice);
             }
             PeerRetention.requireAll(relay.shown(), next.snapshot());
-            node.setPassive(choice.kind() != PlaneKind.GOSSIP).join();
+            Surroundings.current().join(node.setPassive(choice.kind() != PlaneKind.GOSSIP));
         } catch (RuntimeException e) {
             retire(next);
             throw e instanceof CompletionException && e.getCause() instanceof ControlPlaneException cause ? cause : e;
@@ -222,7 +224,7 @@ public final class PlaneSwitch implements ControlPlane {
 
     private void awaitReady(LedPlane plane, PlaneChoice choice) {
         try {
-            plane.begin().get(readyLimit.toMillis(), TimeUnit.MILLISECONDS);
+            Surroundings.current().get(plane.begin(), readyLimit.toMillis());
         } catch (TimeoutException e) {
             String trouble = plane.freshness().trouble();
             throw new ControlPlaneException(

@@ -27,7 +27,7 @@ final class StaticPlane extends LedPlane {
 
     private static final Logger LOG = LoggerFactory.getLogger(StaticPlane.class);
 
-    private final Loops.Loop loop = Loops.PROCESS.open("members-file");
+    private final Loops.Loop loop = Loops.ofProcess().open("members-file");
     private final Path file;
     private final ScheduledExecutorService worker;
     private final Subscription following;

@@ -1,8 +1,10 @@
 package dev.weft.controlplane.time;
 
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -13,8 +15,7 @@ import org.slf4j.LoggerFactory;
  * judging, so a loop need not work to be reported. Safe for all threads.
  */
 public final class Loops {
-    /** The loops of this process. Only the code that launches a program should read it. */
-    public static final Loops PROCESS = new Loops();
+    private static final Loops PROCESS = new Loops();
 
     /** A loop keeps failing once this many turns in a row have failed, over {@link #FAILING_MILLIS} or more. */
     static final int FAILING_TURNS = 3;
@@ -39,6 +40,11 @@ public final class Loops {
 
     public Loops(LongSupplier millis) {
         this.millis = millis;
+    }
+
+    /** The loops of this process. Only the code that launches a program should ask them for their failures. */
+    public static Loops ofProcess() {
+        return Surroundings.current().edge(Loops.class, () -> PROCESS);
     }
 
     /** Begins to watch a loop, in place of any earlier one with that name. */
@@ -104,12 +110,15 @@ public final class Loops {
         }
 
         /** Starts a thread that must last, and reports it for good if it ends with an exception. */
-        public void start(Thread thread) {
-            thread.setUncaughtExceptionHandler((dead, e) -> {
-                hasEnded = true;
-                failed(e);
+        public CompletableFuture<Void> start(String thread, Runnable work) {
+            return Surroundings.current().start(thread, () -> {
+                try {
+                    work.run();
+                } catch (RuntimeException | Error e) {
+                    hasEnded = true;
+                    failed(e);
+                }
             });
-            thread.start();
         }
 
         /** Notes a good turn of a loop that catches its own failures. */

@@ -1,10 +1,13 @@
 package dev.weft.controlplane.time;
 
+import dev.weft.controlplane.surroundings.Surroundings;
+
 /** Reads the machine's clocks, for the runtimes that drive the cores. */
 public final class SystemTime {
     private SystemTime() {}
 
     public static Moment now() {
-        return new Moment(System.nanoTime() / 1_000_000, System.currentTimeMillis());
+        Surroundings machine = Surroundings.current();
+        return new Moment(machine.monotonicMillis(), machine.wallMillis());
     }
 }

@@ -1,17 +1,16 @@
 package dev.weft.controlplane.udp;
 
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.NetworkInterface;
 import java.net.StandardProtocolFamily;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -132,16 +131,10 @@ public final class AddressSockets implements AutoCloseable {
 
     /** The addresses of each family that has several. A tunnel's address is the source of all that enters it. */
     private static List<InetAddress> ambiguousAddresses() throws IOException {
-        List<InetAddress> all = new ArrayList<>();
-        for (NetworkInterface link : NetworkInterface.networkInterfaces().toList()) {
-            List<InetAddress> addresses = link.inetAddresses()
-                    .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())
-                    .toList();
-            if (!addresses.isEmpty() && !link.isPointToPoint()) {
-                all.addAll(addresses);
-            }
-        }
-        return all.stream()
+        return Surroundings.current().addresses().stream()
+                .filter(own -> !own.isPointToPoint())
+                .map(Surroundings.OwnAddress::address)
+                .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())
                 .distinct()
                 .collect(Collectors.partitioningBy(Inet4Address.class::isInstance))
                 .values()
@@ -171,8 +164,10 @@ public final class AddressSockets implements AutoCloseable {
     }
 
     private static DatagramChannel open(InetAddress like) throws IOException {
-        return DatagramChannel.open(
-                like instanceof Inet4Address ? StandardProtocolFamily.INET : StandardProtocolFamily.INET6);
+        return Surroundings.current()
+                .sockets()
+                .openDatagramChannel(
+                        like instanceof Inet4Address ? StandardProtocolFamily.INET : StandardProtocolFamily.INET6);
     }
 
     @Override

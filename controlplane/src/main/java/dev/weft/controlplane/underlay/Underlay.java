@@ -1,8 +1,8 @@
 package dev.weft.controlplane.underlay;
 
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.Proxy;
 import java.net.Socket;
 import java.net.UnknownHostException;
 import java.nio.channels.DatagramChannel;
@@ -16,17 +16,17 @@ public interface Underlay {
     Underlay SYSTEM = new Underlay() {
         @Override
         public InetAddress[] resolve(String host) throws UnknownHostException {
-            return InetAddress.getAllByName(host);
+            return Surroundings.current().resolve(host);
         }
 
         @Override
         public Socket tcpSocket() {
-            return new Socket(Proxy.NO_PROXY);
+            return Surroundings.current().tcpSocket();
         }
 
         @Override
         public DatagramChannel udpChannel() throws IOException {
-            return DatagramChannel.open();
+            return Surroundings.current().sockets().openDatagramChannel();
         }
     };
 

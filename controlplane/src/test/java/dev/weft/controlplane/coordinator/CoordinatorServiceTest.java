@@ -183,12 +183,12 @@ class CoordinatorServiceTest {
     @Test
     void clientWhoseTurnsKeepFailingIsReportedAndRecovers() {
         machines.get(2).isBroken = true;
-        waitUntil(() -> Loops.PROCESS.failures().toString().contains("'coordinator' keeps failing"));
+        waitUntil(() -> Loops.ofProcess().failures().toString().contains("'coordinator' keeps failing"));
         assertThat(clients.get(2).state().inStep()).isFalse();
 
         machines.get(2).isBroken = false;
         inStep();
-        waitUntil(() -> !Loops.PROCESS.failures().toString().contains("'coordinator'"));
+        waitUntil(() -> !Loops.ofProcess().failures().toString().contains("'coordinator'"));
     }
 
     /** The backup has stale data, but the key that the machines know. */

@@ -1,21 +1,31 @@
 package dev.weft.controlplane.coordinator;
 
-import dev.weft.controlplane.underlay.Underlay;
-import dev.weft.controlplane.virtual.VirtualProcess;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Map;
 
-/** Stands in for {@link HttpsLink}. */
-final class VirtualHttps {
-    private final VirtualProcess process = VirtualProcess.current();
-    private final CoordinatorAddress coordinator;
+/** Lets a virtual world carry a client's requests to its coordinator, in place of the JDK's HTTPS. */
+public final class VirtualHttps {
+    public static final Class<?> EDGE = HttpsLink.Exchange.class;
 
-    VirtualHttps(CoordinatorAddress coordinator, Underlay unused) {
-        this.coordinator = coordinator;
+    private VirtualHttps() {}
+
+    /** Returns the status and the body of the answer. */
+    public interface Carrier {
+        Map.Entry<Integer, byte[]> ask(InetSocketAddress server, String path, String token, byte[] body)
+                throws IOException;
     }
 
-    Outgoing.Answer ask(Outgoing.Ask ask) {
-        return process.surroundings()
-                .ask(ask.path(), ask.token(), ask.body())
-                .map(reply -> new Outgoing.Answer(reply.getKey(), reply.getValue(), Outgoing.Failure.NONE, ""))
-                .orElseGet(() -> Outgoing.Answer.none(Outgoing.Failure.UNREACHABLE, "cannot reach " + coordinator));
+    /** An instance of {@link #EDGE}. */
+    public static Object through(Carrier carrier) {
+        return (HttpsLink.Exchange) (server, ask) -> {
+            try {
+                Map.Entry<Integer, byte[]> reply = carrier.ask(server, ask.path(), ask.token(), ask.body());
+                return new Outgoing.Answer(reply.getKey(), reply.getValue(), Outgoing.Failure.NONE, "");
+            } catch (IOException e) {
+                return Outgoing.Answer.none(
+                        Outgoing.Failure.UNREACHABLE, "cannot reach " + server + ": " + e.getMessage());
+            }
+        };
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class LoopsTest {
@@ -54,10 +55,8 @@ class LoopsTest {
     }
 
     @Test
-    void aThreadThatDiesIsReportedForGood() throws InterruptedException {
-        Thread thread = new Thread(LoopsTest::broken);
-        loop.start(thread);
-        thread.join(20_000);
+    void aThreadThatDiesIsReportedForGood() throws Exception {
+        loop.start("test", LoopsTest::broken).get(20, TimeUnit.SECONDS);
         now += 10 * Loops.MAX_TURN_MILLIS;
         assertThat(loops.failures()).singleElement().asString().contains("has ended");
         loop.close();

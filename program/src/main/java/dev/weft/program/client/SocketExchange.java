@@ -1,8 +1,10 @@
 package dev.weft.program.client;
 
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.SocketTimeoutException;
+import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
@@ -20,19 +22,20 @@ import org.jspecify.annotations.Nullable;
 public final class SocketExchange extends InputStream {
     private final SocketChannel channel;
     private final Selector selector;
-    private final long deadlineNanos;
+    private final long deadlineMillis;
     /** Once it is set, this limit on each wait replaces the deadline. */
     private @Nullable Duration silence;
 
     private SocketExchange(Path socket, Duration timeout) throws IOException {
-        channel = SocketChannel.open(UnixDomainSocketAddress.of(socket));
+        channel = Surroundings.current().sockets().openSocketChannel(StandardProtocolFamily.UNIX);
         try {
-            selector = Selector.open();
+            channel.connect(UnixDomainSocketAddress.of(socket));
+            selector = Surroundings.current().sockets().openSelector();
         } catch (IOException e) {
             channel.close();
             throw e;
         }
-        deadlineNanos = System.nanoTime() + timeout.toNanos();
+        deadlineMillis = Surroundings.current().monotonicMillis() + timeout.toMillis();
     }
 
     /**
@@ -109,7 +112,9 @@ public final class SocketExchange extends InputStream {
     }
 
     private void await() throws IOException {
-        long leftMillis = silence != null ? silence.toMillis() : (deadlineNanos - System.nanoTime()) / 1_000_000;
+        long leftMillis = silence != null
+                ? silence.toMillis()
+                : deadlineMillis - Surroundings.current().monotonicMillis();
         if (leftMillis <= 0 || selector.select(leftMillis) == 0) {
             throw new SocketTimeoutException("the agent does not answer");
         }

@@ -7,9 +7,9 @@ import dev.weft.agent.http.json.GuestJson;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.rules.EnforcementJson;
 import dev.weft.agent.rules.RulesJson;
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +48,7 @@ public final class EnforcementReport {
         EnforcementReport report = now(command, source);
         while (report.waiting().stream().anyMatch(member -> member.reason().equals(EnforcementJson.PENDING))
                 && clock.monotonicMillis() < end) {
-            LockSupport.parkNanos(PAUSE.toNanos());
+            Surroundings.current().pause(PAUSE.toMillis());
             report = now(command, source);
         }
         return report;

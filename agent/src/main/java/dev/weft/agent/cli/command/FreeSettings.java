@@ -7,6 +7,7 @@ import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.network.Link;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.program.command.CliException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -63,7 +64,8 @@ public final class FreeSettings {
                 .forEach(resource -> ofInstances.put(
                         resource, "the instance " + paths.instance().orElseThrow())));
         links().forEach(link -> ofOthers.put(Resource.link(link.name()), "an existing interface"));
-        for (ConfiguredTunnel tunnel : ConfiguredTunnel.below(Path.of("/etc"))) {
+        for (ConfiguredTunnel tunnel :
+                ConfiguredTunnel.below(Surroundings.current().file(Path.of("/etc")))) {
             ofOthers.put(Resource.link(tunnel.name()), tunnel.file().toString());
             ofOthers.put(Resource.udp(tunnel.port()), tunnel.file().toString());
         }

@@ -3,6 +3,7 @@ package dev.weft.agent.cli.command;
 import dev.weft.agent.cli.text.DurationConverter;
 import dev.weft.agent.cli.text.Screen;
 import dev.weft.agent.http.client.Call;
+import dev.weft.agent.os.Host;
 import dev.weft.program.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -56,7 +57,7 @@ public abstract class PageCommand<T> extends WeftCommand {
                 Screen::withCurrentSize,
                 pause,
                 commandLine().getCommandSpec().qualifiedName());
-        Runtime.getRuntime().addShutdownHook(new Thread(pages::end, "watch-end"));
+        Host.current().onSignal("watch-end", pages::end);
         pages.run(target -> print(target, true));
     }
 

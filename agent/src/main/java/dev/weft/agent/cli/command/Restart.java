@@ -10,6 +10,7 @@ import dev.weft.agent.http.json.SettingsJson;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.identity.NetworkId;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.program.command.CliException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /** Lets a running agent start again within its process, with what the settings file now says. */
@@ -128,7 +128,7 @@ public final class Restart {
     private SettingsJson awaitStart(int former) {
         long end = clock.monotonicMillis() + START_LIMIT.toMillis();
         while (clock.monotonicMillis() < end) {
-            LockSupport.parkNanos(PAUSE.toNanos());
+            Surroundings.current().pause(PAUSE.toMillis());
             try {
                 SettingsJson now = agent.ask(Api.settings());
                 if (now.start() != former) {
@@ -145,7 +145,7 @@ public final class Restart {
         long end = clock.monotonicMillis() + INTERFACE_LIMIT.toMillis();
         String problem = status().interfaceProblem();
         while (!problem.isEmpty() && clock.monotonicMillis() < end) {
-            LockSupport.parkNanos(PAUSE.toNanos());
+            Surroundings.current().pause(PAUSE.toMillis());
             problem = status().interfaceProblem();
         }
         return problem;

@@ -13,6 +13,7 @@ import dev.weft.agent.instance.Service;
 import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.ledger.event.Phrases;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.program.command.CliException;
 import dev.weft.program.command.Remedy;
 import java.nio.file.Path;
@@ -20,7 +21,6 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -267,6 +267,6 @@ final class Startup {
     }
 
     private static void pause() {
-        LockSupport.parkNanos(PAUSE.toNanos());
+        Surroundings.current().pause(PAUSE.toMillis());
     }
 }

@@ -6,11 +6,11 @@ import dev.weft.agent.cli.text.FieldPrinter;
 import dev.weft.agent.cli.text.Screen;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.Table;
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -45,7 +45,7 @@ final class Watch {
         show(first);
         // True once a write has failed: the reader of a pipe has gone.
         while (!screen.out().checkError()) {
-            LockSupport.parkNanos(pause.toNanos());
+            Surroundings.current().pause(pause.toMillis());
             screen = resize.apply(screen);
             String text;
             try {

@@ -17,6 +17,7 @@ import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.HostName;
 import dev.weft.agent.os.machine.UserSpaceWireGuard;
 import dev.weft.agent.routing.ExitChoice;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.program.command.CliException;
 import dev.weft.program.command.ExitCode;
 import dev.weft.program.command.HelpOption;
@@ -29,7 +30,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import picocli.CommandLine;
@@ -126,8 +126,8 @@ public abstract class WeftCommand implements Callable<Integer> {
         if (!weft().isWatched()) {
             return work.get();
         }
-        CompletableFuture<Boolean> isLate =
-                new CompletableFuture<Boolean>().completeOnTimeout(true, SILENCE_MILLIS, TimeUnit.MILLISECONDS);
+        CompletableFuture<Boolean> isLate = new CompletableFuture<>();
+        Surroundings.current().after(SILENCE_MILLIS, () -> isLate.complete(true));
         isLate.thenRun(() -> {
             err().println("Waiting " + reason + " …");
             err().flush();

@@ -7,13 +7,13 @@ import dev.weft.agent.http.client.Call;
 import dev.weft.agent.http.json.PreviewJson;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.rules.RulesCheckJson;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.program.command.CliException;
 import dev.weft.program.command.ExitCode;
 import dev.weft.program.json.Json;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -83,7 +83,7 @@ abstract class MatchCommand<T> extends DecidingCommand {
                 report.giveUpWaiting();
                 return;
             }
-            LockSupport.parkNanos(PAUSE.toNanos());
+            Surroundings.current().pause(PAUSE.toMillis());
             report.forgetFindings(dryRun);
             report.attempt("this machine", () -> match(wanted));
         }

@@ -4,9 +4,9 @@ import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.GuestJson;
 import dev.weft.agent.http.json.GuestsJson;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.program.command.CliException;
 import java.io.IOException;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Waits until a device that has just got its configuration connects, and says what to check if it does not. */
@@ -72,15 +72,14 @@ record FirstHandshake(WeftCommand command, GuestsJson.Added added) {
 
     /** Returns false if the person does not want to wait. */
     private boolean pause() {
+        if (!Surroundings.current().pause(POLL_MILLIS)) {
+            return false;
+        }
         try {
-            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
             int typed = isWatched() ? command.weft().input().available() : 0;
             // What is left unread would go to the shell.
             return command.weft().input().readNBytes(typed).length == 0;
         } catch (IOException e) {
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
             return false;
         }
     }

@@ -1,6 +1,7 @@
 package dev.weft.agent.cli.text;
 
 import dev.weft.agent.os.CommandRunner;
+import dev.weft.agent.os.Host;
 import dev.weft.agent.os.MachineException;
 import dev.weft.program.command.CliException;
 import java.io.BufferedReader;
@@ -28,8 +29,7 @@ public final class HiddenInput {
 
     /** Reads lines until the text is complete, a line is blank, or the input ends. */
     public String ask(String question, Predicate<String> isWhole) {
-        Thread restore = new Thread(() -> show(true), "show-input");
-        Runtime.getRuntime().addShutdownHook(restore); // restores echo after Ctrl-C too
+        Runnable forget = Host.current().onSignal("show-input", () -> show(true)); // restores echo after Ctrl-C too
         show(false);
         prompts.print(question);
         prompts.flush();
@@ -40,7 +40,7 @@ public final class HiddenInput {
         } finally {
             prompts.println();
             show(true);
-            Runtime.getRuntime().removeShutdownHook(restore);
+            forget.run();
         }
     }
 

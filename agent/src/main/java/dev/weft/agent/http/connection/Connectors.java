@@ -1,16 +1,16 @@
 package dev.weft.agent.http.connection;
 
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Path;
 import org.eclipse.jetty.io.Connection;
+import org.eclipse.jetty.server.AbstractConnector;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.NetworkConnectionLimit;
 import org.eclipse.jetty.server.Server;
-import org.eclipse.jetty.server.ServerConnector;
-import org.eclipse.jetty.unixdomain.server.UnixDomainServerConnector;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the connectors. Each has few threads and its own connection limit, so that none can starve another. */
@@ -23,44 +23,37 @@ public final class Connectors {
     private static final int IDLE_TIMEOUT_MILLIS = 30_000;
     /** An idle keep-alive connection must not delay shutdown. */
     private static final int STOP_IDLE_MILLIS = 100;
-    /** Unread data is buffered in the kernel up to this size, then in bounded queues. */
-    private static final int SEND_BUFFER_BYTES = 64 * 1024;
 
     private Connectors() {}
 
     /** @param listening the socket, on which this process is already listening */
-    public static UnixDomainServerConnector socket(
+    public static AbstractConnector socket(
             Server server, HttpConfiguration http, ServerSocketChannel listening, Path socket) {
-        UnixDomainServerConnector connector =
-                new OpenSocketConnector(server, new HttpConnectionFactory(http), listening, aside(socket));
-        connector.setAcceptedSendBufferSize(SEND_BUFFER_BYTES);
+        return limited(Transport.current().unix(server, new HttpConnectionFactory(http), listening, socket));
+    }
+
+    private static AbstractConnector limited(AbstractConnector connector) {
         connector.setIdleTimeout(IDLE_TIMEOUT_MILLIS);
         connector.setShutdownIdleTimeout(STOP_IDLE_MILLIS);
         connector.addBean(new NetworkConnectionLimit(MAX_CONNECTIONS, connector));
         return connector;
     }
 
-    /** A sibling path of the same length, since socket paths have a tight length limit. */
-    private static Path aside(Path socket) {
-        String name = String.valueOf(socket.getFileName());
-        return socket.resolveSibling(name.substring(0, name.length() - 1) + (name.endsWith("~") ? "-" : "~"));
-    }
-
     /** Lets the server take over the ports, and those that are opened later. */
     public static void takeOver(
             TcpListeners ports, Server server, HttpConfiguration http, Connection.Listener connections) {
         ports.useFor(port -> {
-            ServerConnector connector = tcp(server, http, port);
+            AbstractConnector connector = tcp(server, http, port);
             connector.addEventListener(connections);
             if (port.accessPoint() == AccessPoint.DEVICE) {
                 connector.addEventListener(closingStrangers(ports));
             }
             try {
-                connector.open(port.socket());
+
                 server.addConnector(connector);
                 connector.start();
             } catch (Exception e) {
-                connector.close();
+
                 server.removeConnector(connector);
                 throw e;
             }
@@ -90,7 +83,8 @@ public final class Connectors {
                 : null;
     }
 
-    private static ServerConnector tcp(Server server, HttpConfiguration http, TcpListeners.Port port) {
+    private static AbstractConnector tcp(Server server, HttpConfiguration http, TcpListeners.Port port)
+            throws IOException {
         HttpConfiguration marked = new HttpConfiguration(http);
         marked.addCustomizer((request, headers) -> {
             request.setAttribute(port.accessPoint().attribute(), port.accessPoint());
@@ -98,13 +92,6 @@ public final class Connectors {
                     SOURCE, sourceOf(request.getConnectionMetaData().getConnection()));
             return request;
         });
-        ServerConnector connector = new ServerConnector(server, 0, 1, new HttpConnectionFactory(marked));
-        connector.setHost(port.address().getAddress().getHostAddress());
-        connector.setPort(port.address().getPort());
-        connector.setAcceptedSendBufferSize(SEND_BUFFER_BYTES);
-        connector.setIdleTimeout(IDLE_TIMEOUT_MILLIS);
-        connector.setShutdownIdleTimeout(STOP_IDLE_MILLIS);
-        connector.addBean(new NetworkConnectionLimit(MAX_CONNECTIONS, connector));
-        return connector;
+        return limited(Transport.current().tcp(server, new HttpConnectionFactory(marked), port.socket()));
     }
 }

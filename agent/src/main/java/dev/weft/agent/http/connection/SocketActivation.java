@@ -1,5 +1,6 @@
 package dev.weft.agent.http.connection;
 
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Loops;
 import java.io.IOException;
 import java.nio.channels.CancelledKeyException;
@@ -8,8 +9,8 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,20 +28,19 @@ public final class SocketActivation implements AutoCloseable {
 
     private final List<ServerSocketChannel> sockets = new CopyOnWriteArrayList<>();
     private final Runnable server;
-    private final Loops.Loop loop = Loops.PROCESS.open("http-start");
-    private final Thread thread = new Thread(this::run, "http-activation");
+    private final Loops.Loop loop = Loops.ofProcess().open("http-start");
+    private volatile CompletableFuture<Void> thread = CompletableFuture.completedFuture(null);
     private volatile @Nullable Selector selector;
     private volatile boolean closed;
 
     /** @param server starts the server; retried on failure */
     public SocketActivation(Runnable server) {
         this.server = server;
-        thread.setDaemon(true);
     }
 
     /** Starts waiting for a connection. */
     public void start() {
-        loop.start(thread);
+        thread = loop.start("http-activation", this::run);
     }
 
     /** Adds a socket to watch; may be called from any thread. */
@@ -64,12 +64,8 @@ public final class SocketActivation implements AutoCloseable {
     }
 
     private void run() {
-        try {
-            while (!closed && !startsOnConnection()) {
-                TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        while (!closed && !startsOnConnection()) {
+            Surroundings.current().pause(RETRY_MILLIS);
         }
     }
 
@@ -77,7 +73,7 @@ public final class SocketActivation implements AutoCloseable {
      * The server cannot take over a socket that is still registered with a selector, so the selector is closed first.
      */
     private void awaitConnection() throws IOException {
-        try (Selector current = Selector.open()) {
+        try (Selector current = Surroundings.current().sockets().openSelector()) {
             selector = current;
             int ready = 0;
             while (!closed && ready == 0) {
@@ -110,10 +106,6 @@ public final class SocketActivation implements AutoCloseable {
     public void close() {
         closed = true;
         wakeUp();
-        try {
-            thread.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Surroundings.current().awaitUnlessInterrupted(thread, Surroundings.FOREVER);
     }
 }

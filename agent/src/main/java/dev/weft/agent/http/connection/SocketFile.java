@@ -1,5 +1,6 @@
 package dev.weft.agent.http.connection;
 
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -34,7 +35,8 @@ public final class SocketFile {
     public static ServerSocketChannel listen(Path socket) {
         prepare(socket);
         try {
-            ServerSocketChannel listening = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+            ServerSocketChannel listening =
+                    Surroundings.current().sockets().openServerSocketChannel(StandardProtocolFamily.UNIX);
             try {
                 listening.bind(UnixDomainSocketAddress.of(socket));
                 open(socket);
@@ -99,8 +101,8 @@ public final class SocketFile {
     }
 
     private static boolean isServed(Path socket) {
-        try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
-            return channel.isConnected();
+        try (SocketChannel channel = Surroundings.current().sockets().openSocketChannel(StandardProtocolFamily.UNIX)) {
+            return channel.connect(UnixDomainSocketAddress.of(socket));
         } catch (IOException e) {
             return false;
         }

@@ -3,6 +3,7 @@ package dev.weft.agent.http.connection;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.program.http.Problem;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -187,7 +188,7 @@ public final class TcpListeners {
     }
 
     private static ServerSocketChannel bind(InetSocketAddress address) throws IOException {
-        ServerSocketChannel socket = ServerSocketChannel.open();
+        ServerSocketChannel socket = Surroundings.current().sockets().openServerSocketChannel();
         try {
             // Allows an immediate rebind while the previous agent's connections are still closing.
             return socket.setOption(StandardSocketOptions.SO_REUSEADDR, true).bind(address);

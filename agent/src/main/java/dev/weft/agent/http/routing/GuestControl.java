@@ -27,11 +27,13 @@ import dev.weft.controlplane.routing.Ranges;
 import dev.weft.controlplane.rules.Access;
 import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.rules.Rulebook;
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -97,11 +99,11 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine, Ru
     }
 
     private Map<PublicKey32, GuestContact> contacts() {
-        Map<PublicKey32, GuestContact> contacts = new HashMap<>(controlPlane
-                .surveyGuests()
-                .orTimeout(SURVEY_WITHIN_SECONDS, TimeUnit.SECONDS)
-                .exceptionally(failure -> Map.of())
-                .join());
+        Map<PublicKey32, GuestContact> contacts = new HashMap<>();
+        CompletableFuture<Map<PublicKey32, GuestContact>> surveyed =
+                controlPlane.surveyGuests().exceptionally(failure -> Map.of());
+        Surroundings.current().awaitUnlessInterrupted(surveyed, TimeUnit.SECONDS.toMillis(SURVEY_WITHIN_SECONDS));
+        contacts.putAll(surveyed.getNow(Map.of()));
         contacts.putAll(machine.guestContacts());
         return contacts;
     }

@@ -1,9 +1,11 @@
 package dev.weft.agent.os.machine;
 
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.io.IOException;
-import java.net.DatagramPacket;
-import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,7 +17,7 @@ final class DatagramNudger implements Nudger {
 
     @Override
     public void nudge(List<InetAddress> meshAddresses) {
-        try (DatagramSocket socket = new DatagramSocket()) {
+        try (DatagramChannel socket = Surroundings.current().sockets().openDatagramChannel()) {
             for (InetAddress address : meshAddresses) {
                 send(socket, address);
             }
@@ -29,9 +31,9 @@ final class DatagramNudger implements Nudger {
         return DatagramStandIn.open();
     }
 
-    private static void send(DatagramSocket socket, InetAddress address) {
+    private static void send(DatagramChannel socket, InetAddress address) {
         try {
-            socket.send(new DatagramPacket(new byte[1], 1, address, DISCARD_PORT));
+            socket.send(ByteBuffer.allocate(1), new InetSocketAddress(address, DISCARD_PORT));
         } catch (IOException | RuntimeException e) {
             // An unsupported address family, a peer without an endpoint, or an error from an earlier nudge. Continue
             // with the next address.

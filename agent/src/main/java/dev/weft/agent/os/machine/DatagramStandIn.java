@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A {@link StandInSocket} of the kernel. */
-record DatagramStandIn(DatagramChannel channel) implements StandInSocket {
+record DatagramStandIn(DatagramChannel channel, int port) implements StandInSocket {
     private static final int BUFFER_BYTES = 1_500;
     private static final int MAX_DRAINED = 256;
     private static final Logger LOG = LoggerFactory.getLogger(DatagramStandIn.class);
@@ -22,16 +22,11 @@ record DatagramStandIn(DatagramChannel channel) implements StandInSocket {
         DatagramChannel channel = UnderlayUser.open(Underlay.SYSTEM::udpChannel);
         try {
             channel.bind(null).configureBlocking(false);
-            return new DatagramStandIn(channel);
+            return new DatagramStandIn(channel, ((InetSocketAddress) channel.getLocalAddress()).getPort());
         } catch (IOException e) {
             channel.close();
             throw e;
         }
-    }
-
-    @Override
-    public int port() {
-        return channel.socket().getLocalPort();
     }
 
     @Override
@@ -61,6 +56,10 @@ record DatagramStandIn(DatagramChannel channel) implements StandInSocket {
 
     @Override
     public void close() {
-        channel.socket().close();
+        try {
+            channel.close();
+        } catch (IOException e) {
+            LOG.debug("cannot close", e);
+        }
     }
 }

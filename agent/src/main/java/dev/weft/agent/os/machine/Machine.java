@@ -8,8 +8,6 @@ import dev.weft.agent.os.PortHolder;
 import dev.weft.agent.os.Privileges;
 import dev.weft.agent.os.ProcessRunner;
 import dev.weft.agent.os.ProgramMissingException;
-import dev.weft.agent.os.netlink.KernelWireGuard;
-import dev.weft.agent.os.netlink.Netlink;
 import dev.weft.agent.os.network.Ipv4Settings;
 import dev.weft.agent.os.network.Link;
 import dev.weft.agent.os.network.LinkState;
@@ -76,8 +74,9 @@ public final class Machine {
 
     /** The local machine, with programs run by {@code runner}. */
     public static Machine local(CommandRunner runner) {
+        KernelAccess kernel = KernelAccess.open();
         return new Machine(
-                runner, new Netlink(), new DatagramNudger(), UserSpaceWireGuard.local(), new KernelWireGuard()::read);
+                runner, kernel.network(), new DatagramNudger(), UserSpaceWireGuard.local(), kernel.wireguard());
     }
 
     /** @throws MachineException when a privilege or a program that the agent needs is missing */

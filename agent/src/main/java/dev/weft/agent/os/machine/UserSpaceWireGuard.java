@@ -2,6 +2,7 @@ package dev.weft.agent.os.machine;
 
 import dev.weft.agent.os.ChangesKernel;
 import dev.weft.controlplane.identity.PrivateKey32;
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -41,12 +42,12 @@ public final class UserSpaceWireGuard implements AutoCloseable {
 
     /** A client for this machine's wireguard-go processes. */
     public static UserSpaceWireGuard local() {
-        return new UserSpaceWireGuard(FOLDER);
+        return new UserSpaceWireGuard(Surroundings.current().file(FOLDER));
     }
 
     /** The socket of the wireguard-go process behind a local interface. */
     public static Path socket(String name) {
-        return FOLDER.resolve(name + ".sock");
+        return Surroundings.current().file(FOLDER).resolve(name + ".sock");
     }
 
     /** Whether the interface has a socket; if it has none, the connection to a former process is closed. */

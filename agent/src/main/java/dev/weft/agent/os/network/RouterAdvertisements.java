@@ -1,5 +1,6 @@
 package dev.weft.agent.os.network;
 
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ public record RouterAdvertisements(Path proc) {
     private static final int PERMANENT = 0x80;
 
     public static RouterAdvertisements local() {
-        return new RouterAdvertisements(Path.of("/proc"));
+        return new RouterAdvertisements(Surroundings.current().file(Path.of("/proc")));
     }
 
     /**

@@ -87,7 +87,7 @@ class SocketActivationTest {
                 assertThat(client.isConnected()).isTrue();
                 assertThat(taken).isNotNull();
                 assertThat(starts).hasValue(2);
-                assertThat(Loops.PROCESS.failedTurns()).containsEntry("http-start", 1L);
+                assertThat(Loops.ofProcess().failedTurns()).containsEntry("http-start", 1L);
             }
         }
     }

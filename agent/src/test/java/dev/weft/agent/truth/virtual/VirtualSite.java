@@ -268,7 +268,7 @@ public final class VirtualSite implements Site {
     public void close() {
         agents.values().forEach(VirtualAgent::kill);
         wires.world.close();
-        assertThat(Loops.PROCESS.failedTurns())
+        assertThat(Loops.ofProcess().failedTurns())
                 .allSatisfy((task, failures) -> assertThat(failures).as(task).isZero());
     }
 }

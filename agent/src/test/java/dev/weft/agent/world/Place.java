@@ -1,0 +1,74 @@
+package dev.weft.agent.world;
+
+import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.identity.IpPrefix;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * One connection to the internet. LANs have the same range, as those of many homes do, apart from the mobile links that
+ * symmetric NATs stand for.
+ */
+public final class Place {
+    final Kind kind;
+    final Segment segment;
+
+    private final World world;
+    private final List<Router> routers = new ArrayList<>();
+    private int lastLease = 100;
+
+    Place(Kind kind, World world) {
+        this.kind = kind;
+        this.world = world;
+        Segment outside = world.internet;
+        int count = switch (kind) {
+            case PUBLIC, IPV6_ONLY, DUAL_STACK -> 0;
+            case DOUBLE -> 2;
+            default -> 1;
+        };
+        while (routers.size() < count) {
+            InetAddress outer = Endpoint.parseAddress(routers.isEmpty() ? world.nextIpv4() : "100.64.0.2");
+            Router router =
+                    new Router(kind, outside, outer, Endpoint.parseAddress("192.168.1.101"), world.time, world.random);
+            routers.add(router);
+            outside = router.inside;
+        }
+        segment = outside;
+    }
+
+    public Kind kind() {
+        return kind;
+    }
+
+    Optional<InetAddress> outerAddress() {
+        return routers.stream().findFirst().map(Router::address);
+    }
+
+    List<IpPrefix> lease() {
+        Stream<String> texts = switch (kind) {
+            case PUBLIC -> Stream.of(world.nextIpv4() + "/32");
+            case IPV6_ONLY -> Stream.of(world.nextIpv6() + "/64");
+            case DUAL_STACK -> Stream.of(world.nextIpv4() + "/32", world.nextIpv6() + "/64");
+            case SYMMETRIC -> Stream.of("10.1.1." + ++lastLease + "/24");
+            default -> Stream.of("192.168.1." + ++lastLease + "/24");
+        };
+        return texts.map(IpPrefix::parse).toList();
+    }
+
+    /** The outer router forgets its mappings. */
+    public void rebootRouter(boolean getsNewAddress) {
+        routers.stream()
+                .findFirst()
+                .ifPresent(outer ->
+                        outer.reboot(getsNewAddress ? Endpoint.parseAddress(world.nextIpv4()) : outer.address()));
+    }
+
+    /** Its machines no longer reach each other. */
+    public void isolateClients() {
+        segment.drops = datagram -> datagram.from().address().isSiteLocalAddress()
+                && datagram.to().address().isSiteLocalAddress();
+    }
+}
