@@ -399,6 +399,10 @@ public final class Node {
                         .isPresent();
     }
 
+    public boolean ping(InetAddress address, Runnable answered) {
+        return kernel.ping(address, answered);
+    }
+
     /** Sends one large packet, to which nothing answers. */
     public void stream(Node other, Runnable arrived) {
         other.meshAddress()
