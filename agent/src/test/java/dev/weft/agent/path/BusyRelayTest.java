@@ -4,9 +4,8 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.path.simulated.Kind;
-import dev.weft.agent.path.simulated.Node;
-import dev.weft.agent.path.simulated.SteadyTraffic;
+import dev.weft.agent.world.Kind;
+import dev.weft.agent.world.Node;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,7 +28,7 @@ class BusyRelayTest extends PathScenario {
         Node one = add("one", here);
         Node two = add("two", there);
         world.setRoundTrip(Duration.ofMillis(roundTripMillis));
-        List<SteadyTraffic> traffic = List.of(new SteadyTraffic(one, two), new SteadyTraffic(two, one));
+        List<SteadyTraffic> traffic = List.of(new SteadyTraffic(world, one, two), new SteadyTraffic(world, two, one));
         List<InetAddress> ends = List.of(
                 one.endpointOf(two).orElseThrow().address(),
                 two.endpointOf(one).orElseThrow().address());
@@ -55,7 +54,7 @@ class BusyRelayTest extends PathScenario {
         add("hub", Kind.PUBLIC, RELAY);
         Node one = add("one", Kind.SYMMETRIC);
         Node two = add("two", Kind.EASY);
-        List<SteadyTraffic> traffic = List.of(new SteadyTraffic(one, two), new SteadyTraffic(two, one));
+        List<SteadyTraffic> traffic = List.of(new SteadyTraffic(world, one, two), new SteadyTraffic(world, two, one));
         world.run(ofMinutes(1));
         traffic.forEach(each -> assertThat(each.takeLongestGapMillis()).isLessThan(100));
     }

@@ -4,40 +4,47 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.path.TunnelState.Status;
-import dev.weft.agent.path.simulated.Kind;
-import dev.weft.agent.path.simulated.Node;
-import dev.weft.agent.path.simulated.World;
-import dev.weft.controlplane.MemberStatus;
+import dev.weft.agent.http.json.TunnelJson;
+import dev.weft.agent.link.Cause;
+import dev.weft.agent.world.Kind;
+import dev.weft.agent.world.Node;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What becomes of the tunnel to a member whose agent or machine is gone, in the simulated network. */
-class DeadMembersTest {
-    @AutoClose
-    private final World world;
-
+/** What becomes of the tunnel to a member whose agent or machine is gone, in the world. */
+class DeadMembersTest extends PathScenario {
     private final Node here;
     private final Node there;
+    private final List<String> changes;
 
     DeadMembersTest(@TempDir Path folder) {
-        world = new World(folder, Long.getLong("paths.seed", 1));
-        here = world.add("here", Kind.PUBLIC);
-        world.add("witness", Kind.PUBLIC);
-        there = world.add("there", Kind.PUBLIC);
+        super(folder);
+        here = join("here", world.place(Kind.PUBLIC), NO_RELAY);
+        join("witness", world.place(Kind.PUBLIC), NO_RELAY);
+        there = join("there", world.place(Kind.PUBLIC), NO_RELAY);
         world.run(ofSeconds(20));
-        here.takeChanges();
+        changes = changesOf(here);
     }
 
-    private void await(MemberStatus status) {
-        assertThat(world.within(ofSeconds(30), () -> here.shows(there, status))).isTrue();
+    private void awaitDeath() {
+        assertThat(shownWithin(ofSeconds(30), () -> Shown.by(here).status(there).equals("dead"))).isTrue();
+    }
+
+    private TunnelJson tunnel() {
+        return Shown.by(here).tunnel(there);
+    }
+
+    /** How many passes the agent has made, the regular polls included. */
+    private int passes() {
+        String count = "weft_reconcile_seconds_count ";
+        return here.ask(agent -> agent.text("/metrics")).lines().filter(line -> line.startsWith(count))
+                .mapToInt(line -> Integer.parseInt(line.substring(count.length()))).findFirst().orElseThrow();
     }
 
     private boolean failsAtOnce() {
@@ -51,25 +58,28 @@ class DeadMembersTest {
             there.dropProbes();
         }
         there.killAgent();
-        await(MemberStatus.DEAD);
+        awaitDeath();
         world.run(ofSeconds(15));
 
-        Status unused = dropsProbes ? Status.UNCONFIRMED : Status.UP;
-        assertThat(world.within(ofMinutes(10), () -> here.tunnelTo(there).status() != unused))
+        List<String> unused = List.of(dropsProbes ? "unknown" : "up", Cause.AGENT_DOWN.word());
+        assertThat(shownWithin(ofMinutes(10), () -> {
+ TunnelJson shown = tunnel();
+ return !unused.equals(List.of(shown.state(), shown.cause()));
+}))
                 .isFalse();
         assertThat(world.lostPings(here, there, ofSeconds(10))).isZero();
-        assertThat(here.tunnelTo(there).status()).isEqualTo(Status.UP);
-        assertThat(here.takeChanges()).isEmpty();
+        assertShown(here, there, "up");
+        assertThat(changes).isEmpty();
     }
 
     @Test
     void programsFailWithinSecondsOfTheirFirstPacketAndWorkWhenTheMachineIsBack() {
         there.cutPower();
-        await(MemberStatus.DEAD);
-        assertThat(here.tunnelTo(there).status()).isNotEqualTo(Status.UP);
+        awaitDeath();
+        assertThat(tunnel().works()).isFalse();
         world.run(ofSeconds(60));
-        assertThat(here.tunnelTo(there).status()).isEqualTo(Status.DOWN);
-        assertThat(here.takeChanges()).isEmpty();
+        assertShown(here, there, "down");
+        assertThat(changes).isEmpty();
 
         assertThat(failsAtOnce()).isFalse();
         world.run(ofSeconds(5));
@@ -106,12 +116,12 @@ class DeadMembersTest {
         assertThat(world.within(ofSeconds(60), () -> !there.ping(here, () -> {})))
                 .isTrue();
         there.killAgent();
-        await(MemberStatus.DEAD);
+        awaitDeath();
         world.run(ofSeconds(10));
         world.lose(0);
         here.ping(there, () -> {});
 
-        assertThat(world.within(ofMinutes(5), () -> here.tunnelTo(there).status() == Status.UP))
+        assertThat(shownWithin(ofMinutes(5), () -> tunnel().works()))
                 .isFalse();
         assertThat(world.reaches(here, there, ofSeconds(5))).isFalse();
     }
@@ -119,38 +129,38 @@ class DeadMembersTest {
     @Test
     void splitAndHealAmongEightChangeNothingInTheKernel() {
         List<Node> all = new ArrayList<>(List.of(here, there));
-        IntStream.range(0, 5).forEach(number -> all.add(world.add("other" + number, Kind.PUBLIC)));
+        IntStream.range(0, 5).forEach(number -> all.add(join("other" + number, world.place(Kind.PUBLIC), NO_RELAY)));
         world.run(ofSeconds(20));
-        all.forEach(Node::takeChanges);
+        List<List<String>> changesOfAll = all.stream().map(PathScenario::changesOf).toList();
         world.drop((from, to) ->
                 (from.address().getAddress()[3] & 2) != (to.address().getAddress()[3] & 2));
-        await(MemberStatus.DEAD);
+        awaitDeath();
         world.run(ofSeconds(30));
-        int passes = here.passes();
+        int passes = passes();
 
         world.lose(0);
         assertThat(world.lostPings(here, there, ofSeconds(15))).isZero();
 
-        assertThat(all).allMatch(node -> here.shows(node, MemberStatus.ALIVE));
-        assertThat(all).flatMap(Node::takeChanges).isEmpty();
-        assertThat(here.passes() - passes).as("no pass but the regular polls").isLessThanOrEqualTo(11);
+        assertThat(passes() - passes).as("no pass but the regular polls").isLessThanOrEqualTo(11);
+        assertThat(all).map(Shown.by(here)::status).containsOnly("alive");
+        assertThat(changesOfAll).allMatch(List::isEmpty);
     }
 
     @Test
     void wireGuardIsPolledQuicklyOnlyWhileATunnelIsInUse() {
         there.cutPower();
         world.run(ofMinutes(5));
-        int passes = here.passes();
+        int passes = passes();
         world.run(ofSeconds(90));
-        assertThat(here.passes() - passes)
+        assertThat(passes() - passes)
                 .as("polls at rest, with one member off")
                 .isBetween(20, 26);
 
         there.powerOn();
         assertThat(world.reaches(here, there, ofSeconds(5))).isTrue();
         world.lostPings(here, there, ofSeconds(60));
-        passes = here.passes();
+        passes = passes();
         assertThat(world.lostPings(here, there, ofSeconds(90))).isZero();
-        assertThat(here.passes() - passes).as("polls under traffic").isBetween(59, 61);
+        assertThat(passes() - passes).as("polls under traffic").isBetween(59, 61);
     }
 }

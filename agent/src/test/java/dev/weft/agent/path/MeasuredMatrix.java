@@ -1,7 +1,8 @@
 package dev.weft.agent.path;
 
-import dev.weft.agent.path.simulated.Kind;
+import dev.weft.agent.world.Kind;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,13 +13,21 @@ final class MeasuredMatrix {
 
     private final List<List<String>> rows;
 
-    MeasuredMatrix() throws IOException {
-        rows = Files.readAllLines(PAGE).stream()
+    MeasuredMatrix() {
+        rows = lines().stream()
                 .dropWhile(line -> !line.startsWith("| | public |"))
                 .takeWhile(line -> line.startsWith("|"))
                 .map(line -> List.of(line.split(" *\\| *", 0)))
                 .map(cells -> cells.subList(2, cells.size()))
                 .toList();
+    }
+
+    private static List<String> lines() {
+        try {
+            return Files.readAllLines(PAGE);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     List<Kind> kinds() {

@@ -2,10 +2,8 @@ package dev.weft.agent.path;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.path.simulated.Kind;
-import dev.weft.agent.path.simulated.Node;
-import dev.weft.agent.path.simulated.World;
-import java.io.IOException;
+import dev.weft.agent.world.Kind;
+import dev.weft.agent.world.Node;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,25 +14,27 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Does in the model what {@code ./run bench matrix} does with real agents, and must come to the same 81 paths. */
-class NatMatrixTest {
+class NatMatrixTest extends PathScenario {
+    NatMatrixTest(@TempDir Path folder) {
+        super(folder);
+    }
+
     @Test
-    void eachKindOfNatGetsTheMeasuredPathToEach(@TempDir Path folder) throws IOException {
+    void eachKindOfNatGetsTheMeasuredPathToEach() {
         MeasuredMatrix measured = new MeasuredMatrix();
         assertThat(measured.kinds()).hasSize(9);
-        long seed = Long.getLong("paths.seed", 1);
         List<String> differences = new ArrayList<>();
-        try (World world = new World(folder, seed)) {
-            world.add("hub", world.place(Kind.DUAL_STACK), World.HUB);
+            join("hub", world.place(Kind.DUAL_STACK), HUB);
             List<Node> residents = new ArrayList<>();
             for (Kind kind : measured.kinds()) {
                 world.run(Duration.ofSeconds(3));
-                residents.add(world.add("resident" + residents.size(), kind));
+                residents.add(join("resident" + residents.size(), world.place(kind), NO_RELAY));
             }
             world.run(Duration.ofSeconds(20));
             Node newcomer = null;
             for (Kind kind : measured.kinds()) {
-                newcomer = newcomer == null ? world.add("newcomer", kind) : world.replace(newcomer, world.place(kind));
-                Map<Node, String> cells = visit(world, newcomer, residents);
+                newcomer = newcomer == null ? join("newcomer", world.place(kind), NO_RELAY) : replace(newcomer, world.place(kind));
+                Map<Node, String> cells = visit(newcomer, residents);
                 System.out.println(
                         kind + ": " + residents.stream().map(cells::get).toList());
                 for (Node resident : residents) {
@@ -45,12 +45,11 @@ class NatMatrixTest {
                     }
                 }
             }
-        }
-        assertThat(differences).as("seed %d", seed).isEmpty();
+        assertThat(differences).isEmpty();
     }
 
     /** The path by which each resident's first answer came, and after how many milliseconds. */
-    private static Map<Node, String> visit(World world, Node newcomer, List<Node> residents) {
+    private Map<Node, String> visit(Node newcomer, List<Node> residents) {
         Map<Node, String> cells = new HashMap<>();
         long start = world.millis();
         world.within(Duration.ofSeconds(30), () -> {

@@ -3,9 +3,8 @@ package dev.weft.agent.path;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.path.simulated.Kind;
-import dev.weft.agent.path.simulated.Node;
-import dev.weft.agent.path.simulated.World;
+import dev.weft.agent.world.Kind;
+import dev.weft.agent.world.Node;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -24,11 +23,11 @@ class NewOuterAddressTest extends PathScenario {
 
     @Test
     void oldAddressIsWithdrawnInANetworkWithoutUdp() {
-        add("hub", Kind.PUBLIC, World.HUB);
+        add("hub", Kind.PUBLIC, HUB);
         Node laptop = add("laptop", Kind.EASY);
         laptop.moveTo(world.place(Kind.NO_UDP));
         world.run(Duration.ofMinutes(3));
-        assertThat(laptop.announced()).containsExactly("192.168.1.101");
+        assertThat(Shown.by(laptop).announced()).containsExactly("192.168.1.101");
     }
 
     @ParameterizedTest
@@ -41,7 +40,7 @@ class NewOuterAddressTest extends PathScenario {
                 .toList();
         for (int change = 0; change < 2; change++) {
             world.run(ofSeconds(70));
-            Set<String> before = home.announced();
+            Set<String> before = Shown.by(home).announced();
             long start = world.millis();
             home.place().rebootRouter(true);
             for (Node other : others) {
@@ -50,7 +49,7 @@ class NewOuterAddressTest extends PathScenario {
             measured("a new address behind " + router, start);
             assertThat(world.millis() - start).isLessThanOrEqualTo(10_000);
             world.run(ofSeconds(30));
-            assertThat(home.announced()).filteredOn(before::contains).containsExactly("192.168.1.101");
+            assertThat(Shown.by(home).announced()).filteredOn(before::contains).containsExactly("192.168.1.101");
         }
     }
 }

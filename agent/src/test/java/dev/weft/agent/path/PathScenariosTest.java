@@ -4,15 +4,15 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.path.TunnelState.Status;
-import dev.weft.agent.path.simulated.Kind;
-import dev.weft.agent.path.simulated.Node;
+import dev.weft.agent.http.json.TunnelReportsJson;
+import dev.weft.agent.world.Kind;
+import dev.weft.agent.world.Node;
 import dev.weft.controlplane.Endpoint;
-import dev.weft.controlplane.MemberStatus;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the manual promises about paths, case by case, in the simulated network. */
+/** What the manual promises about paths, case by case, in the world. */
 class PathScenariosTest extends PathScenario {
     PathScenariosTest(@TempDir Path folder) {
         super(folder);
@@ -30,6 +30,19 @@ class PathScenariosTest extends PathScenario {
         List<Endpoint> ends = List.of(
                 one.endpointOf(other).orElseThrow(), other.endpointOf(one).orElseThrow());
         world.drop((from, to) -> ends.contains(from) && ends.contains(to));
+    }
+
+    private static String relayOf(Node node, Node other) {
+        return Objects.requireNonNull(Shown.by(node).tunnel(other).relay()).name();
+    }
+
+    /** In its own row of the map of tunnels, which it also gives to the others. */
+    private static boolean tellsOfARelay(Node node, Node other) {
+        Shown shown = Shown.by(node);
+        String own = shown.member(node).orElseThrow().id();
+        String peer = shown.member(other).orElseThrow().id();
+        return node.ask(agent -> agent.get("/v1/tunnels", TunnelReportsJson.class)).reports().stream()
+                .anyMatch(report -> report.id().equals(own) && report.relays().containsKey(peer));
     }
 
     @Test
@@ -59,17 +72,14 @@ class PathScenariosTest extends PathScenario {
         Node hub = add("hub", Kind.PUBLIC);
         Node home = add("home", Kind.DOUBLE);
         Node phone = add("phone", Kind.EASY, "metered = true\n");
-        home.takeChanges();
+        List<String> changes = changesOf(home);
 
-        assertThat(world.within(
-                        ofMinutes(10),
-                        () -> Stream.of(hub, home)
-                                .anyMatch(node -> !node.shows(phone, MemberStatus.ALIVE)
-                                        || node.tunnelTo(phone).status() != Status.UP)))
+        assertThat(shownWithin(ofMinutes(10), () -> Stream.of(hub, home).map(Shown::by)
+ .anyMatch(shown -> !shown.status(phone).equals("alive") || !shown.tunnel(phone).state().equals("up"))))
                 .isFalse();
 
         assertThat(world.lostPings(home, phone, ofSeconds(1))).isZero();
-        assertThat(home.takeChanges()).isEmpty();
+        assertThat(changes).isEmpty();
     }
 
     @Test
@@ -80,12 +90,12 @@ class PathScenariosTest extends PathScenario {
 
         blockWireGuard(one, two);
         assertThat(world.reaches(one, two, ofSeconds(15))).isTrue();
-        assertThat(one.tunnelTo(two).status()).isEqualTo(Status.RELAYED);
+        assertShown(one, two, "relayed");
 
         world.lose(0);
         assertThat(world.lostPings(one, two, ofSeconds(20))).isZero();
-        assertThat(one.tunnelTo(two).status()).isEqualTo(Status.UP);
-        assertThat(one.tunnelTo(two).account()).isEmpty();
+        assertShown(one, two, "up");
+        assertThat(Shown.by(one).tunnel(two).account()).isEmpty();
     }
 
     @ParameterizedTest
@@ -95,8 +105,9 @@ class PathScenariosTest extends PathScenario {
         Node one = add("one", Kind.SYMMETRIC);
         Node two = add("two", Kind.SYMMETRIC);
         assertThat(world.lostPings(one, two, ofSeconds(3))).isZero();
+        String name = relayOf(one, two);
         Node used = relays.stream()
-                .filter(relay -> one.tunnelTo(two).relay().equals(Optional.of(relay.key())))
+                .filter(relay -> relay.toString().equals(name))
                 .findFirst()
                 .orElseThrow();
 
@@ -116,11 +127,11 @@ class PathScenariosTest extends PathScenario {
         Node two = add("two", Kind.SYMMETRIC);
         two.killAgent();
         two.startAgent();
-        assertThat(world.within(ofSeconds(60), () -> two.tellsOfARelayTo(one))).isFalse();
+        assertThat(shownWithin(ofSeconds(60), () -> tellsOfARelay(two, one))).isFalse();
         assertThat(world.reaches(two, one, ofSeconds(5))).isFalse();
 
         add("second", Kind.PUBLIC, RELAY);
-        assertThat(world.within(ofSeconds(60), () -> two.tellsOfARelayTo(one))).isTrue();
+        assertThat(shownWithin(ofSeconds(60), () -> tellsOfARelay(two, one))).isTrue();
         assertThat(world.lostPings(two, one, ofSeconds(3))).isZero();
     }
 
@@ -149,7 +160,7 @@ class PathScenariosTest extends PathScenario {
         world.lostPings(one, two, ofSeconds(20));
 
         assertThat(world.lostPings(one, two, ofSeconds(10))).isZero();
-        assertThat(one.tunnelTo(two).relay()).contains(second.key());
+        assertThat(relayOf(one, two)).isEqualTo(second.toString());
     }
 
     @Test
@@ -172,7 +183,7 @@ class PathScenariosTest extends PathScenario {
         add("hub", Kind.PUBLIC, RELAY);
         Node one = add("one", Kind.EASY);
         one.place().isolateClients();
-        Node two = world.add("two", one.place(), "");
+        Node two = join("two", one.place(), NO_RELAY);
         assertThat(world.reaches(one, two, ofSeconds(10))).isTrue();
 
         assertThat(world.lostPings(one, two, ofMinutes(6))).isLessThanOrEqualTo(2 * 4 * 5);
@@ -194,13 +205,13 @@ class PathScenariosTest extends PathScenario {
     void tableForPunchingIsPlannedAndGoesWithTheAgent() {
         add("hub", Kind.PUBLIC);
         add("home", Kind.SYMMETRIC);
-        Node laptop = world.add("laptop", Kind.EASY);
+        Node laptop = join("laptop", world.place(Kind.EASY), NO_RELAY);
         assertThat(world.within(
                         ofSeconds(2), () -> !laptop.kernel().filterTables().isEmpty()))
                 .isTrue();
 
         laptop.kernel().type("nft delete table inet weft_wg0.punch");
-        assertThat(laptop.plan()).contains("set the table inet weft_wg0.punch of nftables");
+        assertThat(laptop.weft("plan")).contains("set the table inet weft_wg0.punch of nftables");
         assertThat(world.within(
                         ofSeconds(2), () -> !laptop.kernel().filterTables().isEmpty()))
                 .isTrue();
@@ -213,7 +224,7 @@ class PathScenariosTest extends PathScenario {
     void machineWithoutNftStillConnects() {
         add("hub", Kind.PUBLIC);
         Node home = add("home", Kind.EASY);
-        Node laptop = world.add("laptop", Kind.EASY);
+        Node laptop = join("laptop", world.place(Kind.EASY), NO_RELAY);
         laptop.kernel().missingPrograms.add("nft");
 
         assertThat(world.reaches(laptop, home, ofSeconds(5))).isTrue();
@@ -234,8 +245,14 @@ class PathScenariosTest extends PathScenario {
         Node one = add("one", Kind.PUBLIC);
         Node two = add("two", Kind.EASY);
         for (Node node : List.of(one, two, one, two)) {
-            node.rotateKey();
-            assertThat(world.lostPings(one, two, ofSeconds(5))).isLessThan(10);
+            AtomicInteger lost = new AtomicInteger(50);
+            // The pings go on while the command runs.
+            for (int ping = 0; ping < 50; ping++) {
+                world.after(100L * ping, () -> one.ping(two, lost::decrementAndGet));
+            }
+            node.weft("rotate-key");
+            world.run(ofSeconds(5));
+            assertThat(lost.get()).isLessThan(10);
         }
     }
 
@@ -247,13 +264,13 @@ class PathScenariosTest extends PathScenario {
         Node modern = add("modern", Kind.IPV6_ONLY);
         Node laptop = add("laptop", Kind.SYMMETRIC);
 
-        assertThat(laptop.tunnelTo(home).account())
+        assertThat(Shown.by(laptop).tunnel(home).account())
                 .containsExactly(
                         "198.18.0.5:51820 has not answered.",
                         "192.168.1.101:51820 has not answered, and can only from within its own network.",
                         "This machine is seen at a different port by each peer, so a direct path needs a port forward at one end.",
                         "Next: its endpoints are tried in turn; no other member offers a relay.");
-        assertThat(laptop.tunnelTo(modern).account().get(0))
+        assertThat(Shown.by(laptop).tunnel(modern).account().get(0))
                 .endsWith("cannot be tried, since this machine has no route there.");
     }
 
@@ -263,19 +280,19 @@ class PathScenariosTest extends PathScenario {
         Node server = add("server", Kind.PUBLIC);
         Node laptop = add("laptop", Kind.EASY);
         laptop.sleep();
-        Node successor = world.replace(server, world.place(Kind.PUBLIC));
+        Node successor = replace(server, world.place(Kind.PUBLIC));
         world.run(ofSeconds(15));
         owner.moveTo(world.place(Kind.EASY));
         world.run(ofMinutes(5));
 
         laptop.wake();
         laptop.moveTo(world.place(Kind.EASY));
-        laptop.locate(successor);
+        laptop.attempt("", List.of("locate", "server", successor.address().getHostAddress()));
         assertThat(world.reaches(laptop, successor, ofMinutes(1)))
                 .as("it knows only the former key")
                 .isFalse();
 
-        laptop.takeTokenOf(owner);
+        assertThat(laptop.attempt(owner.weft("invite"), List.of("join", "-", "--no-start")).exitCode()).isZero();
         assertThat(world.reaches(laptop, successor, ofMinutes(1))).isTrue();
     }
 }

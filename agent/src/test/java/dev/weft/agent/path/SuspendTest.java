@@ -3,8 +3,8 @@ package dev.weft.agent.path;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.path.simulated.Kind;
-import dev.weft.agent.path.simulated.Node;
+import dev.weft.agent.world.Kind;
+import dev.weft.agent.world.Node;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

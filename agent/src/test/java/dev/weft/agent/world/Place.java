@@ -13,12 +13,16 @@ import java.util.stream.Stream;
  * symmetric NATs stand for.
  */
 public final class Place {
+    private static final int FIRST_LEASE = 101;
+    private static final InetAddress FIRST = Endpoint.parseAddress("192.168.1." + FIRST_LEASE);
+
     final Kind kind;
     final Segment segment;
 
     private final World world;
     private final List<Router> routers = new ArrayList<>();
-    private int lastLease = 100;
+    private List<IpPrefix> latest = List.of();
+    private int lastLease = FIRST_LEASE - 1;
 
     Place(Kind kind, World world) {
         this.kind = kind;
@@ -32,7 +36,7 @@ public final class Place {
         while (routers.size() < count) {
             InetAddress outer = Endpoint.parseAddress(routers.isEmpty() ? world.nextIpv4() : "100.64.0.2");
             Router router =
-                    new Router(kind, outside, outer, Endpoint.parseAddress("192.168.1.101"), world.time, world.random);
+                    new Router(kind, outside, outer, FIRST, world.time, world.random);
             routers.add(router);
             outside = router.inside;
         }
@@ -41,6 +45,19 @@ public final class Place {
 
     public Kind kind() {
         return kind;
+    }
+
+    /**
+     * Linux gives a new flow the outer port of the latest one. So once a second machine or an unsolicited packet has
+     * displaced a port, a router acts like a symmetric NAT.
+     */
+    public boolean keepsPorts() {
+        return lastLease <= FIRST_LEASE && kind != Kind.ACCEPTING;
+    }
+
+    /** Whether packets that nobody has asked for get to the machine that has this address here. */
+    public boolean isOpenTo(InetAddress address) {
+        return routers.isEmpty() || ((kind == Kind.ONE_TO_ONE || kind == Kind.PORT_FORWARD) && address.equals(FIRST));
     }
 
     Optional<InetAddress> outerAddress() {
@@ -55,7 +72,13 @@ public final class Place {
             case SYMMETRIC -> Stream.of("10.1.1." + ++lastLease + "/24");
             default -> Stream.of("192.168.1." + ++lastLease + "/24");
         };
-        return texts.map(IpPrefix::parse).toList();
+        latest = texts.map(IpPrefix::parse).toList();
+        return latest;
+    }
+
+    /** That of the machine which came last. */
+    public Optional<InetAddress> lastIpv6() {
+        return latest.stream().filter(own -> !own.isIpv4()).findFirst().map(IpPrefix::address);
     }
 
     /** The outer router forgets its mappings. */

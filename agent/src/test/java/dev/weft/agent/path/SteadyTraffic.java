@@ -1,23 +1,29 @@
-package dev.weft.agent.path.simulated;
+package dev.weft.agent.path;
+
+import dev.weft.agent.world.Node;
+import dev.weft.agent.world.World;
+import java.util.SplittableRandom;
 
 /** Packets from one machine to another without a pause, so that some are always under way. */
-public final class SteadyTraffic {
+final class SteadyTraffic {
     private final World world;
+    private final SplittableRandom random;
     private boolean isOver;
     private long arrivedMillis;
     private long longestGapMillis;
 
-    public SteadyTraffic(Node from, Node to) {
-        world = from.host.world;
+    SteadyTraffic(World world, Node from, Node to) {
+        this.world = world;
+        random = world.random();
         arrivedMillis = world.millis();
         send(from, to);
     }
 
     private void send(Node from, Node to) {
         if (!isOver) {
-            to.host.meshAddresses().stream().limit(1).forEach(own -> from.host.stream(own.address(), this::arrived));
-            long gapMillis = Math.max(10, world.internet.delayMillis / 5);
-            world.time.after(world.random.nextLong(gapMillis / 2, gapMillis), () -> send(from, to));
+            from.stream(to, this::arrived);
+            long gapMillis = Math.max(10, world.roundTrip().toMillis() / 10);
+            world.after(random.nextLong(gapMillis / 2, gapMillis), () -> send(from, to));
         }
     }
 
@@ -27,13 +33,13 @@ public final class SteadyTraffic {
     }
 
     /** The longest time without an arrival since the last call. */
-    public long takeLongestGapMillis() {
+    long takeLongestGapMillis() {
         long longest = Math.max(longestGapMillis, world.millis() - arrivedMillis);
         longestGapMillis = 0;
         return longest;
     }
 
-    public void stop() {
+    void stop() {
         isOver = true;
     }
 }
