@@ -24,7 +24,9 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A socket for {@code weft --socket}, whose requests go from a device through the mesh, in a session of the console. */
+/**
+ * A socket for {@code weft --socket}, whose requests go from a device through the mesh, in a session of the console.
+ */
 public final class ConsoleRelay {
     private static final Pattern HEAD = Pattern.compile("(?s)Content-Length: (\\d+).*?\r\n\r\n");
     private static final long POLL_MILLIS = 100;

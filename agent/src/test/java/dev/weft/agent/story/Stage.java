@@ -3,8 +3,10 @@ package dev.weft.agent.story;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.world.Kind;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -44,6 +46,13 @@ public interface Stage extends AutoCloseable {
 
     @Override
     void close();
+
+    /** {@link Machine#reachable} for several machines, which may all try at once. */
+    default Map<Machine, Set<InetSocketAddress>> reachable(Map<Machine, List<InetSocketAddress>> ports) {
+        Map<Machine, Set<InetSocketAddress>> open = new HashMap<>();
+        ports.forEach((machine, wanted) -> open.put(machine, machine.reachable(wanted)));
+        return open;
+    }
 
     /** Where {@link #found} leaves the recovery phrase. */
     default Path phraseFile() {

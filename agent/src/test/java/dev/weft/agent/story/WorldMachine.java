@@ -255,11 +255,23 @@ final class WorldMachine implements Machine {
 
     @Override
     public Set<InetSocketAddress> reachable(Collection<InetSocketAddress> ports) {
-        Map<InetSocketAddress, BooleanSupplier> tries = new LinkedHashMap<>();
-        ports.forEach(port -> tries.put(port, node.connect(port.getAddress(), port.getPort())));
-        world.within(ANSWER, () -> tries.values().stream().allMatch(BooleanSupplier::getAsBoolean));
-        tries.values().removeIf(accepted -> !accepted.getAsBoolean());
-        return new LinkedHashSet<>(tries.keySet());
+        return reachable(world, Map.of(this, List.copyOf(ports))).get(this);
+    }
+
+    static Map<Machine, Set<InetSocketAddress>> reachable(World world, Map<Machine, List<InetSocketAddress>> ports) {
+        record Try(Machine from, InetSocketAddress to, BooleanSupplier isAccepted) {}
+        List<Try> tries = new ArrayList<>();
+        Map<Machine, Set<InetSocketAddress>> open = new LinkedHashMap<>();
+        ports.forEach((from, wanted) -> {
+            open.put(from, new LinkedHashSet<>());
+            wanted.forEach(to ->
+                    tries.add(new Try(from, to, WorldStage.node(from).connect(to.getAddress(), to.getPort()))));
+        });
+        world.within(ANSWER, () -> tries.stream().allMatch(each -> each.isAccepted.getAsBoolean()));
+        tries.stream()
+                .filter(each -> each.isAccepted.getAsBoolean())
+                .forEach(each -> open.get(each.from).add(each.to));
+        return open;
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.weft.agent.world.Kind;
 import dev.weft.agent.world.Node;
 import dev.weft.agent.world.Place;
 import dev.weft.agent.world.World;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -53,6 +54,11 @@ public final class WorldStage implements Stage {
                 .map(group -> group.stream().map(WorldStage::node).collect(Collectors.toSet()))
                 .toList();
         world.cut((from, to) -> sides.stream().anyMatch(side -> side.contains(from) != side.contains(to)));
+    }
+
+    @Override
+    public Map<Machine, Set<InetSocketAddress>> reachable(Map<Machine, List<InetSocketAddress>> ports) {
+        return WorldMachine.reachable(world, ports);
     }
 
     @Override

@@ -14,17 +14,18 @@ import java.util.stream.Stream;
  */
 public final class Place {
     private static final int FIRST_LEASE = 101;
-    private static final InetAddress FIRST = Endpoint.parseAddress("192.168.1." + FIRST_LEASE);
 
     final Kind kind;
     final Segment segment;
 
     private final World world;
+    private final String lan;
     private final List<Router> routers = new ArrayList<>();
     private List<IpPrefix> latest = List.of();
     private int lastLease = FIRST_LEASE - 1;
 
-    Place(Kind kind, World world) {
+    Place(Kind kind, String lan, World world) {
+        this.lan = lan;
         this.kind = kind;
         this.world = world;
         Segment outside = world.internet;
@@ -36,7 +37,7 @@ public final class Place {
         while (routers.size() < count) {
             InetAddress outer = Endpoint.parseAddress(routers.isEmpty() ? world.nextIpv4() : "100.64.0.2");
             Router router =
-                    new Router(kind, outside, outer, FIRST, world.time, world.random);
+                    new Router(kind, outside, outer, Endpoint.parseAddress(lan + "." + FIRST_LEASE), world.time, world.random);
             routers.add(router);
             outside = router.inside;
         }
@@ -69,8 +70,7 @@ public final class Place {
             case PUBLIC -> Stream.of(world.nextIpv4() + "/32");
             case IPV6_ONLY -> Stream.of(world.nextIpv6() + "/64");
             case DUAL_STACK -> Stream.of(world.nextIpv4() + "/32", world.nextIpv6() + "/64");
-            case SYMMETRIC -> Stream.of("10.1.1." + ++lastLease + "/24");
-            default -> Stream.of("192.168.1." + ++lastLease + "/24");
+            default -> Stream.of(lan + "." + ++lastLease + "/24");
         };
         latest = texts.map(IpPrefix::parse).toList();
         return latest;

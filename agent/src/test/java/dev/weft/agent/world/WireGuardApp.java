@@ -30,7 +30,7 @@ final class WireGuardApp {
             kernel.type("ip addr add " + address + " dev " + DEVICE);
         }
         for (String range : values.get("AllowedIPs").split(",", -1)) {
-            kernel.type("ip route replace " + range + " dev " + DEVICE + " table 51820");
+            kernel.type("ip route replace " + range + " dev " + DEVICE + (range.endsWith("/0") ? " table 51820" : ""));
         }
         kernel.type("wg set " + DEVICE + " peer " + values.get("PublicKey") + " allowed-ips " + values.get("AllowedIPs")
                 + endpoint(kernel, values.get("Endpoint"))

@@ -65,7 +65,12 @@ public final class World implements AutoCloseable {
     // Machines
 
     public Place place(Kind kind) {
-        return new Place(kind, this);
+        return place(kind, kind == Kind.SYMMETRIC ? "10.1.1" : "192.168.1");
+    }
+
+    /** @param lan the first three numbers of the addresses behind its NAT */
+    public Place place(Kind kind, String lan) {
+        return new Place(kind, lan, this);
     }
 
     /** A machine with that host name, on which nothing runs yet. */
