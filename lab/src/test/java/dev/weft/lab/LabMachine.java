@@ -148,6 +148,11 @@ final class LabMachine implements Machine {
     }
 
     @Override
+    public Path socket() {
+        return folder.socket();
+    }
+
+    @Override
     public String store(String file, String content) {
         Node.write(folder.config().resolve(file), content);
         return "/etc/weft/" + file;

@@ -2,6 +2,7 @@ package dev.weft.agent.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.world.Kind;
@@ -43,6 +44,9 @@ public interface Machine {
 
     /** Asks its agent, as a program on the machine would. The client is of no use after the call. */
     <T> T ask(Function<AgentClient, T> requests);
+
+    /** Its agent's socket, for requests within {@link #ask} that the client cannot make. */
+    Path socket();
 
     /** Replaces a file in the folder of its settings, and returns the path by which the machine knows it. */
     String store(String name, String content);

@@ -116,6 +116,11 @@ final class WorldMachine implements Machine {
     }
 
     @Override
+    public Path socket() {
+        return node.paths().socket();
+    }
+
+    @Override
     public String store(String name, String content) {
         return Node.write(node.folder().resolve(name), content).toString();
     }

@@ -37,11 +37,15 @@ public final class Place {
         while (routers.size() < count) {
             InetAddress outer = Endpoint.parseAddress(routers.isEmpty() ? world.nextIpv4() : "100.64.0.2");
             Router router =
-                    new Router(kind, outside, outer, Endpoint.parseAddress(lan + "." + FIRST_LEASE), world.time, world.random);
+                    new Router(kind, outside, outer, first(), world.time, world.random);
             routers.add(router);
             outside = router.inside;
         }
         segment = outside;
+    }
+
+    private InetAddress first() {
+        return Endpoint.parseAddress(lan + "." + FIRST_LEASE);
     }
 
     public Kind kind() {
@@ -58,7 +62,7 @@ public final class Place {
 
     /** Whether packets that nobody has asked for get to the machine that has this address here. */
     public boolean isOpenTo(InetAddress address) {
-        return routers.isEmpty() || ((kind == Kind.ONE_TO_ONE || kind == Kind.PORT_FORWARD) && address.equals(FIRST));
+        return routers.isEmpty() || ((kind == Kind.ONE_TO_ONE || kind == Kind.PORT_FORWARD) && address.equals(first()));
     }
 
     Optional<InetAddress> outerAddress() {
