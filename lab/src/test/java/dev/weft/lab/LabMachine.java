@@ -20,6 +20,7 @@ import dev.weft.lab.network.Uplink;
 import dev.weft.lab.process.LabException;
 import dev.weft.lab.process.LabTool;
 import dev.weft.lab.process.NodeFolder;
+import dev.weft.lab.process.PrivateFiles;
 import dev.weft.lab.process.ProcessMark;
 import dev.weft.lab.process.ProcessTable;
 import java.io.IOException;
@@ -269,8 +270,9 @@ final class LabMachine implements Machine {
     }
 
     @Override
-    public void restore() {
-        backup().restore();
+    public void restoreFrom(Machine source) {
+        PrivateFiles.makeFolder(folder.state());
+        new StateCopy(folder.state(), ((LabMachine) source).backup().copy()).restore();
     }
 
     @Override

@@ -71,8 +71,8 @@ public interface Machine {
     /** Copies the state folder of an agent that does not run. */
     void backUp();
 
-    /** Gives an agent that does not run the state of its last backup. */
-    void restore();
+    /** Gives an agent that does not run the state of that machine's last backup. */
+    void restoreFrom(Machine source);
 
     /** Carries it to a new place. */
     void moveTo(Kind kind);
@@ -109,6 +109,10 @@ public interface Machine {
         Printed printed = attempt("", List.of(arguments));
         assertThat(printed.exitCode()).as(printed::all).isZero();
         return printed.out();
+    }
+
+    default void restore() {
+        restoreFrom(this);
     }
 
     default JsonNode get(String path) {

@@ -210,8 +210,8 @@ final class WorldMachine implements Machine {
     }
 
     @Override
-    public void restore() {
-        Folders.replace(node.folder().resolve("backup"), node.paths().stateFolder());
+    public void restoreFrom(Machine source) {
+        Folders.replace(WorldStage.node(source).folder().resolve("backup"), node.paths().stateFolder());
     }
 
     @Override

@@ -421,6 +421,11 @@ public final class Node {
                 .isPresent();
     }
 
+    /** How many TCP connections it has to that port of any host. */
+    public long connectionsTo(int port) {
+        return kernel.ports.connectionsTo(port);
+    }
+
     /** Accepts connections on this TCP port from now on, also after a boot. */
     public void serve(int port) {
         if (servedPorts.add(port)) {

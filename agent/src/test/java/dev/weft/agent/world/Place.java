@@ -93,6 +93,16 @@ public final class Place {
                         outer.reboot(getsNewAddress ? Endpoint.parseAddress(world.nextIpv4()) : outer.address()));
     }
 
+    /** The outer router gets an address that another machine has had. */
+    public void takeOuterAddress(InetAddress address) {
+        routers.get(0).reboot(address);
+    }
+
+    /** Its one router hands what comes for the outer port to the first machine. */
+    public void forward(int outerPort, int innerPort) {
+        routers.get(0).forwarded.put(outerPort, innerPort);
+    }
+
     /** Its machines no longer reach each other. */
     public void isolateClients() {
         segment.drops = datagram -> datagram.from().address().isSiteLocalAddress()

@@ -108,6 +108,12 @@ final class Ports {
         return listeners.containsKey(UnixDomainSocketAddress.of(socket));
     }
 
+    long connectionsTo(int port) {
+        return connections.values().stream()
+                .filter(end -> end.isEstablished() && ((InetSocketAddress) end.remote).getPort() == port)
+                .count();
+    }
+
     void stopListening(SocketAddress address) {
         listeners.remove(address);
     }

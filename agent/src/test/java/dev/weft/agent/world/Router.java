@@ -3,8 +3,10 @@ package dev.weft.agent.world;
 import dev.weft.controlplane.Endpoint;
 import java.net.InetAddress;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -41,6 +43,10 @@ final class Router {
     }
 
     final Segment inside;
+
+    /** Inner ports of the first machine, by their outer ones. */
+    final Map<Integer, Integer> forwarded = new HashMap<>();
+
     private final Kind kind;
     private final Segment outside;
     private final InetAddress forwardsTo;
@@ -130,10 +136,12 @@ final class Router {
     private void inward(Datagram datagram) {
         int port = datagram.to().port();
         boolean isForwarded = kind == Kind.ONE_TO_ONE
+                || forwarded.containsKey(port)
                 || (kind == Kind.PORT_FORWARD && (port == Kernel.WIREGUARD_PORT || port == Kernel.CONTROL_PORT));
         Mapping used = at(port, datagram.from()).orElse(null);
         if (used == null && (isForwarded || kind == Kind.ACCEPTING)) {
-            used = new Mapping(new Endpoint(isForwarded ? forwardsTo : address, port), port, datagram.from());
+            Endpoint inner = new Endpoint(isForwarded ? forwardsTo : address, forwarded.getOrDefault(port, port));
+            used = new Mapping(inner, port, datagram.from());
         }
         if (used != null) {
             use(used, false, datagram);
