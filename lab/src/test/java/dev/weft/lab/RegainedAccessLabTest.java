@@ -2,6 +2,7 @@ package dev.weft.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.access.Machines;
 import dev.weft.agent.access.Network;
 import dev.weft.agent.access.PacketCases;
 import dev.weft.agent.access.Walk;
@@ -23,7 +24,7 @@ class RegainedAccessLabTest {
     @Test
     @Timeout(600)
     void neitherAnOwnerThatHasLeftNorAThiefLeavesAPortOpen(@TempDir Path scratch) {
-        try (Network network = new Network(new LabMachines("regained", 5, scratch))) {
+        try (Network network = new Network(new Machines(new LabStage("regained", 5, scratch)))) {
             PacketCases.prepare(network);
             PacketCases.ownerThatHasLeftSignsFromItsBackup(network);
             PacketCases.thiefAddsALineThatAnotherOwnerSignsAgain(network, "recover");
@@ -33,7 +34,7 @@ class RegainedAccessLabTest {
     @Test
     @Timeout(600)
     void neitherAFailedCommandNorARemovedDeviceLeavesAPortOpen(@TempDir Path scratch) {
-        try (Network network = new Network(new LabMachines("decided", 5, scratch))) {
+        try (Network network = new Network(new Machines(new LabStage("decided", 5, scratch)))) {
             PacketCases.prepare(network);
             PacketCases.guestIsRenewedAtAGatewayThatIsOff(network);
             PacketCases.laptopDecidesInItsSessionAndIsRevoked(network);
@@ -45,9 +46,7 @@ class RegainedAccessLabTest {
     @Timeout(3_600)
     void accessComesAndGoesOnlyAsOwnersWereShown(@TempDir Path scratch) {
         long seed = Long.getLong("lab.walkSeed", 1);
-        LabMachines machines = new LabMachines("shown", FOUNDING_DEVICES + MAX_NEWCOMERS, scratch);
-        try (Network network = new Network(machines)) {
-            machines.addLan();
+        try (Network network = new Network(new Machines(new LabStage("shown", FOUNDING_DEVICES + MAX_NEWCOMERS, scratch)))) {
             Walk walk = new Walk(network, Walk.Size.OFFICE);
             Wanderer wanderer = new Wanderer(walk, seed, MAX_NEWCOMERS);
             for (int left = Integer.getInteger("lab.accessEpisodes", Wanderer.EPISODES);

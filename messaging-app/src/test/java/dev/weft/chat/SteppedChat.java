@@ -1,5 +1,6 @@
 package dev.weft.chat;
 
+import java.util.function.Supplier;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.chat.agent.AgentView;
 import dev.weft.chat.agent.PolledAgent;
@@ -16,7 +17,6 @@ import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.Entropy;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.time.Moment;
-import dev.weft.controlplane.time.SystemTime;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +33,7 @@ public final class SteppedChat implements AutoCloseable {
     private final MemberMapper mapper = new MemberMapper(crypto);
     private final Map<Long, SteppedChat> connections = new TreeMap<>();
     private final Queue<Runnable> inFlight;
+    private final Supplier<Moment> clock;
     private final PolledAgent agent;
     private final StateFolder folder;
     private final ChatIdentity identity;
@@ -40,8 +41,13 @@ public final class SteppedChat implements AutoCloseable {
     private final ChatCore core;
     private List<Peer> peers = List.of();
 
-    /** @param inFlight takes what is on its way to another chat */
-    public SteppedChat(Path state, Path agentSocket, Queue<Runnable> inFlight) {
+    /**
+     * This and {@link #followAgent} ask the agent, so they must run on its machine.
+     *
+     * @param inFlight takes what is on its way to another chat
+     */
+    public SteppedChat(Path state, Path agentSocket, Supplier<Moment> clock, Queue<Runnable> inFlight) {
+        this.clock = clock;
         this.inFlight = inFlight;
         agent = new PolledAgent(agentSocket);
         AgentView view = agent.view();
@@ -49,7 +55,7 @@ public final class SteppedChat implements AutoCloseable {
         identity = folder.identity(crypto, Entropy.secure());
         store = SqliteChatStore.open(folder.store(), view.network(), identity.chatId());
         core = new ChatCore(
-                ChatConfig.defaults(view.network()), identity, crypto, Entropy.secure(), store, SystemTime.now());
+                ChatConfig.defaults(view.network()), identity, crypto, Entropy.secure(), store, clock.get());
         agent.announce(MemberMapper.offer(crypto, identity, ChatSettings.DEFAULT_PORT, view)
                 .orElseThrow());
     }
@@ -113,13 +119,13 @@ public final class SteppedChat implements AutoCloseable {
     }
 
     public List<JsonNode> shown() {
-        return ShownMessages.of(new ChatAccess(core, store, SystemTime.now(), () -> {
+        return ShownMessages.of(new ChatAccess(core, store, clock.get(), () -> {
             throw new AssertionError("a message does not depend on the daemon");
         }));
     }
 
     private void step(Consumer<Moment> input) {
-        input.accept(SystemTime.now());
+        input.accept(clock.get());
         ChatStep step = core.takeStep();
         store.writeSoon(step.writes());
         step.sends()

@@ -2,6 +2,7 @@ package dev.weft.agent.access;
 
 import static org.assertj.core.api.Assertions.fail;
 
+import dev.weft.agent.story.WorldStage;
 import dev.weft.agent.os.InMemory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,7 +63,7 @@ class AccessWalkTest {
     }
 
     private Walk walk(long seed, Walk.Size size, Consumer<Walk> steps) throws IOException {
-        try (Network network = new Network(OneProcess.machines(Files.createTempDirectory(folder, ""), seed))) {
+        try (Network network = new Network(new Machines(new WorldStage(Files.createTempDirectory(folder, ""), seed)))) {
             Walk walk = new Walk(network, size);
             steps.accept(walk);
             return walk;

@@ -7,6 +7,7 @@ import static dev.weft.agent.access.PacketCases.SSH;
 import static dev.weft.agent.access.PacketCases.WEB;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.story.WorldStage;
 import dev.weft.agent.os.InMemory;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
@@ -22,7 +23,7 @@ class CombinedDecisionsTest {
     final Network network;
 
     CombinedDecisionsTest(@TempDir(factory = InMemory.class) Path folder) {
-        network = new Network(OneProcess.machines(folder, 1));
+        network = new Network(new Machines(new WorldStage(folder, 1)));
     }
 
     @BeforeEach

@@ -1,7 +1,7 @@
 package dev.weft.agent.access;
 
 import dev.weft.agent.access.Cast.Device;
-import dev.weft.agent.access.Machines.Printed;
+import dev.weft.agent.world.Printed;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

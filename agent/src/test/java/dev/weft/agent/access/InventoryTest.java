@@ -5,6 +5,8 @@ import static dev.weft.agent.access.Machines.ROUTER;
 import static dev.weft.agent.access.Machines.SERVER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.world.Printed;
+import dev.weft.agent.story.WorldStage;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.agent.os.InMemory;
 import dev.weft.program.json.Json;
@@ -29,8 +31,8 @@ class InventoryTest {
     private final Path settings;
 
     InventoryTest(@TempDir(factory = InMemory.class) Path folder) {
-        network = new Network(OneProcess.machines(folder, 1));
-        settings = folder.resolve(SERVER).resolve("weft.toml");
+        network = new Network(new Machines(new WorldStage(folder, 1)));
+        settings = WorldStage.node(network.machines().get(SERVER)).paths().configFile();
     }
 
     @BeforeEach
@@ -41,7 +43,7 @@ class InventoryTest {
 
     /** The input has ' for ". */
     private JsonNode run(String machine, String line, String input) throws IOException {
-        Machines.Printed printed = network.machines()
+        Printed printed = network.machines()
                 .weft(machine, input.replace('\'', '"'), List.of(("inventory " + line + " --json").split(" ", -1)));
         network.machines().settle();
         JsonNode report = Json.tree(printed.out());
@@ -82,7 +84,6 @@ class InventoryTest {
                 .toList();
     }
 
-    /** The name is stated, because the commands of this test see another host name than its agents. */
     @Test
     void onlyTheInventorysWordLiftsAHostsOwnRules() throws IOException {
         Files.writeString(settings, "name = \"server\"\nrules = { deny = [\"router\"] } # mine\nmetered = true\n");

@@ -5,7 +5,8 @@ import static dev.weft.agent.access.PacketCases.SSH;
 import static dev.weft.agent.access.PacketCases.WEB;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.access.Machines.Printed;
+import dev.weft.agent.story.WorldStage;
+import dev.weft.agent.world.Printed;
 import dev.weft.agent.os.InMemory;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,7 +28,7 @@ class LastingRemovalsTest {
     final Network network;
 
     LastingRemovalsTest(@TempDir(factory = InMemory.class) Path folder) {
-        network = new Network(OneProcess.machines(folder, 1));
+        network = new Network(new Machines(new WorldStage(folder, 1)));
     }
 
     @BeforeEach

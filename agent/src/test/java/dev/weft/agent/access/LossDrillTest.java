@@ -2,6 +2,9 @@ package dev.weft.agent.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.story.WorldStage;
+import dev.weft.agent.os.InMemory;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -50,19 +53,14 @@ class LossDrillTest {
 
     @ParameterizedTest
     @MethodSource("cases")
-    void everyFlowIsAsBefore(String words, @TempDir Path folder) throws Exception {
+    void everyFlowIsAsBefore(String words, @TempDir(factory = InMemory.class) Path folder) throws IOException {
         List<String> facts = List.of(words.split(" ", -1));
-        try (Machines clock = OneProcess.machines(folder, SEED)) {
-            Callable<?> drill = (Callable<?>) clock.getClass()
-                    .getClassLoader()
-                    .loadClass("dev.weft.agent.access.virtual.LossDrill")
-                    .getConstructor(Path.class, List.class)
-                    .newInstance(folder, facts);
+        try (WorldStage stage = new WorldStage(folder, SEED)) {
             System.out.print("seed " + SEED + ", " + words + ": ");
-            List<?> typed = (List<?>) drill.call();
+            List<String> typed = new LossDrill(stage, facts).run();
             System.out.println(typed);
 
-            assertThat(typed.stream().map(Object::toString).filter(command -> !command.endsWith("guest")))
+            assertThat(typed.stream().filter(command -> !command.endsWith("guest")))
                     .hasSizeLessThanOrEqualTo(commands(facts));
         }
     }

@@ -2,11 +2,12 @@ package dev.weft.agent.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.story.Machine;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.weft.agent.access.Machines.Port;
-import dev.weft.agent.access.Machines.Printed;
+import dev.weft.agent.world.Printed;
 import dev.weft.program.client.HttpReply;
 import dev.weft.program.client.SocketExchange;
 import java.io.IOException;
@@ -69,6 +70,7 @@ public final class Network implements AutoCloseable {
 
     /** Returns whether the machine took the token. The members may still refuse it. */
     public boolean join(String machine, String name, String token) {
+        machines.get(machine, name);
         boolean isEnrolled = attempt(machine, token, "join - --no-start").succeeded();
         if (isEnrolled) {
             start(machine, name);
@@ -252,14 +254,15 @@ public final class Network implements AutoCloseable {
     }
 
     private HttpReply request(String machine, String path, String header) {
-        try {
-            return SocketExchange.run(
-                    machines.socket(machine),
-                    SocketExchange.request("GET", path, new byte[0], header, "Connection: close"),
-                    ANSWER_WITHIN);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Machine asked = machines.get(machine);
+        byte[] request = SocketExchange.request("GET", path, new byte[0], header, "Connection: close");
+        return asked.ask(client -> {
+            try {
+                return SocketExchange.run(asked.socket(), request, ANSWER_WITHIN);
+            } catch (IOException e) {
+                throw new UncheckedIOException(machine + " does not answer after\n" + transcript, e);
+            }
+        });
     }
 
     private JsonNode whois(String device, String server) {
@@ -289,13 +292,15 @@ public final class Network implements AutoCloseable {
     }
 
     public boolean reaches(String device, String machine, int port) {
-        return !machines.reachable(device, List.of(new Port(machine, port, false)))
-                .isEmpty();
+        return reaches(device, new Port(machine, port, false));
     }
 
     public boolean reachesInLan(String device, String machine, int port) {
-        return !machines.reachable(device, List.of(new Port(machine, port, true)))
-                .isEmpty();
+        return reaches(device, new Port(machine, port, true));
+    }
+
+    private boolean reaches(String device, Port port) {
+        return machines.reachable(Map.of(device, List.of(port))).get(device).contains(port);
     }
 
     @Override

@@ -5,6 +5,7 @@ import static dev.weft.agent.access.PacketCases.SSH;
 import static dev.weft.agent.access.PacketCases.WEB;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.story.WorldStage;
 import dev.weft.agent.os.InMemory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +25,7 @@ class OrdinaryLifeTest {
     final Network network;
 
     OrdinaryLifeTest(@TempDir(factory = InMemory.class) Path folder) {
-        network = new Network(OneProcess.machines(folder, 1));
+        network = new Network(new Machines(new WorldStage(folder, 1)));
     }
 
     @BeforeEach
@@ -48,8 +49,8 @@ class OrdinaryLifeTest {
                 .containsExactly(ports);
     }
 
-    private void restrictServer(String rules) throws IOException {
-        Files.writeString(network.machines().files().resolve(SERVER).resolve("weft.toml"), "[rules]\n" + rules);
+    private void restrictServer(String rules) {
+        network.machines().get(SERVER).configure("[rules]", rules);
         network.start(SERVER, SERVER);
     }
 
@@ -80,7 +81,7 @@ class OrdinaryLifeTest {
     }
 
     @Test
-    void aDenyInTheSettingsOutlivesARenameAndATypo() throws IOException {
+    void aDenyInTheSettingsOutlivesARenameAndATypo() {
         restrictServer("deny = [\"bob.weft\"]");
         expectOpen("anna", SERVER, SSH, WEB);
         expectOpen("bob", SERVER);
@@ -99,7 +100,7 @@ class OrdinaryLifeTest {
     }
 
     @Test
-    void anAllowInTheSettingsClosesTheRestAndIsExplained() throws IOException {
+    void anAllowInTheSettingsClosesTheRestAndIsExplained() {
         restrictServer("allow = [\"bob port " + SSH + "\"]");
 
         expectOpen("bob", SERVER, SSH);

@@ -3,6 +3,7 @@ package dev.weft.agent.access;
 import static dev.weft.agent.access.Machines.SERVER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.story.WorldStage;
 import dev.weft.agent.os.InMemory;
 import dev.weft.controlplane.LongForm;
 import java.io.IOException;
@@ -28,7 +29,7 @@ class OwnersPageTest {
     final Network network;
 
     OwnersPageTest(@TempDir(factory = InMemory.class) Path folder) {
-        network = new Network(OneProcess.machines(folder, 1));
+        network = new Network(new Machines(new WorldStage(folder, 1)));
     }
 
     @BeforeEach

@@ -3,7 +3,7 @@ package dev.weft.agent.access;
 import static dev.weft.agent.access.Machines.SERVER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.access.Machines.Printed;
+import dev.weft.agent.world.Printed;
 import java.time.Duration;
 import java.util.List;
 

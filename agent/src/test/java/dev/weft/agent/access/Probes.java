@@ -2,6 +2,7 @@ package dev.weft.agent.access;
 
 import static dev.weft.agent.access.Machines.SERVER;
 
+import java.util.LinkedHashMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.agent.access.Cast.Device;
 import dev.weft.agent.access.Machines.Port;
@@ -36,8 +37,12 @@ final class Probes {
     static Map<Access, String> of(Network network, Cast cast) {
         Probes probes = new Probes(network, cast);
         JsonNode roles = network.get(SERVER, "/v1/roles");
-        List<Device> admitted = cast.all()
-                .filter(device -> !device.id.isEmpty() && (probes.probe(device, roles) || device.label.equals(SERVER)))
+        List<Device> devices = cast.all().filter(device -> !device.id.isEmpty()).toList();
+        Map<String, List<Port>> tries = new LinkedHashMap<>();
+        devices.forEach(device -> tries.put(device.label, probes.portsFor(device.label)));
+        Map<String, Set<Port>> open = network.machines().reachable(tries);
+        List<Device> admitted = devices.stream()
+                .filter(device -> probes.probe(device, open.get(device.label), roles) || device.label.equals(SERVER))
                 .toList();
         // The resolver answers no machine that is out.
         probes.lookUp(probes.found.containsKey(Access.key(Machines.ROUTER)) ? Machines.ROUTER : SERVER, admitted);
@@ -45,22 +50,19 @@ final class Probes {
     }
 
     /** Returns whether the device is admitted. */
-    private boolean probe(Device device, JsonNode roles) {
+    private boolean probe(Device device, Set<Port> open, JsonNode roles) {
         String by = device.label.equals(device.place) ? "" : " (as " + device.label + ")";
-        Set<Port> open = Cast.RECEIVERS.contains(device.label)
-                ? reachableFromBeside(device.label)
-                : network.machines().reachable(device.label, ports);
         for (Port port : PORTS.stream().filter(open::contains).toList()) {
             found.putIfAbsent(
                     Access.port(device.place, port.machine(), port.number()),
                     by + (port.atLan() ? " at its LAN address" : ""));
         }
         // A renewed guest has the address of its former device, which only the tunnel tells from it.
-        boolean hasTunnel = !device.isGuest()
-                || network.machines()
-                        .lookUp(device.label, SERVER, SERVER + ".weft")
-                        .isPresent();
-        Optional<Set<String>> tags = hasTunnel ? network.tags(device.label, SERVER) : Optional.empty();
+        Optional<Set<String>> tags = network.tags(device.label, SERVER)
+                .filter(any -> !device.isGuest()
+                        || network.machines()
+                                .lookUp(device.label, SERVER, SERVER + ".weft")
+                                .isPresent());
         tags.orElse(Set.of()).forEach(tag -> found.put(Access.tag(device.place, tag), by));
         if (roles.path("owners").findValuesAsText("id").contains(device.id)) {
             found.put(Access.role(device.label, Access.OWNER), "");
@@ -76,14 +78,12 @@ final class Probes {
         return isAdmitted;
     }
 
-    /** The two are in one LAN, where Weft has no say. */
-    private Set<Port> reachableFromBeside(String receiver) {
-        return network.machines()
-                .reachable(
-                        receiver,
-                        ports.stream()
-                                .filter(port -> !port.atLan() && !port.machine().equals(receiver))
-                                .toList());
+    /** The receivers are in one LAN, where Weft has no say. */
+    private List<Port> portsFor(String device) {
+        return ports.stream()
+                .filter(port -> !Cast.RECEIVERS.contains(device)
+                        || !(port.atLan() || port.machine().equals(device)))
+                .toList();
     }
 
     private void lookUp(String asker, List<Device> admitted) {

@@ -2,7 +2,10 @@ package dev.weft.agent.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.access.Machines.Printed;
+import dev.weft.agent.daemon.AgentPaths;
+import dev.weft.agent.os.InMemory;
+import dev.weft.agent.story.WorldStage;
+import dev.weft.agent.world.Printed;
 import dev.weft.agent.finding.Code;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,29 +34,23 @@ class RemediesTest {
     @AutoClose
     private final Network network;
 
-    RemediesTest(@TempDir Path folder) {
+    RemediesTest(@TempDir(factory = InMemory.class) Path folder) {
         this.folder = folder;
-        network = new Network(OneProcess.machines(folder, 1));
+        network = new Network(new Machines(new WorldStage(folder, 1)));
     }
 
-    private void begin(String... members) throws IOException {
-        name("anna");
+    private void begin(String... members) {
         network.found("anna");
-        for (String member : members) {
-            name(member);
-            network.add(member, "anna", "");
-        }
+        List.of(members).forEach(member -> network.add(member, "anna", ""));
     }
 
-    /** All machines have this one's host name. */
-    private void name(String machine) throws IOException {
-        Files.createDirectories(folder.resolve(machine));
-        append(machine, "name = \"" + machine + "\"");
+    private AgentPaths paths(String machine) {
+        return WorldStage.node(network.machines().get(machine)).paths();
     }
 
     private void append(String machine, String line) throws IOException {
         Files.writeString(
-                folder.resolve(machine).resolve("weft.toml"),
+                paths(machine).configFile(),
                 line + "\n",
                 StandardOpenOption.CREATE,
                 StandardOpenOption.APPEND);
@@ -74,7 +71,7 @@ class RemediesTest {
         return steps;
     }
 
-    /** The labels of the machines that a step may name are in their settings' first lines. */
+    /** @param others the machines that the step may name by their ids */
     private Printed paste(String here, MatchResult step, String... others) {
         String where = step.group(1);
         String machine = where.equals("here")
@@ -216,7 +213,7 @@ class RemediesTest {
     @Test
     void ownersAndTheirPhrase() throws IOException, InterruptedException {
         begin("bob");
-        Files.writeString(folder.resolve("anna/state/recovery-phrase"), "nine words");
+        Files.writeString(paths("anna").stateFolder().resolve("recovery-phrase"), "nine words");
         for (MatchResult step : steps("anna", Code.PHRASE_ON_DISK)) {
             assertThat(new ProcessBuilder("sh", "-c", step.group(2)).start().waitFor())
                     .isZero();

@@ -2,6 +2,8 @@ package dev.weft.agent.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.os.InMemory;
+import dev.weft.agent.story.WorldStage;
 import dev.weft.agent.finding.Code;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,10 +34,11 @@ class RestoresTest {
     @AutoClose
     private final Network network;
 
-    RestoresTest(@TempDir Path folder) {
+    RestoresTest(@TempDir(factory = InMemory.class) Path folder) {
         this.folder = folder;
         archive = folder.resolve("server.tar.gz");
-        network = new Network(OneProcess.machines(folder, 1));
+        network = new Network(new Machines(new WorldStage(folder, 1)));
+        network.machines().get(SERVER).serve(SSH, 80);
         network.found(SERVER);
     }
 
@@ -84,7 +87,7 @@ class RestoresTest {
         closeAfterABackup();
         assertThat(network.run(SERVER, "restore " + archive + " --dry-run").out())
                 .contains("keeps     guest lost");
-        Files.writeString(folder.resolve("server/state/keys/identity.key"), "damaged");
+        Files.writeString(WorldStage.node(network.machines().get(SERVER)).paths().stateFolder().resolve("keys/identity.key"), "damaged");
 
         restore(SERVER, " --yes");
         assertThat(network.reaches("phone", SERVER, 80)).isTrue();
@@ -140,7 +143,7 @@ class RestoresTest {
         restore(ELSEWHERE, "");
         network.pass(Duration.ofSeconds(30));
         mend(ELSEWHERE, Code.RESTORED_ELSEWHERE, "status", (machine, command) -> {
-            assertThat(machine + ": " + command).isEqualTo("home: locate server 198.18.0.3");
+            assertThat(machine + ": " + command).isEqualTo("home: locate server " + network.machines().get(ELSEWHERE).outerAddress().getHostAddress());
             network.heal();
             network.run(machine, command);
         });
@@ -148,7 +151,7 @@ class RestoresTest {
                 .containsExactly("valid", "valid", "outdated");
         mend(ELSEWHERE, Code.GUEST_CUT_OFF, "status", this::renew);
 
-        assertThat(network.reaches("renewed", "home", SSH)).isTrue();
+        assertThat(network.reaches("renewed", "home", PacketCases.SSH)).isTrue();
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.weft.agent.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.story.WorldStage;
 import dev.weft.agent.os.InMemory;
 import dev.weft.controlplane.LongForm;
 import java.nio.file.Path;
@@ -61,7 +62,7 @@ class ShortWalksTest {
     }
 
     private static void walk(String story, String steps, Path folder) {
-        try (Network network = new Network(OneProcess.machines(folder, 1))) {
+        try (Network network = new Network(new Machines(new WorldStage(folder, 1)))) {
             Walk walk = new Walk(network, Walk.Size.OFFICE);
 
             List.of(steps.split("; ", -1)).forEach(walk::take);
@@ -77,7 +78,7 @@ class ShortWalksTest {
     @Test
     void guestThatShedsATagWhileAnotherOwnerRestrictsItEscapesTheRestriction(
             @TempDir(factory = InMemory.class) Path folder) {
-        try (Network network = new Network(OneProcess.machines(folder, 1))) {
+        try (Network network = new Network(new Machines(new WorldStage(folder, 1)))) {
             Walk walk = new Walk(network, Walk.Size.OFFICE);
 
             List.of(

@@ -3,6 +3,8 @@ package dev.weft.agent.access;
 import static dev.weft.agent.access.Machines.ROUTER;
 import static dev.weft.agent.access.Machines.SERVER;
 
+import java.util.function.BiConsumer;
+import java.util.LinkedHashMap;
 import dev.weft.agent.access.Cast.Device;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,11 +31,14 @@ import java.util.stream.Stream;
  *   cut anna,bob carl    these groups, from each other and the rest
  *   heal
  *   wait                 until all trials are over
+ *   look                 after something else has happened to the machines
  * </pre>
  */
 public final class Walk {
     static final String NEVER = "expect tag:contractor never reaches server";
     static final String ALWAYS = "expect router reaches server port " + PacketCases.WEB;
+
+    private static final Duration PATIENCE = Duration.ofSeconds(20);
 
     final Network network;
     final Size size;
@@ -207,6 +212,8 @@ public final class Walk {
             commands.run(steps.size(), step);
         } else if (List.of("cut", "heal", "wait").contains(first)) {
             changeNetwork(first, words.subList(1, words.size()));
+        } else if (first.equals("look")) {
+            network.machines().settle();
         } else if (cast.has(words.get(1))) {
             changeMachine(first, cast.get(words.get(1)), words.get(words.size() - 1));
         }
@@ -258,7 +265,20 @@ public final class Walk {
         }
     }
 
+    /** A gain counts at once. An access may be missing for as long as WireGuard takes to replace a dead session. */
     private void judge() {
+        Instant end = network.machines().now().plus(PATIENCE);
+        Map<String, String> missing = probe();
+        while (!missing.isEmpty() && network.machines().now().isBefore(end)) {
+            network.machines().settle();
+            hearsay.spread(machines());
+            missing = probe();
+        }
+        missing.forEach(this::fault);
+    }
+
+    /** Returns the texts about what is missing, by their subjects. */
+    private Map<String, String> probe() {
         Instant from = network.machines().now();
         probed = Probes.of(network, cast);
         probes += probed.size();
@@ -269,15 +289,17 @@ public final class Walk {
         boolean reachesServer = cast.all()
                 .anyMatch(device -> has(Access.tag(device.place, "contractor"))
                         && Machines.PORTS.stream().anyMatch(port -> has(Access.port(device.place, SERVER, port))));
-        judgeLosses(new Grants(law, cast));
+        Map<String, String> missing = judgeLosses(new Grants(law, cast));
         // A trial that lapses between two probes would mix two states.
         if (decisions.stream().noneMatch(trial -> isLapsing(trial, from))) {
-            requireNamed(NEVER, reachesServer);
-            requireNamed(ALWAYS, !has(Access.port(ROUTER, SERVER, PacketCases.WEB)));
+            requireNamed(NEVER, reachesServer, this::fault);
+            requireNamed(ALWAYS, !has(Access.port(ROUTER, SERVER, PacketCases.WEB)), missing::put);
         }
+        return missing;
     }
 
-    private void judgeLosses(Grants grants) {
+    private Map<String, String> judgeLosses(Grants grants) {
+        Map<String, String> wrong = new LinkedHashMap<>();
         Set<Access> missing = grants.all()
                 .flatMap(grant -> grant.granted.stream())
                 .filter(access -> cast.has(access.who()) && !has(access))
@@ -290,12 +312,13 @@ public final class Walk {
                 grants.all().forEach(grant -> grant.granted.remove(access));
             } else if (wouldShow(access)) {
                 grants.standing(access)
-                        .ifPresent(grant -> fault(
+                        .ifPresent(grant -> wrong.put(
                                 "not " + access,
                                 "it is not so that " + access + ", which " + grant
                                         + " has granted, and no command was meant to take"));
             }
         }
+        return wrong;
     }
 
     /** What the owners on the server's side are told of decisions that have met. */
@@ -340,7 +363,7 @@ public final class Walk {
         return cast.all()
                 .filter(device -> device.hasArrived && has(Access.key(device.label)))
                 .filter(device -> access.isRole() ? device.equals(named) : device.place.equals(access.who()))
-                .anyMatch(device -> !access.isPort() || (!access.isPortOf(device.label) && isInTouch(device)));
+                .anyMatch(device -> !(access.isPort() || access.isQueries()) || (!access.isPortOf(device.label) && isInTouch(device)));
     }
 
     private boolean isInTouch(Device device) {
@@ -372,12 +395,12 @@ public final class Walk {
         }
     }
 
-    private void requireNamed(String expectation, boolean isBroken) {
+    private void requireNamed(String expectation, boolean isBroken, BiConsumer<String, String> fault) {
         if (isBroken
                 && rulesInForce().contains(expectation)
                 && hearsay.of(SERVER).stream().noneMatch(decision -> decision.overrides)
                 && !network.findings(SERVER).contains("expectation-broken")) {
-            fault(expectation, "'" + expectation + "' is broken, nobody overrode it, and no finding names it");
+            fault.accept(expectation, "'" + expectation + "' is broken, nobody overrode it, and no finding names it");
         }
     }
 

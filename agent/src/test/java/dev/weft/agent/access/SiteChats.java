@@ -1,7 +1,11 @@
-package dev.weft.agent.access.virtual;
+package dev.weft.agent.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.concurrent.Executors;
+import dev.weft.controlplane.time.Moment;
+import java.time.Duration;
+import dev.weft.agent.world.World;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.chat.ChatSettings;
 import dev.weft.chat.SteppedChat;
@@ -21,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class SiteChats implements AutoCloseable {
     private static final int EXCHANGE_SECONDS = 4;
 
+    private final World world;
     private final NatSites sites;
     private final Map<String, SteppedChat> chats = new TreeMap<>();
     private final Queue<Runnable> inFlight = new ArrayDeque<>();
@@ -31,19 +36,20 @@ final class SiteChats implements AutoCloseable {
     /** @param to null for everyone */
     private record Said(SteppedChat from, @Nullable SteppedChat to, String text) {}
 
-    SiteChats(NatSites sites) {
+    SiteChats(World world, NatSites sites) {
+        this.world = world;
         this.sites = sites;
     }
 
     Path folder(String name) {
-        return sites.get(name).folder.resolve("chat");
+        return sites.node(name).folder().resolve("chat");
     }
 
     void start(String name) {
-        SteppedChat chat = new SteppedChat(folder(name), sites.get(name).socket(), inFlight);
+        SteppedChat chat = sites.node(name).run(() -> new SteppedChat(folder(name), sites.get(name).socket(), () -> new Moment(world.millis(), world.wallMillis()), inFlight));
         chats.put(name, chat);
         running.add(chat);
-        sites.run(2_000);
+        world.run(Duration.ofSeconds(2));
     }
 
     /** The direct messages that it has received may be lost with its disk, so they are no longer judged. */
@@ -127,19 +133,17 @@ final class SiteChats implements AutoCloseable {
     }
 
     private void exchange() {
-        List<String> awake = sites.awake();
-        awake.forEach(name -> get(name).followAgent());
+        Map<String, List<String>> calls = sites.chatCalls();
+        calls.keySet().forEach(name -> sites.node(name).run(Executors.callable(get(name)::followAgent)));
         for (int second = 0; second < EXCHANGE_SECONDS; second++) {
-            for (String name : awake) {
-                awake.stream()
-                        .filter(other -> sites.connects(name, other, ChatSettings.DEFAULT_PORT))
-                        .forEach(other -> get(name).connect(get(other), ++connections));
+            for (String name : calls.keySet()) {
+                calls.get(name).forEach(other -> get(name).connect(get(other), ++connections));
                 get(name).wake();
             }
             while (!inFlight.isEmpty()) {
                 inFlight.remove().run();
             }
-            sites.run(1_000);
+            world.run(Duration.ofSeconds(1));
         }
         running.forEach(SteppedChat::disconnectAll);
     }

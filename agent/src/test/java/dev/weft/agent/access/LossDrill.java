@@ -1,13 +1,13 @@
-package dev.weft.agent.access.virtual;
+package dev.weft.agent.access;
 
-import static dev.weft.agent.access.virtual.NatSites.CLOUD;
-import static dev.weft.agent.access.virtual.NatSites.HOME;
-import static dev.weft.agent.access.virtual.NatSites.LAPTOP;
+import static dev.weft.agent.access.NatSites.CLOUD;
+import static dev.weft.agent.access.NatSites.HOME;
+import static dev.weft.agent.access.NatSites.LAPTOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.access.GuestFile;
-import dev.weft.agent.access.Machines;
-import dev.weft.agent.cli.CommandRun;
+import dev.weft.agent.story.WorldStage;
+import dev.weft.agent.world.Kind;
+import dev.weft.agent.world.Printed;
 import dev.weft.agent.testing.Folders;
 import dev.weft.chat.ChatSettings;
 import dev.weft.controlplane.MemberStatus;
@@ -29,15 +29,21 @@ import java.util.regex.Pattern;
  * Builds the tutorial's network, loses its founder, and mends that. The user knows the manual's first step and the
  * server's address, and takes every further command from what Weft prints.
  */
-public final class LossDrill implements Callable<List<String>> {
+final class LossDrill {
     private static final int MAX_STEPS = 8;
+
+    /** A tunnel takes this long to notice that its other end has lost the session, and to find a path again. */
+    private static final Duration NEW_SESSIONS = Duration.ofSeconds(30);
+
     private static final String QUERIED = "nas.office.internal";
     private static final Pattern STEP =
             Pattern.compile("[Rr]un (?:here|on ([^:\\n]+)): (?:sudo )?weft ((?:locate|guest renew) .*)");
 
+    private final WorldStage stage;
     private final Path folder;
     private final List<String> facts;
     private final String lost;
+    private final List<String> names;
     private final NatSites sites;
     private final SiteChats chats;
     private final List<String> typed = new ArrayList<>();
@@ -47,20 +53,20 @@ public final class LossDrill implements Callable<List<String>> {
     private int files;
 
     /** @param facts the lost machine, and words that {@code LossDrillTest} explains */
-    public LossDrill(Path folder, List<String> facts) {
-        this.folder = folder;
+    LossDrill(WorldStage stage, List<String> facts) {
+        this.stage = stage;
         this.facts = facts;
+        folder = stage.files();
         lost = facts.get(0);
         owner = lost;
-        sites = new NatSites(folder, facts.contains("direct"));
-        chats = new SiteChats(sites);
+        names = facts.contains("alone") ? List.of(CLOUD) : List.of(CLOUD, HOME, LAPTOP);
+        sites = new NatSites(stage, names, facts.contains("direct") ? Kind.EASY : Kind.SYMMETRIC);
+        chats = new SiteChats(stage.world, sites);
     }
 
     /** Returns the commands that the user has typed after the loss. */
-    @Override
-    public List<String> call() throws IOException {
-        try (sites;
-                chats) {
+    List<String> run() throws IOException {
+        try (chats) {
             build();
             Set<String> before = sites.flows(QUERIED);
             assertThat(before.toString())
@@ -68,7 +74,7 @@ public final class LossDrill implements Callable<List<String>> {
                     .doesNotContain("phone > cloud:22", "home > laptop", "stolen");
             if (!facts.contains("alone")) {
                 assertThat(before.toString())
-                        .contains("laptop > printer:22", "phone > printer:53", "phone asks 192.168.1.20");
+                        .contains("laptop > printer:22", "phone > printer:53", "phone asks " + sites.printerAddress());
                 chats.talk("before the loss");
                 chats.assertAllArrived();
             }
@@ -78,10 +84,15 @@ public final class LossDrill implements Callable<List<String>> {
                 fetchToken();
             }
             followAdvice();
-            if (sites.asleep.remove(LAPTOP)) {
-                skip(Duration.ofDays(2));
+            if (facts.contains("asleep")) {
+                stage.world.skip(Duration.ofDays(2));
+                sites.node(LAPTOP).wake();
                 followAdvice();
             }
+            if (facts.contains("named")) {
+                sites.reconnectPhones();
+            }
+            stage.within(NEW_SESSIONS, () -> sites.flows(QUERIED).equals(before));
             assertThat(sites.flows(QUERIED)).as(transcript::toString).isEqualTo(before);
             if (facts.contains("backup")) {
                 assertThat(restoreText).contains("weft-chat setup");
@@ -101,28 +112,26 @@ public final class LossDrill implements Callable<List<String>> {
     }
 
     private void build() throws IOException {
-        List<String> names = facts.contains("alone") ? List.of(CLOUD) : List.of(CLOUD, HOME, LAPTOP);
-        names.forEach(name -> sites.install(name, 1 + names.indexOf(name)));
         type(
                 lost,
                 "",
-                "init --recovery-file " + folder.resolve("phrase")
-                        + (facts.contains("named") ? " --endpoint " + ServerName.HOST : ""));
-        sites.start(lost, lost);
+                "init --no-start --recovery-file " + folder.resolve("phrase")
+                        + (facts.contains("named") ? " --endpoint " + NatSites.CLOUD_NAME : ""));
+        start(lost);
         backUpIf("first-backup");
         for (String name : names) {
             if (!name.equals(lost)) {
-                join(name, name, "invite");
+                join(name, "invite");
                 followAdvice();
             }
         }
         String rules = "allow all to cloud port 80\n";
         if (names.contains(HOME)) {
-            type(HOME, "", "route add " + Machines.LAN);
-            sites.run(2_000);
-            type(owner, "", "route approve home " + Machines.LAN);
-            type(owner, "", "dns add office.internal 192.168.1.20");
-            rules += "allow laptop to all\nallow laptop to 192.168.1.20\nallow all to 192.168.1.20 port 53\n";
+            type(HOME, "", "route add " + NatSites.HOME_LAN);
+            stage.pass(Duration.ofSeconds(2));
+            type(owner, "", "route approve home " + NatSites.HOME_LAN);
+            type(owner, "", "dns add office.internal " + sites.printerAddress());
+            rules += "allow laptop to all\nallow laptop to %1$s\nallow all to %1$s port 53\n".formatted(sites.printerAddress());
             rules += "allow all to home port " + ChatSettings.DEFAULT_PORT + "\n";
         }
         type(owner, "", "guest add phone --via cloud");
@@ -133,19 +142,18 @@ public final class LossDrill implements Callable<List<String>> {
             type(owner, "", "role set " + helper() + " owner");
         }
         names.forEach(chats::start);
-        sites.run(5_000);
+        stage.pass(Duration.ofSeconds(5));
         backUpIf("backup");
         chats.stop(lost);
         Folders.replace(chats.folder(lost), folder.resolve("chat"));
         chats.start(lost);
         if (!facts.contains("unconfirmed")) {
-            skip(Duration.ofDays(40));
-            sites.checkPeriodically();
-            sites.run(20_000);
+            stage.world.skip(Duration.ofDays(40));
+            stage.pass(Duration.ofSeconds(20));
         }
     }
 
-    private void backUpIf(String fact) {
+    private void backUpIf(String fact) throws IOException {
         if (facts.contains(fact)) {
             type(lost, "", "backup " + folder.resolve("backup.tar.gz"));
         }
@@ -153,50 +161,52 @@ public final class LossDrill implements Callable<List<String>> {
 
     private void lose() throws IOException {
         if (facts.contains("asleep")) {
-            sites.asleep.add(LAPTOP);
+            sites.node(LAPTOP).sleep();
         }
         chats.stop(lost);
-        sites.get(lost).stop();
+        sites.node(lost).cutPower();
+        Folders.delete(chats.folder(lost));
         if (facts.contains("unconfirmed")) {
-            skip(Duration.ofDays(1));
+            stage.world.skip(Duration.ofDays(1));
         }
-        sites.run(90_000);
+        stage.pass(Duration.ofSeconds(90));
         chats.talk("during the loss");
-        sites.install(lost, facts.contains("moved") ? 9 : sites.get(lost).uplink.getAddress()[3]);
+        sites.reinstall(lost, facts.contains("moved"));
         if (facts.contains("backup") || facts.contains("first-backup")) {
-            CommandRun run = type(lost, "", "restore " + folder.resolve("backup.tar.gz"));
-            restoreText = run.out() + run.err();
-            sites.start(lost, "fresh");
+            restoreText = type(lost, "", "restore " + folder.resolve("backup.tar.gz")).all();
+            start(lost);
             return;
         }
         owner = helper();
         if (facts.contains("phrase")) {
             type(owner, Files.readString(folder.resolve("phrase")), "recover --yes " + lost);
         }
-        join(lost, "fresh", "invite --replace " + lost);
+        join(lost, "invite --replace " + lost);
     }
 
     /** Nothing that the restored machine trusts names the others, so it has to refuse them. */
     private void fetchToken() throws IOException {
         String caller = lost.equals(CLOUD) ? HOME : lost;
-        weft(caller, "", "locate cloud " + sites.get(CLOUD).uplink.getHostAddress());
-        assertThat(sites.eventually(sites::areInTouch)).isFalse();
+        weft(caller, "", "locate cloud " + sites.get(CLOUD).outerAddress().getHostAddress());
+        assertThat(sites.comeInTouch()).isFalse();
         assertThat(restoreText).contains("'weft recover'", "'weft invite'", "'weft join'");
         type(helper(), Files.readString(folder.resolve("phrase")), "recover --yes");
-        type(lost, type(helper(), "", "invite").out(), "join -");
-        // Only a whole daemon watches the file of its contacts.
-        sites.get(lost).stop();
-        sites.start(lost, "fresh");
+        type(lost, type(helper(), "", "invite").out(), "join - --no-start");
     }
 
-    private void join(String name, String hostName, String invite) {
-        type(name, type(owner, "", invite).out(), "join -");
-        sites.start(name, hostName);
+    private void join(String name, String invite) throws IOException {
+        type(name, type(owner, "", invite).out(), "join - --no-start");
+        start(name);
     }
 
-    private void followAdvice() {
+    private void start(String name) {
+        sites.get(name).start();
+        stage.pass(Duration.ofSeconds(2));
+    }
+
+    private void followAdvice() throws IOException {
         for (int step = 0; step < MAX_STEPS; step++) {
-            boolean areInTouch = sites.eventually(sites::areInTouch);
+            boolean areInTouch = sites.comeInTouch();
             Map<String, String> screens = new TreeMap<>();
             sites.awake()
                     .forEach(name -> screens.put(name, weft(name, "", "status").out()));
@@ -207,13 +217,12 @@ public final class LossDrill implements Callable<List<String>> {
         assertThat(sites.areInTouch()).as(transcript::toString).isTrue();
     }
 
-    private boolean followsCommand(Map<String, String> screens) {
+    private boolean followsCommand(Map<String, String> screens) throws IOException {
         for (Map.Entry<String, String> screen : screens.entrySet()) {
             for (Matcher step = STEP.matcher(screen.getValue()); step.find(); ) {
                 String where = Objects.requireNonNullElse(step.group(1), screen.getKey());
-                // The model's NATs translate no addresses, so Weft may take any machine for a possible gateway.
-                if (!sites.asleep.contains(where) && !step.group(2).contains("--via")) {
-                    type(sites.machines.containsKey(where) ? where : owner, "", step.group(2));
+                if (!sites.has(where) || sites.awake().contains(where)) {
+                    type(sites.has(where) ? where : owner, "", step.group(2));
                     return true;
                 }
             }
@@ -222,36 +231,36 @@ public final class LossDrill implements Callable<List<String>> {
     }
 
     /** A machine that hears nobody cannot know the address that it asks for. */
-    private boolean followsPattern(Map<String, String> screens) {
+    private boolean followsPattern(Map<String, String> screens) throws IOException {
         for (Map.Entry<String, String> screen : screens.entrySet()) {
             String name = screen.getKey();
             if (!name.equals(CLOUD)
-                    && sites.get(name).plane().snapshot().view().count(MemberStatus.ALIVE) < screens.size()
+                    && !sites.seesAll(name)
                     && !typed.contains(name + ": locate")
                     && (screen.getValue() + (name.equals(lost) || lost.equals(CLOUD) ? restoreText : ""))
                             .contains("weft locate")) {
-                type(name, "", "locate cloud " + sites.get(CLOUD).uplink.getHostAddress());
+                type(name, "", "locate cloud " + sites.get(CLOUD).outerAddress().getHostAddress());
                 return true;
             }
         }
         return false;
     }
 
-    private CommandRun type(String name, String input, String line) {
+    private Printed type(String name, String input, String line) throws IOException {
         List<String> words = List.of(line.split(" ", -1));
         boolean makesCode = line.matches("guest (add|renew) .*");
         Path file = folder.resolve("guest" + files++ + ".conf");
-        CommandRun run = weft(name, input, makesCode ? line + " --output " + file : line);
+        Printed run = weft(name, input, makesCode ? line + " --output " + file : line);
         assertThat(run.exitCode()).as(transcript::toString).isZero();
         if (makesCode) {
-            sites.phones.put(words.get(2), GuestFile.read(file));
+            sites.connect(words.get(2), Files.readString(file));
         }
         typed.add(name + ": " + words.get(0));
         return run;
     }
 
-    private CommandRun weft(String name, String input, String line) {
-        CommandRun run = CommandRun.withInput(input, sites.get(name).folder, line.split(" ", -1));
+    private Printed weft(String name, String input, String line) {
+        Printed run = sites.get(name).attempt(input, List.of(line.split(" ", -1)));
         transcript
                 .append("\n")
                 .append(name)
@@ -261,10 +270,5 @@ public final class LossDrill implements Callable<List<String>> {
                 .append(run.err())
                 .append(run.out());
         return run;
-    }
-
-    private static void skip(Duration time) {
-        long later = VirtualTime.millis + time.toMillis();
-        VirtualTime.millis = later;
     }
 }
