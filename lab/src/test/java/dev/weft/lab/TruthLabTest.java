@@ -2,8 +2,9 @@ package dev.weft.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.truth.FaultWalk;
-import dev.weft.agent.truth.Site.Fault;
+import dev.weft.agent.life.Walker;
+import dev.weft.agent.story.Machine.Fault;
+import dev.weft.agent.truth.Site;
 import dev.weft.agent.truth.Story;
 import dev.weft.controlplane.LongForm;
 import dev.weft.controlplane.planes.PlaneKind;
@@ -17,19 +18,20 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The judge of {@code TruthWalkTest} on real agents, whose sockets, signals and hooks no simulator runs. */
+/** The judges of truth on real agents, whose sockets, signals and hooks no simulator runs. */
 @Tag("lab")
 class TruthLabTest {
+    private static final int SIZE = 5;
     private static final String DEAD = "node5 is dead";
     private static final String BACK = "node5 is alive again";
 
     @Test
     @Timeout(480)
     void oneEpisodeUnderEachPlane(@TempDir Path scratch) {
-        try (LabSite site = new LabSite("truth", 5, scratch);
-                Story story = site.begin()) {
+        try (LabStage stage = new LabStage("truth", SIZE + 1, scratch);
+ Story story = new Story(Site.ofPublicMachines(stage, SIZE))) {
             underGossip(story);
-            throughAnOutage(site, story);
+            throughAnOutage(stage, story);
             underTheCoordinator(story);
             withAMembersFile(story);
         }
@@ -48,16 +50,16 @@ class TruthLabTest {
         assertThat(String.join(", ", story.pages(1))).isEqualTo(DEAD + ", " + BACK);
     }
 
-    private static void throughAnOutage(LabSite site, Story story) {
+    private static void throughAnOutage(LabStage stage, Story story) {
         List<Integer> all = List.of(1, 2, 3, 4, 5);
         Set<Integer> side = Set.of(1, 2);
-        AgentLogs logs = AgentLogs.from(site.folder, all);
+        AgentLogs logs = AgentLogs.from(stage.folder, all);
         story.split(side);
         story.awaitNotice();
         story.split(Set.of());
         story.awaitNotice();
-        story.await("all have one view", () -> site.mesh.sameView(all));
-        story.await("packets cross the split", () -> site.pings(1, 4));
+        story.await("all have one view", () -> stage.mesh.sameView(all));
+        story.await("packets cross the split", () -> story.site.machine(1).pings(story.site.machine(4)));
         story.look(1);
         for (int node : all) {
             assertThat(logs.shown(node, "dead"))
@@ -100,9 +102,12 @@ class TruthLabTest {
     void walk(PlaneKind first, @TempDir Path scratch) {
         long seed = Long.getLong("lab.walkSeed", 1);
         Figures.report("seed " + seed);
-        try (LabSite site = new LabSite("truthwalk", 5, scratch);
-                Story story = site.begin()) {
-            new FaultWalk(story, first, seed).run(Integer.getInteger("lab.truthSteps", 6));
+        try (LabStage stage = new LabStage("truthwalk", SIZE + 1, scratch);
+ Story story = new Story(Site.ofPublicMachines(stage, SIZE))) {
+            Walker walker = new Walker(story, seed, any -> true);
+walker.use(first);
+walker.stir(Integer.getInteger("lab.truthSteps", 6));
+walker.rest();
         }
     }
 }

@@ -2,34 +2,44 @@ package dev.weft.agent.truth;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** What was done to a site, and when. During a deed, the situations before and after it both count as possible. */
-final class Chronicle {
+public final class Chronicle {
     /** The stall that counts as a death, and the wait before a verdict of others is checked; see membership.md. */
-    static final long VERDICT_MILLIS = 10_000;
+    public static final long VERDICT_MILLIS = 10_000;
 
     /** The longest suspicion or retry, and the wait of a member that hears nobody. */
-    static final long NOTICE_MILLIS = 35_000;
+    public static final long NOTICE_MILLIS = 35_000;
 
     /** Five probes without an answer; see reachability.md. */
-    static final long TUNNEL_MILLIS = 55_000;
+    public static final long TUNNEL_MILLIS = 55_000;
 
     /** Three missed heartbeats, after the last that came. */
-    static final long STALE_MILLIS = 4_000;
+    public static final long STALE_MILLIS = 4_000;
 
     /** How long a planned stop alerts nobody. */
-    static final long GRACE_MILLIS = 60_000;
+    public static final long GRACE_MILLIS = 60_000;
 
     /** The gathering of events for a hook, and the pause between its runs. */
-    static final long HOOK_MILLIS = 12_000;
+    public static final long HOOK_MILLIS = 12_000;
 
-    private final Site site;
+    /** A minute until each pair has a path, from a rest that begins 20 s after the last event; see reachability.md. */
+    public static final long MENDING_MILLIS = 80_000;
+
+    final Site site;
+
+    private final Map<Integer, Long> mendedAt = new TreeMap<>();
     private final List<Deed> deeds = new ArrayList<>();
 
     private final Map<Integer, Long> backedUpAt = new HashMap<>();
@@ -39,7 +49,7 @@ final class Chronicle {
 
     Chronicle(Site site) {
         this.site = site;
-        deeds.add(new Deed("all gossip", 0, site.millis(), Situation.CALM));
+        deeds.add(new Deed("all gossip", 0, site.millis(), new Situation(site.size(), Set.of(), Set.of(), Map.of())));
     }
 
     long startMillis() {
@@ -52,13 +62,35 @@ final class Chronicle {
     }
 
     Situation now() {
-        return deeds.get(deeds.size() - 1).result;
+        noteRests();
+        return last().result;
     }
 
-    void note(String text, Situation result, Runnable deed) {
+    private Deed last() {
+        return deeds.get(deeds.size() - 1);
+    }
+
+    /** @param stirred the machines whose paths may have to be found anew after it */
+    void note(String text, Collection<Integer> stirred, UnaryOperator<Situation> change, Runnable deed) {
+        Situation result = change.apply(now()).with(stirred, Condition.MENDING, true);
         long began = site.millis();
-        deed.run();
-        deeds.add(new Deed(text, began, site.millis(), result));
+        try {
+            deed.run();
+        } finally {
+            deeds.add(new Deed(text, began, site.millis(), result));
+        }
+        stirred.forEach(node -> mendedAt.put(node, site.millis() + MENDING_MILLIS));
+    }
+
+    private void noteRests() {
+        for (long end : new TreeSet<>(mendedAt.values()).headSet(site.millis(), true)) {
+            List<Integer> rested = mendedAt.keySet().stream()
+                    .filter(node -> mendedAt.get(node) == end)
+                    .toList();
+            rested.forEach(mendedAt::remove);
+            long time = Math.max(end, last().doneMillis);
+            deeds.add(new Deed("", time, time, last().result.with(rested, Condition.MENDING, false)));
+        }
     }
 
     void noteBackup(int node) {
@@ -69,17 +101,34 @@ final class Chronicle {
         restoredAt.put(node, site.millis());
     }
 
-    /** Whether a restore has left the machine as if it had been off at that time. */
-    boolean hasForgotten(int node, long millis) {
-        return millis <= restoredAt.getOrDefault(node, 0L) && millis >= backedUpAt.get(node);
+    /** Whether a restore may have left the machine as if it had been off at that time. */
+    public boolean hasForgotten(int node, long millis) {
+        return (millis <= restoredAt.getOrDefault(node, 0L) && millis >= backedUpAt.getOrDefault(node, 0L))
+                || ever(site.millis() - millis, site.millis(), then -> !then.watches(node));
     }
 
-    boolean hasRestored() {
-        return !restoredAt.isEmpty();
+    boolean mayHaveRestored() {
+        return !restoredAt.isEmpty() || soFar(then -> then.marks().stream()
+                .anyMatch(mark -> mark.condition() == Condition.UNWATCHED));
+    }
+
+    /** Whether the machine's agent may have ended between these times. */
+    public boolean hasRestarted(int node, long fromMillis, long untilMillis) {
+        return ever(untilMillis - fromMillis, untilMillis, then -> !then.runs(node));
+    }
+
+    /** A machine dates by its own clock, and its entries' times never go back; see ledger.md. */
+    boolean datesRightly(int node) {
+        return !soFar(then -> then.has(node, Condition.AHEAD, Condition.BEHIND));
+    }
+
+    public boolean soFar(Predicate<Situation> fact) {
+        return deeds.stream().anyMatch(deed -> fact.test(deed.result));
     }
 
     /** Whether it may have been so at some moment of the span that ends at that time. */
-    boolean ever(long spanMillis, long untilMillis, Predicate<Situation> fact) {
+    public boolean ever(long spanMillis, long untilMillis, Predicate<Situation> fact) {
+        noteRests();
         long from = untilMillis - spanMillis - site.slackMillis();
         return IntStream.range(0, deeds.size())
                 .filter(i -> deeds.get(i).beganMillis <= untilMillis
@@ -87,13 +136,14 @@ final class Chronicle {
                 .anyMatch(i -> fact.test(deeds.get(i).result));
     }
 
-    boolean always(long spanMillis, long untilMillis, Predicate<Situation> fact) {
+    public boolean always(long spanMillis, long untilMillis, Predicate<Situation> fact) {
         return !ever(spanMillis, untilMillis, fact.negate());
     }
 
     @Override
     public String toString() {
         return deeds.stream()
+                .filter(deed -> !deed.text.isEmpty())
                 .map(deed -> Instant.ofEpochMilli(deed.doneMillis) + " " + deed.text)
                 .collect(Collectors.joining("\n"));
     }

@@ -2,28 +2,43 @@ package dev.weft.agent.truth;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
-/** The first statement that broke each rule. */
-final class Falsehoods {
-    private final Map<String, String> byRule = new LinkedHashMap<>();
-    private String speaker = "";
+/** Collects what the judges object to. */
+public final class Falsehoods {
+    private final Site site;
+    private final List<Falsehood> found = new ArrayList<>();
+    private int speaker;
+    private int subject;
+    private long millis;
+    private long aboutMillis;
     private int statements;
 
-    void listenTo(int node, long millis) {
-        speaker = "node" + node + " at " + Instant.ofEpochMilli(millis);
+    Falsehoods(Site site) {
+        this.site = site;
     }
 
-    void require(boolean holds, String rule, Object... said) {
+    void listenTo(int node, long now) {
+        speaker = node;
+        millis = now;
+        about(node, now);
+    }
+
+    /** Says of whom and of which time the next statements speak. */
+    public Falsehoods about(int member, long time) {
+        subject = member;
+        aboutMillis = time;
+        return this;
+    }
+
+    public void require(boolean holds, String rule, Object... said) {
         statements++;
         if (!holds) {
-            byRule.putIfAbsent(
-                    rule,
-                    "FALSE " + rule + ": " + speaker + ": "
-                            + Stream.of(said).map(Falsehoods::brief).toList());
+            String text = site.name(speaker) + " at " + Instant.ofEpochMilli(millis) + " about " + site.name(subject)
+                    + ": " + Stream.of(said).map(Falsehoods::brief).toList();
+            found.add(new Falsehood(rule, speaker, subject, aboutMillis, text));
         }
     }
 
@@ -33,11 +48,14 @@ final class Falsehoods {
                 : said;
     }
 
-    int statements() {
+    public int statements() {
         return statements;
     }
 
-    List<String> all() {
-        return List.copyOf(byRule.values());
+    /** Those since the last call. */
+    public List<Falsehood> take() {
+        List<Falsehood> taken = List.copyOf(found);
+        found.clear();
+        return taken;
     }
 }

@@ -1,7 +1,6 @@
 package dev.weft.agent.truth;
 
 import static dev.weft.agent.truth.Chronicle.GRACE_MILLIS;
-import static dev.weft.agent.truth.Chronicle.HOOK_MILLIS;
 import static dev.weft.agent.truth.Chronicle.NOTICE_MILLIS;
 import static dev.weft.agent.truth.Chronicle.VERDICT_MILLIS;
 
@@ -9,17 +8,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 
-/** Holds the events and the hook of one run of an agent against the chronicle, and against what they said before. */
+/** Holds the events of one run of an agent against the chronicle, and against what they said before. */
 final class NewsJudge {
     private final Chronicle truth;
     private final Falsehoods judge;
     private final int self;
     private final Map<Integer, JsonNode> shown = new HashMap<>();
     private final Map<Integer, Long> deaths = new HashMap<>();
-    private final Map<Integer, String> paged = new HashMap<>();
-    private final Map<Integer, Long> owedSince = new HashMap<>();
 
     NewsJudge(Chronicle truth, Falsehoods judge, int self) {
         this.truth = truth;
@@ -29,8 +25,9 @@ final class NewsJudge {
 
     void event(JsonNode event, long now) {
         JsonNode member = event.required("member");
-        int other = Screens.number(member.required("name").asText());
-        if (other == self) {
+        int other = truth.site.withId(member.required("id"));
+        if (other == self || !truth.always(0, now, then -> then.watches(other))) {
+            shown.remove(other);
             return;
         }
         new StateJudge(truth, judge, self, other).judge(member, now);
@@ -56,13 +53,12 @@ final class NewsJudge {
                 judge.require(!event.path("changes").isEmpty(), "an update says what has changed", member);
             default -> judge.require(status.equals("suspect"), "nobody has joined or left", event);
         }
-        if (status.equals("dead")) {
+        if (status.equals("dead") && truth.datesRightly(self)) {
             deaths.put(other, since);
-        } else if (status.equals("alive")) {
+        } else if (status.equals("alive") && truth.datesRightly(self)) {
             judge.require(since >= deaths.getOrDefault(other, 0L), "a return follows the death", member);
         }
         if (event.path("alert").asBoolean()) {
-            owedSince.putIfAbsent(other, now);
             alert(other, member, now);
         }
     }
@@ -80,51 +76,18 @@ final class NewsJudge {
                     member);
         } else if (status.equals("alive")) {
             judge.require(
-                    truth.ever(NOTICE_MILLIS, now, then -> then.talk(self, other)),
+                    truth.ever(NOTICE_MILLIS, now, then -> then.mayTalk(self, other)),
                     "nobody is alive again without a sign of life",
                     member);
-        }
-    }
-
-    void hook(JsonNode input, long now) {
-        String text = input.required("text").asText();
-        for (JsonNode event : input.required("events")) {
-            JsonNode member = event.required("member");
-            int other = Screens.number(member.required("name").asText());
-            String kind = event.required("event").asText();
-            new StateJudge(truth, judge, self, other).judge(member, now);
-            owedSince.remove(other);
-            if (!kind.equals("member-updated")) {
-                String before = paged.put(other, kind);
-                boolean mayHaveTold = truth.ever(now, now, then -> !then.runs(self));
-                judge.require(
-                        before == null ? kind.equals("member-dead") || mayHaveTold : !before.equals(kind),
-                        "the hook tells deaths and returns in turn",
-                        text);
-                String words = "node" + other
-                        + (kind.equals("member-dead")
-                                ? " (is dead|was shut down|has not come back)"
-                                : " is alive again");
-                judge.require(
-                        Pattern.compile(words + "|more changes").matcher(text).find(),
-                        "the hook's text agrees with its events",
-                        text);
-            }
         }
     }
 
     /** Whether the last event about each member says what the list does. */
     boolean agreesWith(Screens screens) {
         return shown.entrySet().stream()
+                .filter(last -> screens.members().containsKey(last.getKey()))
                 .allMatch(last -> last.getValue()
                         .path("status")
                         .equals(screens.members().get(last.getKey()).path("status")));
-    }
-
-    void requireHookRuns(long now, long slackMillis) {
-        owedSince.forEach((other, since) -> judge.require(
-                now - since <= HOOK_MILLIS + slackMillis || truth.ever(HOOK_MILLIS, now, then -> !then.acts(self)),
-                "every alert reaches the hook",
-                other));
     }
 }

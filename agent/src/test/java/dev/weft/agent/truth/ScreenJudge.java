@@ -12,11 +12,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Holds what one agent shows against the chronicle, and its screens against each other. */
 final class ScreenJudge {
-    private static final Pattern OFFLINE = Pattern.compile("marked (node\\d) as offline");
+    private static final Pattern OFFLINE = Pattern.compile("marked (\\S+) as offline");
 
     private final Chronicle truth;
     private final Falsehoods judge;
@@ -35,11 +36,13 @@ final class ScreenJudge {
     void judge() {
         screens.members().forEach((other, member) -> {
             new StateJudge(truth, judge, self, other).judge(member, now);
+            judge.about(other, now);
             freshness(other, member);
             tunnel(other, member.required("tunnel"));
             agreement(member, screens.explanations().get(other));
             explanation(other, screens.explanations().get(other));
         });
+        judge.about(self, now);
         plane();
         screens.ledger().required("entries").forEach(this::entry);
         screens.ledger().path("reports").forEach(this::report);
@@ -61,7 +64,7 @@ final class ScreenJudge {
                     "a member that is there is alive",
                     member);
         }
-        boolean isMissed = screens.metric("weft_member_missed", "\"node" + other + "\"") == 1;
+        boolean isMissed = screens.metric("weft_member_missed", '"' + truth.site.id(other) + '"') == 1;
         judge.require(
                 isMissed
                         ? !status.equals("alive")
@@ -73,7 +76,7 @@ final class ScreenJudge {
     private void tunnel(int other, JsonNode tunnel) {
         if (isUp(tunnel)) {
             judge.require(
-                    truth.ever(TUNNEL_MILLIS, now, then -> then.connects(self, other) || !then.acts(self)),
+                    truth.ever(TUNNEL_MILLIS, now, then -> then.mayConnect(self, other) || !then.acts(self)),
                     "no tunnel is up without a link",
                     other,
                     tunnel);
@@ -100,10 +103,10 @@ final class ScreenJudge {
                 "explain agrees with the list",
                 member,
                 explanation);
-        long count = screens.members().values().stream()
-                        .filter(other -> other.path("status").asText().equals(status))
-                        .count()
-                + (status.equals("alive") ? 1 : 0);
+        long count = screens.listed()
+                .valueStream()
+                .filter(other -> other.path("status").asText().equals(status))
+                .count();
         judge.require(
                 screens.status().required("members").path(status).asLong() == count
                         && screens.metric("weft_members", '"' + status + '"') == count,
@@ -111,7 +114,7 @@ final class ScreenJudge {
                 member);
         // The metric leaves the dead out.
         judge.require(
-                (isUp(tunnel) && !status.equals("dead")) == (screens.metric("weft_tunnel_up", '"' + name + '"') == 1),
+                (isUp(tunnel) && !status.equals("dead")) == (screens.metric("weft_tunnel_up", member.required("id").toString()) == 1),
                 "the metrics show the list's tunnels",
                 member,
                 tunnel);
@@ -154,10 +157,11 @@ final class ScreenJudge {
 
     private void entry(JsonNode entry) {
         long time = Screens.millis(entry.required("time"));
-        if (time < truth.startMillis()) {
+        int author = truth.site.named(entry.required("authorName").asText());
+        if (time < truth.startMillis() || !truth.datesRightly(author)) {
             return;
         }
-        int author = Screens.number(entry.required("authorName").asText());
+        judge.about(author, time);
         String text = entry.required("text").asText();
         if (text.contains("came back") || text.contains("started again")) {
             judge.require(
@@ -165,20 +169,20 @@ final class ScreenJudge {
         }
         Matcher offline = OFFLINE.matcher(text);
         if (offline.find()) {
-            int other = Screens.number(offline.group(1));
+            int other = truth.site.named(offline.group(1));
             judge.require(
                     truth.ever(NOTICE_MILLIS, time, then -> !then.talk(author, other)), "a verdict has a cause", entry);
         }
     }
 
     private void report(JsonNode report) {
-        int other = Screens.number(report.required("name").asText());
+        int other = truth.site.withId(report.required("id"));
         new StateJudge(truth, judge, self, other).past(report);
     }
 
     private void plane() {
         JsonNode plane = screens.plane();
-        Predicate<Situation> isFed = then -> then.talk(self, Site.COORDINATOR);
+        Predicate<Situation> mayBeFed = then -> then.mayTalk(self, Site.COORDINATOR);
         judge.require(
                 plane.required("plane").asText().equals(truth.now().plane(self).word()),
                 "the chosen plane leads",
@@ -195,16 +199,16 @@ final class ScreenJudge {
                             NOTICE_MILLIS,
                             now,
                             then -> !then.acts(self)
-                                    || (truth.now().reports(self) && !(then.reports(self) && isFed.test(then)))),
+                                    || (truth.now().reports(self) && !(then.reports(self) && then.talk(self, Site.COORDINATOR)))),
                     "nothing fresh is shown as stale",
                     plane);
         } else if (truth.now().reports(self)) {
-            judge.require(truth.ever(STALE_MILLIS, now, isFed), "nothing stale is shown as fresh", plane);
+            judge.require(truth.ever(STALE_MILLIS, now, mayBeFed), "nothing stale is shown as fresh", plane);
         }
-        if (truth.now().reports(self) && plane.hasNonNull("asOf")) {
+        if (truth.now().reports(self) && plane.hasNonNull("asOf") && truth.datesRightly(self)) {
             // It is given in whole seconds.
             judge.require(
-                    truth.ever(STALE_MILLIS, Screens.millis(plane.get("asOf")) + 1_000, isFed),
+                    truth.ever(STALE_MILLIS, Screens.millis(plane.get("asOf")) + 1_000, mayBeFed),
                     "a view is as of a time with news",
                     plane);
         }
@@ -216,11 +220,19 @@ final class ScreenJudge {
         }
         String code = finding.required("code").asText();
         Set<Integer> named = finding.hasNonNull("name") && finding.hasNonNull("id")
-                ? Set.of(Screens.number(finding.get("name").asText()))
-                : screens.members().keySet();
+                ? Set.of(truth.site.withId(finding.get("id")))
+                : screens.listed()
+                        .valueStream()
+                        .filter(member -> !Set.of("left", "revoked").contains(member.path("status").asText()))
+                        .map(member -> truth.site.withId(member.required("id")))
+                        .filter(other -> other != self)
+                        .collect(Collectors.toSet());
+        judge.about(named.size() == 1 ? named.iterator().next() : self, now);
         boolean hasCause = switch (code) {
             case "plane-stale" -> screens.isStale();
-            case "fork" -> truth.hasRestored();
+            case "fork" -> truth.mayHaveRestored();
+            // They speak of what owners have decided, which the judge of access knows.
+            case "decisions-conflict", "rules-ineffective", "expectation-broken" -> true;
             case "member-restarting" ->
                 truth.ever(
                         3 * GRACE_MILLIS + NOTICE_MILLIS,

@@ -2,7 +2,6 @@ package dev.weft.agent.truth;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.agent.http.client.AgentClient;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -11,12 +10,14 @@ import java.util.TreeMap;
 /**
  * What one agent answered at one moment.
  *
- * @param members the others, by number
+ * @param members the others that the chronicle watches, by number
+ * @param listed all members
  */
 record Screens(
         int node,
         long millis,
         Map<Integer, JsonNode> members,
+        JsonNode listed,
         Map<Integer, JsonNode> explanations,
         JsonNode status,
         JsonNode plane,
@@ -27,19 +28,23 @@ record Screens(
     private static final int MAX_TRIES = 50;
 
     /** A real agent goes on between the requests, so they are repeated until nothing has changed meanwhile. */
-    static Screens read(Site site, int node, long ledgerFromMillis) {
-        AgentClient agent = new AgentClient(site.socket(node), Duration.ofMinutes(1));
+    static Screens read(Site site, int node, Chronicle truth) {
+        Situation now = truth.now();
+        return site.machine(node).ask(agent -> read(site, node, agent, now, truth.startMillis()));
+    }
+
+    private static Screens read(Site site, int node, AgentClient agent, Situation now, long ledgerFromMillis) {
         for (int tries = 0; tries < MAX_TRIES; tries++) {
             JsonNode plane = agent.get("/v1/plane", JsonNode.class);
             JsonNode listed = agent.get("/v1/members", JsonNode.class);
             Map<Integer, JsonNode> members = new TreeMap<>();
             listed.path("members")
-                    .forEach(member -> members.put(number(member.path("name").asText()), member));
-            members.remove(node);
+                    .forEach(member -> members.put(site.withId(member.path("id")), member));
+            members.keySet().removeIf(other -> other == node || !now.watches(other));
             Map<Integer, JsonNode> explanations = new TreeMap<>();
             members.keySet()
                     .forEach(other -> explanations.put(
-                            other, agent.get("/v1/members/node" + other + "/explain", JsonNode.class)));
+                            other, agent.get("/v1/members/" + site.id(other) + "/explain", JsonNode.class)));
             JsonNode status = agent.get("/v1/status", JsonNode.class);
             JsonNode ledger = agent.get(
                     "/v1/ledger?topic=availability&newest=true&since=" + Instant.ofEpochMilli(ledgerFromMillis),
@@ -48,6 +53,7 @@ record Screens(
                     node,
                     site.millis(),
                     members,
+                    listed.path("members"),
                     explanations,
                     status,
                     plane,
@@ -55,15 +61,14 @@ record Screens(
                     agent.text("/metrics"),
                     agent.text("/v1/text/members"),
                     agent.text("/v1/text/status?summary=true"));
-            if (site.slackMillis() == 0
-                    || gist(listed, plane)
+            if (gist(listed, plane)
                             .equals(gist(
                                     agent.get("/v1/members", JsonNode.class),
                                     agent.get("/v1/plane", JsonNode.class)))) {
                 return screens;
             }
         }
-        throw new AssertionError("the view of node" + node + " does not stand still");
+        throw new AssertionError("the view of " + site.name(node) + " does not stand still");
     }
 
     private static List<Object> gist(JsonNode members, JsonNode plane) {
@@ -72,10 +77,6 @@ record Screens(
                 members.findValues("state"),
                 members.findValues("summary"),
                 plane.required("trouble"));
-    }
-
-    static int number(String name) {
-        return Integer.parseInt(name.substring("node".length()));
     }
 
     static long millis(JsonNode time) {

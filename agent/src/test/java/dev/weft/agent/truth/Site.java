@@ -1,69 +1,113 @@
 package dev.weft.agent.truth;
 
-import java.nio.file.Path;
+import static dev.weft.agent.truth.Chronicle.HOOK_MILLIS;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.weft.agent.story.Machine;
+import dev.weft.agent.story.Stage;
+import dev.weft.agent.world.Kind;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
-/** The members node1, node2, … and a coordinator, real or virtual. At first all run and gossip. */
-public interface Site extends AutoCloseable {
-    int COORDINATOR = 0;
+/** The members of one network on a {@link Stage}, numbered from 1, and a coordinator for them. */
+public final class Site {
+    public static final int COORDINATOR = 0;
 
-    /** What can be wrong with one machine. */
-    enum Fault {
-        KILLED,
-        STOPPED,
-        POWERLESS,
-        PAUSED,
-        /** A command has its agent start again. It is not for {@link #set}. */
-        RESTARTING,
-        UNPLUGGED,
-        ROUTELESS
+    /** Stands for every member that has no number. */
+    static final int STRANGER = Integer.MAX_VALUE;
+
+    public final Stage stage;
+
+    /** The fields of {@code POST /v1/plane} that name it. */
+    final Map<String, String> coordinator;
+
+    private final List<Machine> machines = new ArrayList<>();
+    private final List<String> names = new ArrayList<>(List.of("the coordinator"));
+    private final List<String> ids = new ArrayList<>(List.of(""));
+    private final Set<Machine> hooked;
+
+    /** @param hooked the members whose settings have a {@link #hook} */
+    public Site(Stage stage, List<Machine> members, Collection<Machine> hooked) {
+        this.stage = stage;
+        this.hooked = Set.copyOf(hooked);
+        machines.add(stage.machine("coordinator", Kind.PUBLIC));
+        coordinator = stage.coordinate(machines.get(0), members.get(0));
+        members.forEach(this::add);
     }
 
-    /** The data of an event or the input of a hook, and when it came. */
-    record Told(int node, long millis, boolean isHook, String json) {}
+    /** Founds a network of the public machines node1, node2, …, each with a hook, and returns when it is at rest. */
+    public static Site ofPublicMachines(Stage stage, int size) {
+        List<Machine> members = new ArrayList<>();
+        for (int node = 1; node <= size; node++) {
+            Machine machine = stage.machine("node" + node, Kind.PUBLIC);
+            machine.configure(hook(machine));
+            members.add(node == 1 ? stage.found(machine, "--network", "home") : stage.join(machine, members.get(0)));
+        }
+        Site site = new Site(stage, members, members);
+        stage.pass(Duration.ofMillis(HOOK_MILLIS));
+        return site;
+    }
 
-    int size();
+    /** Installs a hook, and returns the setting that names it. */
+    public static String hook(Machine machine) {
+        return "onEvent = \"" + machine.installHook() + "\"";
+    }
 
-    /** Since 1970, by the clock of all machines. */
-    long millis();
+    /** Texts call members by name, so one that takes the name of an earlier one remains a stranger. */
+    void add(Machine member) {
+        JsonNode self = member.get("/v1/status").required("node");
+        String name = self.required("name").asText();
+        if (!names.contains(name)) {
+            machines.add(member);
+            names.add(name);
+            ids.add(self.required("id").asText());
+            member.followEvents();
+        }
+    }
 
-    /** How much later than documented something may happen, because the machines share their processors. */
-    long slackMillis();
+    int size() {
+        return machines.size() - 1;
+    }
 
-    void pass(long millis);
+    public Machine machine(int node) {
+        return machines.get(node);
+    }
 
-    /** Begins or ends a fault. An agent that it had ended is started again. */
-    void set(int node, Fault fault, boolean isOn);
+    /** Empty for a stranger. */
+    public Optional<Integer> numberOf(Machine machine) {
+        return Optional.of(machines.indexOf(machine)).filter(node -> node >= 0);
+    }
 
-    /** Parts these machines from the rest; none heals the split. */
-    void split(Set<Integer> side);
+    public String name(int node) {
+        return node == STRANGER ? "a stranger" : names.get(node);
+    }
 
-    /** Copies the state folder of an agent that does not run. */
-    void backUp(int node);
+    public String id(int node) {
+        return ids.get(node);
+    }
 
-    void restore(int node);
+    int named(String name) {
+        return names.contains(name) ? names.indexOf(name) : STRANGER;
+    }
 
-    /** Runs a command that must succeed. */
-    void weft(int node, String... arguments);
+    int withId(JsonNode id) {
+        return ids.contains(id.asText()) ? ids.indexOf(id.asText()) : STRANGER;
+    }
 
-    /** Ask for it before each request. */
-    Path socket(int node);
+    boolean hasHook(int node) {
+        return hooked.contains(machine(node));
+    }
 
-    /** The fields of {@code POST /v1/plane} that name the coordinator. */
-    Map<String, String> coordinator();
+    long millis() {
+        return stage.millis();
+    }
 
-    /** Stores a members file, and returns its path on that machine. */
-    String storeMembers(int node, String content);
-
-    boolean hasHook(int node);
-
-    boolean pings(int from, int to);
-
-    /** What has come since the last call. */
-    List<Told> takeTold();
-
-    @Override
-    void close();
+    long slackMillis() {
+        return stage.slack().toMillis();
+    }
 }

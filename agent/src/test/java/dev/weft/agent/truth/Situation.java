@@ -1,68 +1,126 @@
 package dev.weft.agent.truth;
 
-import dev.weft.agent.truth.Site.Fault;
 import dev.weft.controlplane.planes.PlaneKind;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
 /**
- * What is true of a site at one time.
+ * What is true of a site at one time. A question such as {@link #talk} asks whether something is certain, and its twin
+ * {@link #mayTalk} whether it is possible. Where the two differ, an agent may say either.
  *
+ * @param size the number of the last machine; nothing is known of later ones
  * @param side the machines that are parted from the rest
  * @param planes of the members that have ever changed theirs
  */
-record Situation(Set<Trouble> troubles, Set<Integer> side, Map<Integer, PlaneKind> planes) {
-    static final Situation CALM = new Situation(Set.of(), Set.of(), Map.of());
+public record Situation(int size, Set<Mark> marks, Set<Integer> side, Map<Integer, PlaneKind> planes) {
+    /** A condition of a machine. */
+    public record Mark(int node, Condition condition) {}
 
-    record Trouble(int node, Fault fault) {}
-
-    Situation with(int node, Fault fault, boolean isOn) {
-        Set<Trouble> next = new LinkedHashSet<>(troubles);
+    public Situation with(Collection<Integer> nodes, Condition condition, boolean isOn) {
+        Set<Mark> next = new LinkedHashSet<>(marks);
+        List<Mark> changed = nodes.stream().map(node -> new Mark(node, condition)).toList();
         if (isOn) {
-            next.add(new Trouble(node, fault));
+            next.addAll(changed);
         } else {
-            next.remove(new Trouble(node, fault));
+            changed.forEach(next::remove);
         }
-        return new Situation(next, side, planes);
+        return new Situation(size, next, side, planes);
+    }
+
+    public Situation with(int node, Condition condition, boolean isOn) {
+        return with(List.of(node), condition, isOn);
     }
 
     Situation with(int node, PlaneKind plane) {
         Map<Integer, PlaneKind> next = new HashMap<>(planes);
         next.put(node, plane);
-        return new Situation(troubles, side, next);
+        return new Situation(size, marks, side, next);
     }
 
-    PlaneKind plane(int node) {
+    public PlaneKind plane(int node) {
         return planes.getOrDefault(node, PlaneKind.GOSSIP);
     }
 
-    boolean has(int node, Fault... any) {
-        return Stream.of(any).anyMatch(fault -> troubles.contains(new Trouble(node, fault)));
+    public boolean has(int node, Condition... any) {
+        for (Condition condition : any) {
+            if (marks.contains(new Mark(node, condition))) {
+                return true;
+            }
+        }
+        return false;
     }
 
-    boolean runs(int node) {
-        return !has(node, Fault.KILLED, Fault.STOPPED, Fault.POWERLESS, Fault.RESTARTING);
+    public boolean watches(int node) {
+        return node <= size && !has(node, Condition.UNWATCHED);
     }
 
-    boolean acts(int node) {
-        return runs(node) && !has(node, Fault.PAUSED);
+    boolean mayHave(int node, Condition condition) {
+        return !watches(node) || has(node, condition);
     }
 
-    boolean isOnline(int node) {
-        return !has(node, Fault.POWERLESS, Fault.UNPLUGGED, Fault.ROUTELESS);
+    public boolean runs(int node) {
+        return watches(node)
+                && !has(node, Condition.KILLED, Condition.STOPPED, Condition.POWERLESS, Condition.RESTARTING);
     }
 
-    /** Whether packets pass between the two machines. */
+    public boolean acts(int node) {
+        return runs(node) && !has(node, Condition.PAUSED, Condition.ASLEEP);
+    }
+
+    boolean mayAct(int node) {
+        return !watches(node) || acts(node);
+    }
+
+    public boolean isOnline(int node) {
+        return watches(node)
+                && !has(node, Condition.POWERLESS, Condition.UNPLUGGED, Condition.ROUTELESS, Condition.ASLEEP);
+    }
+
+    /** Without a default route, a machine still reaches the members in its LAN. */
+    private boolean mayBeOnline(int node) {
+        return !has(node, Condition.POWERLESS, Condition.UNPLUGGED, Condition.ASLEEP)
+                && (!has(node, Condition.ROUTELESS) || has(node, Condition.HIDDEN));
+    }
+
+    boolean mayConnect(int one, int other) {
+        return mayBeOnline(one) && mayBeOnline(other) && side.contains(one) == side.contains(other);
+    }
+
+    private boolean hasCleanLine(int one, int other) {
+        return mayConnect(one, other)
+                && isOnline(one)
+                && isOnline(other)
+                && !has(one, Condition.LOSSY)
+                && !has(other, Condition.LOSSY);
+    }
+
+    /** Whether packets pass between the two machines. A hidden one is promised that with a relay, and after a rest. */
     boolean connects(int one, int other) {
-        return isOnline(one) && isOnline(other) && side.contains(one) == side.contains(other);
+        if (!hasCleanLine(one, other)) {
+            return false;
+        } else if (one == Site.COORDINATOR || other == Site.COORDINATOR) {
+            return !has(one, Condition.REMOTE) && !has(other, Condition.REMOTE);
+        } else if (!has(one, Condition.HIDDEN) && !has(other, Condition.HIDDEN)) {
+            return true;
+        }
+        return IntStream.rangeClosed(1, size)
+                .filter(relay -> has(relay, Condition.RELAY) && hasCleanLine(one, relay))
+                .anyMatch(relay ->
+                        IntStream.of(one, other, relay).allMatch(node -> acts(node) && !has(node, Condition.MENDING)));
     }
 
     /** Whether their programs can talk. */
-    boolean talk(int one, int other) {
+    public boolean talk(int one, int other) {
         return acts(one) && acts(other) && connects(one, other);
+    }
+
+    boolean mayTalk(int one, int other) {
+        return mayAct(one) && mayAct(other) && mayConnect(one, other);
     }
 
     boolean reports(int node) {
@@ -70,19 +128,23 @@ record Situation(Set<Trouble> troubles, Set<Integer> side, Map<Integer, PlaneKin
     }
 
     /** Whether signs of the member's life get to the observer, by the way that its plane goes by. */
-    boolean sees(int observer, int member) {
-        return talk(observer, member) && (!reports(observer) || talk(observer, Site.COORDINATOR));
+    public boolean sees(int observer, int member) {
+        return talk(observer, member)
+                && (!reports(observer)
+                        || (talk(observer, Site.COORDINATOR) && (!reports(member) || talk(member, Site.COORDINATOR))));
     }
 
     /** Whether the observer's plane is in a position to notice that the member is away. */
-    boolean misses(int observer, int member) {
-        return !talk(observer, member)
+    public boolean misses(int observer, int member) {
+        return watches(member)
+                && !mayTalk(observer, member)
                 && acts(observer)
+                && !has(observer, Condition.LOSSY)
                 && (plane(observer) == PlaneKind.GOSSIP
                         || (reports(observer) && reports(member) && talk(observer, Site.COORDINATOR)));
     }
 
     Situation withoutPlannedStopOf(int node) {
-        return with(node, Fault.STOPPED, false).with(node, Fault.RESTARTING, false);
+        return with(node, Condition.STOPPED, false).with(node, Condition.RESTARTING, false);
     }
 }

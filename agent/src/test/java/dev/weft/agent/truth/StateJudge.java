@@ -4,7 +4,6 @@ import static dev.weft.agent.truth.Chronicle.NOTICE_MILLIS;
 import static dev.weft.agent.truth.Chronicle.VERDICT_MILLIS;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.weft.agent.truth.Site.Fault;
 import dev.weft.controlplane.planes.PlaneKind;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -12,26 +11,30 @@ import java.util.regex.Pattern;
 
 /** Holds the state that one member gives for another, with its time and its reason, against the chronicle. */
 record StateJudge(Chronicle truth, Falsehoods judge, int self, int other) {
-    private static final Pattern WITNESS = Pattern.compile("node\\d");
+    private static final Pattern WITNESS = Pattern.compile("^(?:its host told )?(\\S+) (that no|got no|lost contact|could not)");
 
     void judge(JsonNode member, long now) {
         long since = Screens.millis(member.required("since"));
+        judge.about(other, since);
+        if (!truth.datesRightly(self)) {
+            return;
+        }
         judge.require(since <= now, "no state begins in the future", member);
         beginning(member, since);
         if (truth.mayBeLate() && member.required("status").asText().equals("suspect")) {
             return;
         }
         Matcher named = WITNESS.matcher(member.path("detail").asText());
-        int witness = named.find() ? Screens.number(named.group()) : self;
+        int witness = named.find() ? truth.site.named(named.group(1)) : self;
         String reason = member.path("reason").asText();
         Predicate<Situation> cause = then -> switch (reason) {
             case "" -> true;
-            case "refused" -> !then.runs(other) && then.connects(witness, other);
+            case "refused" -> !then.runs(other) && then.mayConnect(witness, other);
             case "silent", "outage", "reported" -> !then.talk(witness, other);
             case "coordinator" -> !then.reports(other) || !then.talk(other, Site.COORDINATOR);
             case "unchecked" -> then.reports(self);
-            case "stopped" -> then.has(other, Fault.STOPPED);
-            case "restarting", "overdue" -> then.has(other, Fault.RESTARTING);
+            case "stopped" -> then.mayHave(other, Condition.STOPPED);
+            case "restarting", "overdue" -> then.mayHave(other, Condition.RESTARTING);
             default -> false;
         };
         // The evidence may be older than this machine's knowledge of it.
@@ -47,7 +50,8 @@ record StateJudge(Chronicle truth, Falsehoods judge, int self, int other) {
     /** The chronicle has nothing of the time in which the site was set up. */
     void past(JsonNode state) {
         long since = Screens.millis(state.required("time"));
-        if (since >= truth.startMillis()) {
+        judge.about(other, since);
+        if (since >= truth.startMillis() && truth.datesRightly(self)) {
             beginning(state, since);
         }
     }
@@ -75,7 +79,7 @@ record StateJudge(Chronicle truth, Falsehoods judge, int self, int other) {
                     other,
                     state);
             judge.require(
-                    truth.ever(VERDICT_MILLIS, since, then -> then.acts(other) || then.plane(self) == PlaneKind.STATIC),
+                    truth.ever(VERDICT_MILLIS, since, then -> then.mayAct(other) || then.plane(self) == PlaneKind.STATIC),
                     "no return lies within the absence",
                     other,
                     state);

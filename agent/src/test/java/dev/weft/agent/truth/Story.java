@@ -1,12 +1,12 @@
 package dev.weft.agent.truth;
 
 import static dev.weft.agent.truth.Chronicle.NOTICE_MILLIS;
-import static dev.weft.agent.truth.Chronicle.TUNNEL_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.weft.agent.http.client.AgentClient;
-import dev.weft.agent.truth.Site.Fault;
+import dev.weft.agent.story.Machine;
+import dev.weft.agent.story.Machine.Fault;
+import dev.weft.agent.story.Machine.Told;
 import dev.weft.controlplane.planes.PlaneKind;
 import dev.weft.program.json.Json;
 import java.io.IOException;
@@ -14,57 +14,113 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Does things to a site, notes them, and has what the agents say judged. Closing it fails if any of that was false. */
 public final class Story implements AutoCloseable {
-    private static final boolean IS_VERBOSE = Boolean.getBoolean("truth.verbose");
+    private static final boolean IS_VERBOSE = Boolean.getBoolean("world.verbose");
     private static final long POLL_MILLIS = 500;
 
-    private final Site site;
-    private final Chronicle truth;
-    private final Falsehoods falsehoods = new Falsehoods();
-    private final Map<Integer, NewsJudge> listeners = new HashMap<>();
+    public final Site site;
+    public final Chronicle truth;
+    public final Falsehoods falsehoods;
+
+    private final List<Judge> judges = new ArrayList<>();
     private final Map<Integer, List<String>> pages = new HashMap<>();
     private final Map<Integer, PlaneKind> backups = new HashMap<>();
     private int keepaliveSeconds = 25;
 
+    /** All members of the site run and gossip. */
     public Story(Site site) {
         this.site = site;
-        this.truth = new Chronicle(site);
+        truth = new Chronicle(site);
+        falsehoods = new Falsehoods(site);
+        judges.addAll(List.of(new TruthJudge(this), new AlertJudge(this)));
+        members().forEach(node -> site.machine(node).takeTold());
     }
 
-    List<Integer> members() {
-        return IntStream.rangeClosed(1, site.size()).boxed().toList();
+    public void add(Judge judge) {
+        judges.add(judge);
     }
 
-    Situation now() {
+    /** Those that the chronicle watches. */
+    public List<Integer> members() {
+        return IntStream.rangeClosed(1, site.size()).filter(now()::watches).boxed().toList();
+    }
+
+    public Situation now() {
         return truth.now();
     }
 
-    private List<Integer> acting() {
+    public List<Integer> acting() {
         return members().stream().filter(now()::acts).toList();
     }
 
-    public void begin(int node, Fault fault) {
-        truth.note(node + " is " + fault, now().with(node, fault, true), () -> site.set(node, fault, true));
-        listen();
-        if (!now().runs(node)) {
-            listeners.remove(node);
+    /** Does something that changes the situation, and after which these machines may have to find their paths anew. */
+    public void note(String text, Collection<Integer> stirred, UnaryOperator<Situation> change, Runnable deed) {
+        if (IS_VERBOSE) {
+            System.out.println(Instant.ofEpochMilli(site.millis()) + " DEED " + text);
         }
+        truth.note(text, stirred, change, deed);
+        listen();
+    }
+
+    /** Notes a condition that needs no deed. */
+    public void mark(Collection<Integer> nodes, Condition condition, boolean isOn) {
+        note("", List.of(), now -> now.with(nodes, condition, isOn), () -> {});
+    }
+
+    /** Does something during which these machines are in that condition. */
+    public void during(String text, Collection<Integer> nodes, Condition condition, Runnable deed) {
+        List<Integer> changed =
+                nodes.stream().filter(node -> !now().has(node, condition)).toList();
+        mark(changed, condition, true);
+        note(text, nodes, now -> now.with(changed, condition, false), deed);
+    }
+
+    /** Watches a member that has joined later. */
+    public void watch(Machine newcomer) {
+        site.add(newcomer);
+        note(
+                newcomer + " is a member",
+                site.numberOf(newcomer).stream().toList(),
+                now -> new Situation(site.size(), now.marks(), now.side(), now.planes()),
+                () -> {});
+    }
+
+    public void begin(int node, Fault fault) {
+        set(node, fault, true);
     }
 
     public void end(int node, Fault fault) {
-        truth.note(node + " is no longer " + fault, now().with(node, fault, false), () -> site.set(node, fault, false));
+        set(node, fault, false);
     }
 
+    private void set(int node, Fault fault, boolean isOn) {
+        note(
+                site.name(node) + (isOn ? " is " : " is no longer ") + fault,
+                List.of(node),
+                now -> now.with(node, Condition.of(fault), isOn),
+                () -> site.machine(node).set(fault, isOn));
+    }
+
+    /** Parts these machines from the rest; none heals the split. */
     public void split(Set<Integer> side) {
-        truth.note("apart: " + side, new Situation(now().troubles(), side, now().planes()), () -> site.split(side));
+        Set<Machine> apart = side.stream().map(site::machine).collect(Collectors.toSet());
+        note(
+                "apart: " + side.stream().map(site::name).sorted().toList(),
+                members(),
+                now -> new Situation(now.size(), now.marks(), side, now.planes()),
+                () -> site.stage.split(side.isEmpty() ? List.of() : List.of(apart)));
     }
 
     public void changeSetting(int node) {
@@ -72,21 +128,20 @@ public final class Story implements AutoCloseable {
         keepaliveSeconds = keepaliveSeconds == 15 ? 25 : keepaliveSeconds;
     }
 
-    void restart(int node, String... command) {
-        listen();
-        listeners.remove(node);
-        truth.note(node + " runs " + List.of(command), now().with(node, Fault.RESTARTING, true), () -> {});
-        truth.note(node + " has restarted", now().with(node, Fault.RESTARTING, false), () -> site.weft(node, command));
+    public void restart(int node, String... command) {
+        during(site.name(node) + " runs " + List.of(command), List.of(node), Condition.RESTARTING, () -> site.machine(node).weft(command));
     }
 
     /** Backs up a machine whose agent does not run, or restores it if it has a backup. */
-    void backUpOrRestore(int node) {
-        if (backups.putIfAbsent(node, now().plane(node)) == null) {
+    public void backUpOrRestore(int node) {
+        Machine machine = site.machine(node);
+        PlaneKind then = backups.putIfAbsent(node, now().plane(node));
+        if (then == null) {
             truth.noteBackup(node);
-            truth.note(node + " is backed up", now(), () -> site.backUp(node));
+            note(machine + " is backed up", List.of(), now -> now, machine::backUp);
         } else {
             truth.noteRestore(node);
-            truth.note(node + " is restored", now().with(node, backups.get(node)), () -> site.restore(node));
+            note(machine + " is restored", List.of(), now -> now.with(node, then), machine::restore);
         }
     }
 
@@ -95,27 +150,28 @@ public final class Story implements AutoCloseable {
         use(plane, acting());
     }
 
-    void use(PlaneKind plane, List<Integer> nodes) {
+    public void use(PlaneKind plane, List<Integer> nodes) {
         for (int node : nodes) {
             if (now().plane(node) != plane && (plane != PlaneKind.COORDINATOR || now().talk(node, Site.COORDINATOR))) {
-                AgentClient agent = new AgentClient(site.socket(node), Duration.ofMinutes(1));
+                Machine machine = site.machine(node);
                 Map<String, String> request = new HashMap<>(
                         switch (plane) {
                             case GOSSIP -> Map.of();
-                            case COORDINATOR -> site.coordinator();
-                            case STATIC -> Map.of("membersFile", site.storeMembers(node, agent.text("/v1/export")));
+                            case COORDINATOR -> site.coordinator;
+                            case STATIC -> Map.of("membersFile", machine.store("members", machine.ask(agent -> agent.text("/v1/export"))));
                         });
                 request.put("plane", plane.word());
-                truth.note(
-                        node + " uses " + plane,
-                        now().with(node, plane),
-                        () -> agent.post("/v1/plane", request, JsonNode.class));
+                note(
+                        machine + " uses " + plane,
+                        List.of(node),
+                        now -> now.with(node, plane),
+                        () -> machine.ask(agent -> agent.post("/v1/plane", request, JsonNode.class)));
             }
         }
     }
 
     public void pass(long millis) {
-        site.pass(millis);
+        site.stage.pass(Duration.ofMillis(millis));
         listen();
     }
 
@@ -130,12 +186,12 @@ public final class Story implements AutoCloseable {
     /** Waits until every agent shows what its plane can know. */
     public void awaitNotice() {
         for (int node : acting()) {
-            await("node" + node + " shows what is so", () -> {
+            await(site.name(node) + " shows what is so", () -> {
                 boolean isCurrent =
                         get(node, "/v1/plane").required("trouble").asText().isEmpty()
                                 == (!now().reports(node) || now().talk(node, Site.COORDINATOR));
                 for (JsonNode member : get(node, "/v1/members").required("members")) {
-                    int other = Screens.number(member.required("name").asText());
+                    int other = site.withId(member.required("id"));
                     String status = member.required("status").asText();
                     isCurrent &= other == node
                             || status.equals("unknown")
@@ -149,7 +205,7 @@ public final class Story implements AutoCloseable {
     }
 
     public JsonNode get(int node, String path) {
-        return new AgentClient(site.socket(node), Duration.ofMinutes(1)).get(path, JsonNode.class);
+        return site.machine(node).get(path);
     }
 
     /** What the member's hook has said, without the network's name. */
@@ -157,68 +213,59 @@ public final class Story implements AutoCloseable {
         return pages.computeIfAbsent(node, same -> new ArrayList<>());
     }
 
-    private NewsJudge listener(int node) {
-        return listeners.computeIfAbsent(node, same -> new NewsJudge(truth, falsehoods, node));
-    }
-
-    private void listen() {
-        for (Site.Told told : site.takeTold()) {
-            JsonNode json;
-            try {
-                json = Json.tree(told.json());
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-            if (IS_VERBOSE) {
-                System.out.println(Instant.ofEpochMilli(told.millis()) + " node" + told.node() + " "
-                        + (told.isHook() ? json.path("text") : Falsehoods.brief(json.path("member"))));
-            }
-            falsehoods.listenTo(told.node(), told.millis());
-            if (told.isHook()) {
-                pages(told.node()).add(json.required("text").asText().replaceFirst("^.*?: ", ""));
-                listener(told.node()).hook(json, told.millis());
-            } else {
-                listener(told.node()).event(json, told.millis());
+    void listen() {
+        for (int node = 1; node <= site.size(); node++) {
+            for (Told told : site.machine(node).takeTold()) {
+                hear(node, told);
             }
         }
     }
 
-    /** Judges the screens of all agents. */
+    private void hear(int node, Told told) {
+        JsonNode json;
+        try {
+            json = Json.tree(told.json());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        if (IS_VERBOSE) {
+            System.out.println(Instant.ofEpochMilli(told.millis()) + " TOLD " + site.name(node) + " "
+                    + (told.isHook() ? json.path("text") : Falsehoods.brief(json.path("member"))));
+        }
+        if (told.isHook()) {
+            pages(node).add(json.required("text").asText().replaceFirst("^.*?: ", ""));
+        }
+        if (truth.always(0, told.millis(), then -> then.watches(node))) {
+            for (Judge judge : judges) {
+                falsehoods.listenTo(node, told.millis());
+                judge.hear(node, told.millis(), told.isHook(), json);
+            }
+        }
+    }
+
+    /** Has the judges look at all agents. */
     public void look() {
         acting().forEach(this::look);
     }
 
     public void look(int node) {
-        Screens screens;
-        long end = site.millis() + site.slackMillis();
-        do {
-            screens = Screens.read(site, node, truth.startMillis());
+        for (Judge judge : judges) {
             listen();
-        } while (!listener(node).agreesWith(screens) && site.millis() < end);
-        long now = screens.millis();
-        falsehoods.listenTo(node, now);
-        falsehoods.require(listener(node).agreesWith(screens), "the events add up to the list", screens.membersText());
-        if (site.hasHook(node)) {
-            listener(node).requireHookRuns(now, site.slackMillis());
+            falsehoods.listenTo(node, site.millis());
+            judge.look(node);
         }
-        new ScreenJudge(truth, falsehoods, screens).judge();
-        screens.members().forEach((other, member) -> {
-            JsonNode tunnel = member.required("tunnel");
-            if (ScreenJudge.isUp(tunnel)
-                    && truth.always(TUNNEL_MILLIS, now, then -> then.connects(node, other) && then.acts(node))) {
-                falsehoods.require(site.pings(node, other), "a tunnel that is up carries a ping", other, tunnel);
-            }
-        });
-        if (IS_VERBOSE) {
-            System.out.println(Instant.ofEpochMilli(now) + " " + screens.statusText());
-        }
+    }
+
+    /** Tells the judges that the last fault has ended. */
+    public void rest() {
+        judges.forEach(Judge::atRest);
     }
 
     @Override
     public void close() {
         listen();
-        System.out.println(truth + "\n" + falsehoods.statements() + " statements were judged");
-        falsehoods.all().forEach(System.out::println);
-        assertThat(falsehoods.all()).isEmpty();
+        Map<String, Falsehood> firstOfEachRule = new LinkedHashMap<>();
+        falsehoods.take().forEach(falsehood -> firstOfEachRule.putIfAbsent(falsehood.rule(), falsehood));
+        assertThat(firstOfEachRule.values()).as(truth::toString).isEmpty();
     }
 }

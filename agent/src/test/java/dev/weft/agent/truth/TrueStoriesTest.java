@@ -7,7 +7,10 @@ import static dev.weft.agent.truth.Chronicle.VERDICT_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.weft.agent.truth.Site.Fault;
+import dev.weft.agent.os.InMemory;
+import dev.weft.agent.story.Machine.Fault;
+import dev.weft.agent.story.Stage;
+import dev.weft.agent.story.WorldStage;
 import dev.weft.controlplane.planes.PlaneKind;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,17 +27,17 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 @Timeout(120)
 class TrueStoriesTest {
-    private final Site site;
+    private final Stage stage;
     private final Story story;
 
-    TrueStoriesTest(@TempDir Path folder) {
-        site = VirtualSites.of(folder, 5, 1);
-        story = new Story(site);
+    TrueStoriesTest(@TempDir(factory = InMemory.class) Path folder) {
+        stage = new WorldStage(folder, 1);
+        story = new Story(Site.ofPublicMachines(stage, 5));
     }
 
     @AfterEach
     void close() {
-        try (site;
+        try (stage;
                 story) {
             story.look(1);
         }
@@ -44,7 +47,7 @@ class TrueStoriesTest {
     void theCoordinatorsVerdictIsDatedWhenItFell() {
         story.use(PlaneKind.COORDINATOR);
         story.pass(10_000);
-        long killed = site.millis();
+        long killed = stage.millis();
         story.begin(3, Fault.KILLED);
         story.pass(10_000);
 
@@ -126,7 +129,7 @@ class TrueStoriesTest {
         story.split(side);
         story.pass(30_000);
         story.split(Set.of());
-        long healed = site.millis();
+        long healed = stage.millis();
         story.pass(20_000);
         return healed;
     }

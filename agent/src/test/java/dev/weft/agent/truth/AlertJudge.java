@@ -1,0 +1,92 @@
+package dev.weft.agent.truth;
+
+import static dev.weft.agent.truth.Chronicle.HOOK_MILLIS;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Holds what the hooks are told against the chronicle, and against the alerts in the event stream. */
+public final class AlertJudge implements Judge {
+    public static final String DELIVERY = "every alert reaches the hook";
+
+    private final Site site;
+    private final Chronicle truth;
+    private final Falsehoods judge;
+    private final List<Alert> owed = new ArrayList<>();
+    private final Map<List<Integer>, Page> lastPages = new HashMap<>();
+
+    private record Alert(int self, int other, long millis, JsonNode member) {}
+
+    private record Page(String kind, long millis) {}
+
+    AlertJudge(Story story) {
+        site = story.site;
+        truth = story.truth;
+        judge = story.falsehoods;
+    }
+
+    @Override
+    public void hear(int node, long millis, boolean isHook, JsonNode json) {
+        if (isHook) {
+            json.required("events")
+                    .forEach(event -> page(node, millis, event, json.required("text").asText()));
+        } else if (site.hasHook(node) && json.path("alert").asBoolean()) {
+            JsonNode member = json.required("member");
+            owed.add(new Alert(node, site.withId(member.required("id")), millis, member));
+        }
+    }
+
+    private void page(int self, long now, JsonNode event, String text) {
+        JsonNode member = event.required("member");
+        int other = site.withId(member.required("id"));
+        owed.stream()
+                .filter(alert -> alert.self == self
+                        && Stream.of("id", "status", "incarnation")
+                                .allMatch(field -> alert.member.path(field).equals(member.path(field))))
+                .findFirst()
+                .ifPresent(owed::remove);
+        String kind = event.required("event").asText();
+        if (kind.equals("member-updated") || other == Site.STRANGER) {
+            return;
+        }
+        Page before = lastPages.put(List.of(self, other), new Page(kind, now));
+        if (!truth.always(HOOK_MILLIS, now, then -> then.watches(other))) {
+            return;
+        }
+        new StateJudge(truth, judge, self, other).judge(member, now);
+        // A new run of the agent may repeat the last alert, or follow one that was lost, which is objected to below.
+        judge.require(
+                truth.hasRestarted(self, before == null ? 0 : before.millis, now)
+                        || (before == null ? kind.equals("member-dead") : !before.kind.equals(kind))
+                        || (before == null && truth.ever(now, now, then -> !then.watches(other))),
+                "the hook tells deaths and returns in turn",
+                text);
+        String words = site.name(other)
+                + (kind.equals("member-dead") ? " (is dead|was shut down|has not come back)" : " is alive again");
+        judge.require(
+                Pattern.compile(words + "|more changes").matcher(text).find(),
+                "the hook's text agrees with its events",
+                text);
+    }
+
+    /** An alert is due once its agent has had the time for a run of the hook. */
+    @Override
+    public void look(int node) {
+        long now = site.millis();
+        if (truth.always(HOOK_MILLIS, now, then -> then.acts(node))) {
+            for (Alert alert : List.copyOf(owed)) {
+                if (alert.self == node && now - alert.millis > HOOK_MILLIS + site.slackMillis()) {
+                    judge.about(alert.other, alert.millis)
+                            .require(false, DELIVERY, Instant.ofEpochMilli(alert.millis), alert.member);
+                    owed.remove(alert);
+                }
+            }
+        }
+    }
+}
