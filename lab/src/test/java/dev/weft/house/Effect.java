@@ -5,6 +5,7 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaType;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A side effect that only listed classes may have. It is recognized by its calls, written {@code owner.method}; a star
@@ -27,6 +28,7 @@ enum Effect {
             "java.nio.channels.ServerSocketChannel.open",
             "java.nio.channels.AsynchronousSocketChannel.open",
             "java.nio.channels.AsynchronousServerSocketChannel.open",
+            "java.nio.channels.Selector.open",
             "java.net.Socket.<init>",
             "java.net.ServerSocket.<init>",
             "java.net.DatagramSocket.<init>",
@@ -77,13 +79,45 @@ enum Effect {
             "java.lang.Math.random"),
     THREAD(
             "starts a thread",
-            "controlplane",
+            "controlplane agent program",
             "java.lang.Thread.<init>",
             "java.util.Timer.<init>",
             "java.util.concurrent.Executors.new*",
             "java.util.concurrent.ThreadPoolExecutor.<init>",
-            "java.util.concurrent.CompletableFuture.supplyAsync",
-            "java.util.concurrent.CompletableFuture.runAsync"),
+            "java.util.concurrent.ScheduledThreadPoolExecutor.<init>",
+            "org.eclipse.jetty.util.thread.QueuedThreadPool.<init>",
+            "java.util.concurrent.CompletableFuture.supplyAsync(java.util.function.Supplier)",
+            "java.util.concurrent.CompletableFuture.runAsync(java.lang.Runnable)",
+            "java.util.concurrent.CompletableFuture.thenRunAsync(java.lang.Runnable)",
+            "java.util.concurrent.CompletableFuture.thenAcceptAsync(java.util.function.Consumer)",
+            "java.util.concurrent.CompletableFuture.thenApplyAsync(java.util.function.Function)",
+            "java.util.concurrent.CompletableFuture.thenComposeAsync(java.util.function.Function)",
+            "java.lang.Runtime.addShutdownHook"),
+    WAIT(
+            "waits for another thread or a timer",
+            "controlplane agent program",
+            "java.lang.Object.wait",
+            "java.lang.Thread.join",
+            "java.util.concurrent.Future.get",
+            "java.util.concurrent.CompletableFuture.get",
+            "java.util.concurrent.CompletableFuture.join",
+            "java.util.concurrent.CompletableFuture.orTimeout",
+            "java.util.concurrent.CompletableFuture.completeOnTimeout",
+            "java.util.concurrent.CompletableFuture.delayedExecutor",
+            "java.util.concurrent.CountDownLatch.await",
+            "java.util.concurrent.BlockingQueue.take",
+            "java.util.concurrent.locks.Condition.await*",
+            "java.util.concurrent.locks.LockSupport.park"),
+    MACHINE(
+            "asks the machine",
+            "controlplane agent program",
+            "java.net.InetAddress.getAllByName",
+            "java.net.InetAddress.getLocalHost",
+            "java.net.InetAddress.isReachable",
+            "java.net.NetworkInterface.*",
+            "java.lang.System.getenv",
+            "java.nio.channels.FileChannel.force",
+            "dev.weft.agent.os.netlink.Netlink.<init>"),
     FILE(
             "touches a file",
             "controlplane",
@@ -116,9 +150,11 @@ enum Effect {
         return description;
     }
 
-    /** The package that the rule applies to, relative to the root; empty for all packages. */
-    String scope() {
-        return scope;
+    /** The packages that the rule applies to, below that root. */
+    String[] scope(String root) {
+        return Stream.of(scope.split(" ", -1))
+                .map(part -> part.isEmpty() ? root + ".." : root + "." + part + "..")
+                .toArray(String[]::new);
     }
 
     boolean isDoneBy(JavaAccess<?> access) {

@@ -16,10 +16,9 @@ final class EffectRule {
     private EffectRule() {}
 
     static ArchRule of(Effect effect, String root, List<AllowedEffect> table) {
-        String scope = effect.scope().isEmpty() ? root + ".." : root + "." + effect.scope() + "..";
         return classes()
                 .that()
-                .resideInAPackage(scope)
+                .resideInAnyPackage(effect.scope(root))
                 .should(new ArchCondition<JavaClass>("be named in AllowedEffect where it " + effect.description()) {
                     @Override
                     public void check(JavaClass javaClass, ConditionEvents events) {
@@ -28,7 +27,7 @@ final class EffectRule {
                         }
                     }
                 })
-                .because("a core is given the time, chance and the outside world; only adapters reach for them")
+                .because("a core is given the outside world, and the rest of the agent gets it from its Surroundings")
                 .allowEmptyShould(true);
     }
 

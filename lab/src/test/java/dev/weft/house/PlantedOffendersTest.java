@@ -112,6 +112,8 @@ class PlantedOffendersTest {
         "CLOCK, ReadsClock ReadsWallClock",
         "CHANCE, DrawsChance",
         "THREAD, StartsThread",
+        "WAIT, Waits",
+        "MACHINE, AsksTheMachine",
         "FILE, TouchesFile",
         "CONSOLE, WritesToConsole",
         "NATIVE, CallsNativeCode",

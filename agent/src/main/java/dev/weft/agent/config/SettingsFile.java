@@ -3,6 +3,7 @@ package dev.weft.agent.config;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weft.controlplane.rules.OwnRules;
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -183,7 +184,7 @@ public final class SettingsFile {
                 for (ByteBuffer rest = ByteBuffer.wrap(bytes); rest.hasRemaining(); ) {
                     channel.write(rest);
                 }
-                channel.force(true);
+                Surroundings.current().sync(channel);
             }
             if (!exists) {
                 Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rw-r--r--"));

@@ -78,7 +78,39 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Builds the real components of an agent on this machine and runs them until a stop is requested. */
+/**
+ * Builds an agent, and runs it until a stop is requested. Clocks, chance, threads, sockets and the kernel come from the
+ * caller's {@link Surroundings}, which make this thread and the following. Most start only when they have work.
+ *
+ * <pre>
+ * main                     starts the parts, waits for the stop, and ends them; again after a change of settings
+ * shutdown                 does that in its place after SIGTERM
+ * weft-nodeplane           the protocol's core, its store and its UDP port; tells the listeners of each snapshot
+ * weft-answers             completes the futures of the core's commands
+ * weft-planning            rehearses a decision on a copy of the ledger
+ * weft-signatures          verifies a newcomer's entries on the spare processors
+ * weft-planes              the accounts' timers and file; reads a static plane's file
+ * weft-coordinator-client  the core of a coordinator's client, and its datagrams
+ * weft-coordinator-https   that client's requests
+ * plane-follower           follows the owners' order to change the plane
+ * reconciler               passes over the kernel, and the paths of the tunnels
+ * network-watch            passes the kernel's reports on
+ * process-stream           the streams of wg, ip and nft
+ * agent                    announcements, facts, names, key rotation, periodic checks
+ * endpoints                asks the sources of endpoints
+ * dns-names, nat64         their look-ups
+ * rendezvous               their searches in the DHT
+ * port-mapping             asks the router for ports
+ * tcp                      decides whether a connection over TCP is needed
+ * tcp-accept               the port for members without UDP
+ * tcp-receive, tcp-send    one of each for a connection
+ * dns, dns-lookups         the resolver's port, and its questions to other servers
+ * http-activation          starts the HTTP server at the first connection
+ * http                     the requests
+ * http-worker              event streams, TCP ports, the end of sessions
+ * event-hook               runs the program that onEvent names
+ * </pre>
+ */
 public final class AgentLauncher {
     private static final Logger LOG = LoggerFactory.getLogger(AgentLauncher.class);
     private static final int START_TIME_FACTOR = 10;

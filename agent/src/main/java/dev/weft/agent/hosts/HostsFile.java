@@ -4,6 +4,7 @@ import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.SecurityLabel;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.naming.DomainName;
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -241,7 +242,7 @@ final class HostsFile {
                 channel.write(buffer);
             }
             channel.truncate(content.length);
-            channel.force(true);
+            Surroundings.current().sync(channel);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.weft.agent.instance;
 
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -132,7 +133,7 @@ public record LegacyStateMigration(Path base) {
 
     private static void sync(Path folder) throws IOException {
         try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-            channel.force(true);
+            Surroundings.current().sync(channel);
         }
     }
 

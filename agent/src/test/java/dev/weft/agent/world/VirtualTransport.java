@@ -23,6 +23,7 @@ import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.util.BufferUtil;
 import org.eclipse.jetty.util.IO;
 import org.eclipse.jetty.util.component.AbstractLifeCycle;
+import org.eclipse.jetty.util.component.LifeCycle;
 import org.eclipse.jetty.util.thread.Scheduler;
 import org.eclipse.jetty.util.thread.ThreadPool;
 import org.jspecify.annotations.Nullable;
@@ -75,8 +76,9 @@ final class VirtualTransport implements Transport {
     @Override
     public AbstractConnector unix(
             Server server, HttpConnectionFactory http, ServerSocketChannel listening, Path socket) {
-        // Its monitor of low resources would run by the real clock, and keep the process alive.
+        // These two go by the real clock, on a real thread.
         server.getBeans(LowResourceMonitor.class).forEach(server::removeBean);
+        process.held.add(() -> LifeCycle.stop(server.getScheduler()));
         return tcp(server, http, listening);
     }
 

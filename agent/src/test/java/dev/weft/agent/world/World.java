@@ -28,11 +28,13 @@ import org.jspecify.annotations.Nullable;
  * and the routers are models. A seed repeats a run exactly. Only the thread that has made a world may use it, and time
  * passes only while that thread waits in one of its methods.
  *
- * <p>{@code -Dworld.verbose=true} prints the commands, and what the agents log.
+ * <p>{@code -Dworld.verbose=true} prints the commands, and what the agents log; {@code -Dworld.packets=true} prints
+ * every packet.
  */
 public final class World implements AutoCloseable {
     static final boolean IS_VERBOSE = Boolean.getBoolean("world.verbose");
 
+    private static final boolean IS_TRACED = Boolean.getBoolean("world.packets");
     private static final long POLL_MILLIS = 100;
     private static final int MAX_LAG_MILLIS = 20;
 
@@ -153,6 +155,10 @@ public final class World implements AutoCloseable {
         // TLS draws its own chance.
         if (datagram.payload() instanceof byte[] bytes) {
             trace.update(bytes);
+        }
+        if (IS_TRACED) {
+            System.out.println(time.millis + " " + sender + " " + datagram.from() + " > " + datagram.to() + " "
+                    + datagram.payload().getClass().getSimpleName() + " " + Long.toHexString(trace.getValue()));
         }
         segment.send(datagram.sentBy(sender));
     }

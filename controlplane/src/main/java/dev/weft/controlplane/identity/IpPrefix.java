@@ -84,7 +84,15 @@ public record IpPrefix(InetAddress address, int prefixLength) implements Compara
             return false;
         }
         int common = Math.min(prefixLength, other.prefixLength);
-        return new IpPrefix(address, common).network().equals(new IpPrefix(other.address, common).network());
+        byte[] own = address.getAddress();
+        byte[] others = other.address.getAddress();
+        int first = Arrays.mismatch(own, others);
+        // The leading bits in which the two agree.
+        return first < 0
+                || common
+                        <= first * Byte.SIZE
+                                + Integer.numberOfLeadingZeros(
+                                        (own[first] ^ others[first]) << (Integer.SIZE - Byte.SIZE));
     }
 
     /** IPv4 before IPv6, then by address. */

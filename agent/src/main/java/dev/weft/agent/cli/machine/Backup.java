@@ -10,6 +10,7 @@ import dev.weft.controlplane.feed.SqliteFeedStore;
 import dev.weft.controlplane.feed.SqliteLibrary;
 import dev.weft.controlplane.feed.StoreException;
 import dev.weft.controlplane.feed.StoreFile;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.program.command.CliException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -107,7 +108,7 @@ final class Backup implements AutoCloseable {
         try (Stream<Path> files = Files.walk(state)) {
             for (Path file : files.toList()) {
                 try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-                    channel.force(true);
+                    Surroundings.current().sync(channel);
                 }
             }
         }
@@ -173,7 +174,7 @@ final class Backup implements AutoCloseable {
                                     STATE),
                             settings));
             try (FileChannel written = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
-                written.force(true);
+                Surroundings.current().sync(written);
             }
             Files.move(temporary, archive, StandardCopyOption.ATOMIC_MOVE);
         } finally {

@@ -39,7 +39,8 @@ public record Rule(
 
     @Override
     public int compareTo(Rule other) {
-        return ORDER.compare(this, other);
+        // Each poll compares every rule with its like, which must not cost their texts.
+        return equals(other) ? 0 : ORDER.compare(this, other);
     }
 
     /** Whether both stand at the same priority, for the same packets' interface, family and destination. */

@@ -2,6 +2,7 @@ package dev.weft.house.planted.controlplane.nodeplane;
 
 import com.sun.jna.Native;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.channels.DatagramChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +10,7 @@ import java.time.Clock;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.logging.Logger;
 
@@ -48,6 +50,18 @@ final class Effects {
     static final class StartsThread {
         void start() {
             new Thread(() -> {}).start();
+        }
+    }
+
+    static final class Waits {
+        String answer(CompletableFuture<String> future) {
+            return future.join();
+        }
+    }
+
+    static final class AsksTheMachine {
+        InetAddress[] find(String host) throws IOException {
+            return InetAddress.getAllByName(host);
         }
     }
 
