@@ -52,7 +52,7 @@ final class AgentFindings {
                 obstacles);
     }
 
-    static void ofRouting(Diagnosis diagnosis, Snapshot snapshot, Reconciler reconciler, Links links) {
+    private static void ofRouting(Diagnosis diagnosis, Snapshot snapshot, Reconciler reconciler, Links links) {
         diagnosis.add(RoutingFindings.ofOffers(snapshot));
         diagnosis.add(GuestFindings.of(snapshot, Clock.system().epochSeconds()));
         diagnosis.add(RoutingFindings.ofExit(

@@ -67,7 +67,7 @@ public record DomainConsent(Set<DomainName> listed, Set<DomainName> declined) {
     }
 
     /** Names the network's domains that root has neither accepted nor declined; without evidence if there are none. */
-    public Finding undecided(View view) {
+    Finding undecided(View view) {
         List<DomainName> open = offered(view).stream().filter(this::isUndecided).toList();
         return Code.DOMAIN_NOT_ACCEPTED
                 .found(open.isEmpty() ? "" : "this machine does not use the network's answers for " + describe(open))

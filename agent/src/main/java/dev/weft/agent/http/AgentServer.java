@@ -133,7 +133,7 @@ public final class AgentServer implements AutoCloseable {
         }
     }
 
-    public void maintain() {
+    private void maintain() {
         maintenanceDue.set(false);
         if (!maintenance.run(this::maintainPorts)) {
             scheduleMaintenance();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.agent.http.AgentServer;
+import dev.weft.agent.http.Await;
 import dev.weft.agent.routing.Inbound;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.MadeUpMesh;
@@ -278,8 +279,7 @@ class DecisionFlowTest {
         assertThat(run("invite list").out()).containsPattern("open .* node3 via node1");
 
         mesh.leave(third);
-        agent.controlPlane.follow(mesh);
-        server.maintain();
+        Await.until("the agent closes the invite", () -> run("invite list").out().contains("withdrawn"));
 
         assertThat(json("invite list").at("/invites/1/state").asText()).isEqualTo("withdrawn");
     }
