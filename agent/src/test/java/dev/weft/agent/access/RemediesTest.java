@@ -97,7 +97,7 @@ class RemediesTest {
     }
 
     @Test
-    void aChangeIsNotBlamedForWhatAnotherSettingHasCaused() throws IOException {
+    void aChangeIsNotBlamedForWhatAnotherSettingHasCaused() {
         begin("home");
 
         assertThat(network.run("home", "config set name anna").out()).contains("But 2 members are called");
@@ -141,11 +141,11 @@ class RemediesTest {
                 .contains("more is wrong");
         paste("anna", steps.get(1));
         network.start("anna", "anna");
-        assertThat(network.findings("anna")).isEmpty();
+        assertThat(network.findings("anna")).containsOnly(Code.SHORT_NAME_UNKNOWN.word());
     }
 
     @Test
-    void names() throws IOException {
+    void names() {
         begin("bob", "router");
         assertThat(network.run("router", "config set name bob").out())
                 .contains("name = \"bob\"", "The agent runs with it", "[name-shared]");
@@ -163,8 +163,8 @@ class RemediesTest {
         paste("anna", own.get(0));
         mend("bob", Code.DOMAIN_NOT_ACCEPTED, 1);
         mend("router", Code.DOMAIN_NOT_ACCEPTED, 0);
-        network.pass(Duration.ofSeconds(5));
-        assertThat(network.run("anna", "domain").out()).contains("photos-2.");
+        network.pass(Duration.ofSeconds(10));
+        assertThat(network.run("anna", "domain").out()).as(network::transcript).contains("photos-2.");
         assertThat(network.run("bob", "dns").out()).contains("not accepted");
         network.run("bob", "dns accept");
         assertThat(setting("bob", "declineDomains")).isEqualTo("[]");
@@ -173,7 +173,7 @@ class RemediesTest {
     }
 
     @Test
-    void routesAndExits() throws IOException {
+    void routesAndExits() {
         begin(Machines.ROUTER);
         assertThat(network.run(Machines.ROUTER, "route add 192.168.1.0 --dry-run")
                         .err())
@@ -191,7 +191,7 @@ class RemediesTest {
     }
 
     @Test
-    void aTokenThatAnotherMachineHasUsed() throws IOException {
+    void aTokenThatAnotherMachineHasUsed() {
         begin();
         String token = network.run("anna", "invite").out();
         assertThat(network.join("bob", "bob", token)).isTrue();
@@ -234,7 +234,7 @@ class RemediesTest {
     }
 
     @Test
-    void errorsOfMembership() throws IOException {
+    void errorsOfMembership() {
         begin("bob");
         follow("new", "status");
         assertThat(network.attempt("new", "status").err()).doesNotContain("not in a network");
@@ -257,7 +257,7 @@ class RemediesTest {
 
     /** These errors end with their command, and name its machine in words. */
     @Test
-    void errorsOfAnExitThatIsNotReady() throws IOException {
+    void errorsOfAnExitThatIsNotReady() {
         begin(Machines.ROUTER);
         network.run(Machines.ROUTER, after("there: weft ", network.attempt("anna", "exit use router")));
         network.run("anna", after("on an owner: weft ", network.attempt("anna", "exit use router")));

@@ -1,5 +1,6 @@
 package dev.weft.agent.world;
 
+import dev.weft.agent.hosts.NameDuties;
 import dev.weft.agent.os.network.Link;
 import dev.weft.agent.os.network.NetworkChange;
 import dev.weft.agent.os.network.TableRoute;
@@ -384,6 +385,7 @@ final class Kernel extends FakeKernel {
     void receiveFromTunnel(WireGuardModel wireguard, Datagram datagram) {
         tunnel(each -> each.wireguard.equals(wireguard)).ifPresent(tunnel -> {
             if (datagram.to().port() >= FIRST_RELAY_PORT
+                    && datagram.to().port() != NameDuties.DNS_PORT
                     && !datagram.isTcp()
                     && has(datagram.to().address())) {
                 tables.relayed(datagram).filter(any -> forwards).ifPresent(wireguard::send);

@@ -2,6 +2,9 @@ package dev.weft.agent.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletableFuture;
+import dev.weft.agent.os.ProcessRunner;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.agent.cli.CommandRun;
 import dev.weft.agent.cli.CommandText;
@@ -80,9 +83,22 @@ public final class Node {
         write(disk.root.resolve("etc/hosts"), "127.0.0.1 localhost\n");
         write(disk.root.resolve("proc/self/status"), "CapEff:\t000001ffffffffff\n");
         install("id", (command, input) -> "65534\n");
+        install("tar", Node::runReal);
         leases.put(place, place.lease());
         kernel = boot();
         writeBack();
+    }
+
+    /** For a program that only works on files. It takes no virtual time, and its thread is outside the world. */
+    private static String runReal(List<String> command, String input) {
+        try {
+            return CompletableFuture.supplyAsync(
+                            () -> ProcessRunner.local().withTimeLimit(COMMAND_LIMIT.toMillis()).run(command, input),
+                            task -> new Thread(task).start())
+                    .join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException failure ? failure : e;
+        }
     }
 
     private Kernel boot() {
