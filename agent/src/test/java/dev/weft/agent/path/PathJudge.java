@@ -72,7 +72,7 @@ public final class PathJudge {
     }
 
     /**
-     * Reboots all machines and routers, after {@link #pathsAreKept}. That must give no better path, and the same
+     * Reboots all machines and routers, once the paths have been found. That must give no better path, and the same
      * announced addresses. Where ports can be displaced, the order of the first packets decides, also then.
      */
     public void freshStartIsNoBetter() {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weft.agent.http.json.TunnelReportsJson;
 import dev.weft.agent.world.Kind;
 import dev.weft.agent.world.Node;
+import dev.weft.agent.world.Printed;
 import dev.weft.controlplane.Endpoint;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -274,8 +275,9 @@ class PathScenariosTest extends PathScenario {
                 .endsWith("cannot be tried, since this machine has no route there.");
     }
 
-    @Test
-    void sleeperNeedsATokenWhenTheOnlyMemberInReachWasReplaced() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void sleeperNeedsATokenOrAnAddressWhenTheOnlyMemberInReachWasReplaced(boolean getsToken) {
         Node owner = add("owner", Kind.PUBLIC);
         Node server = add("server", Kind.PUBLIC);
         Node laptop = add("laptop", Kind.EASY);
@@ -287,12 +289,14 @@ class PathScenariosTest extends PathScenario {
 
         laptop.wake();
         laptop.moveTo(world.place(Kind.EASY));
-        laptop.attempt("", List.of("locate", "server", successor.address().getHostAddress()));
         assertThat(world.reaches(laptop, successor, ofMinutes(1)))
-                .as("it knows only the former key")
+                .as("it knows only the former machine")
                 .isFalse();
 
-        assertThat(laptop.attempt(owner.weft("invite"), List.of("join", "-", "--no-start")).exitCode()).isZero();
+        Printed help = getsToken
+                ? laptop.attempt(owner.weft("invite"), List.of("join", "-", "--no-start"))
+                : laptop.attempt("", List.of("locate", "server", successor.address().getHostAddress()));
+        assertThat(help.exitCode()).as(help::all).isZero();
         assertThat(world.reaches(laptop, successor, ofMinutes(1))).isTrue();
     }
 }
