@@ -389,7 +389,7 @@ final class Kernel extends FakeKernel {
                     && !datagram.isTcp()
                     && has(datagram.to().address())) {
                 tables.relayed(datagram).filter(any -> forwards).ifPresent(wireguard::send);
-            } else {
+            } else if (tables.admits(datagram)) {
                 take(tunnel.name, datagram, Way.ANY);
             }
         });
