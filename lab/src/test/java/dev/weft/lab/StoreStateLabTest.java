@@ -80,13 +80,12 @@ class StoreStateLabTest {
             if (isAtLeast(6)) {
                 banAndSession();
             }
-            stop(2);
-            await(
-                    "node2 is dead",
-                    () -> get(1, "/v1/members/node2")
-                            .findPath("status")
-                            .asText()
-                            .equals("dead"));
+            if (isAtLeast(7)) {
+                // The account of node2 gets a past.
+                stopNode2();
+                start(2);
+            }
+            stopNode2();
             ask();
             if (isAtLeast(6)) {
                 Files.deleteIfExists(node(1).state().resolve("recovery-phrase"));
@@ -95,6 +94,10 @@ class StoreStateLabTest {
                 Files.write(stored.resolve("backup.tar.gz"), Files.readAllBytes(scratch.resolve("backup.tar.gz")));
             }
             otherPlanes();
+            if (isAtLeast(7)) {
+                ObjectNode explanation = (ObjectNode) get(1, "/v1/members/node2/explain");
+                answers.set("stopped", explanation.retain("id", "reason", "history"));
+            }
             stop(1);
             keep(node(1).state(), "weft");
             keep(scratch.resolve("chat1"), "weft-chat");
@@ -245,6 +248,13 @@ class StoreStateLabTest {
                 2,
                 "curl -fsS --noproxy '*' -m 60 -H 'X-Weft-Console: 1' -H 'Authorization: Bearer %s' --json '{}' %s"
                         .formatted(secret, url)));
+    }
+
+    private void stopNode2() {
+        stop(2);
+        await(
+                "node2 is dead",
+                () -> get(1, "/v1/members/node2").findPath("status").asText().equals("dead"));
     }
 
     private void ask() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weft.agent.cli.CommandRun;
+import dev.weft.agent.decision.Origins;
 import dev.weft.agent.finding.Health;
 import dev.weft.agent.http.AgentServer;
 import dev.weft.agent.http.client.AgentClient;
@@ -22,7 +23,11 @@ import dev.weft.chat.terminal.DaemonAddress;
 import dev.weft.chat.terminal.DaemonClient;
 import dev.weft.chat.terminal.DaemonException;
 import dev.weft.chat.web.WebServer;
+import dev.weft.controlplane.Account;
+import dev.weft.controlplane.EarlierVersion;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.StopNotice;
+import dev.weft.controlplane.account.AccountFile;
 import dev.weft.controlplane.coordinator.service.CoordinatorService;
 import dev.weft.controlplane.coordinator.service.CoordinatorSettings;
 import dev.weft.controlplane.coordinator.service.core.HeartbeatTimes;
@@ -54,7 +59,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -96,16 +100,55 @@ class StoredStatesTest {
         assertLedgerMeansTheSame(version, open(version));
     }
 
-    @Test
-    void backupOfVersion06RestoresTheMachine() throws IOException {
-        Path stored = StoredStates.folder("0.6");
+    static List<String> withBackup() {
+        return EarlierVersion.since("0.6");
+    }
+
+    static List<String> withAccounts() {
+        return EarlierVersion.since("0.7");
+    }
+
+    @ParameterizedTest
+    @MethodSource("withBackup")
+    void backupRestoresTheMachine(String version) throws IOException {
+        Path stored = StoredStates.folder(version);
         CommandRun.print(folder, "restore", stored.resolve("backup.tar.gz").toString());
 
         for (String key : List.of("identity", "control", "wireguard", "guests")) {
             assertThat(state().resolve("keys/" + key + ".key"))
                     .hasSameBinaryContentAs(stored.resolve("weft/keys/" + key + ".key"));
         }
-        assertLedgerMeansTheSame("0.6", open());
+        assertLedgerMeansTheSame(version, open());
+    }
+
+    @ParameterizedTest
+    @MethodSource("withAccounts")
+    void stoppedMemberKeepsItsNoticeAndItsPast(String version) throws IOException {
+        JsonNode recorded = answers(version).path("stopped");
+        NodeId member = NodeId.parse(recorded.path("id").asText());
+        List<String> changes = new ArrayList<>();
+        for (JsonNode change : recorded.path("history")) {
+            changes.add(change.path("time").asText() + " " + change.path("status").asText());
+        }
+
+        assertThat(StopNotice.in(open(version).view())).containsEntry(member, StopNotice.Purpose.SHUTDOWN);
+        Account account = Objects.requireNonNull(new AccountFile(state()).read().get(member));
+        assertThat(account.now().reason().word()).isEqualTo(recorded.path("reason").asText());
+        // An explanation leaves out the state with which the account begins.
+        assertThat(account.history().stream().skip(1))
+                .map(seen -> seen.since() + " " + seen.status().word())
+                .hasSizeGreaterThanOrEqualTo(3)
+                .isEqualTo(changes);
+    }
+
+    @ParameterizedTest
+    @MethodSource("withAccounts")
+    void changeInTheConsoleKeepsTheIdOfItsDevice(String version) throws IOException {
+        Snapshot snapshot = open(version);
+        Origins origins = new Origins(name -> Optional.of(state().resolve(name)));
+
+        assertThat(origins.find("node2", snapshot.view()).id())
+                .isEqualTo(answers(version).at("/stopped/id").asText());
     }
 
     private void assertLedgerMeansTheSame(String version, Snapshot snapshot) throws IOException {
