@@ -30,6 +30,7 @@ class MixedVersionsOwnersApartLabTest {
     static List<Arguments> mixtures() {
         return List.of(
                 Arguments.of(EarlierVersion.PREVIOUS, OWNER),
+                Arguments.of("0.6", OWNER),
                 Arguments.of("0.5", OWNER),
                 Arguments.of("0.4", 0),
                 Arguments.of("0.4", OWNER),
