@@ -92,7 +92,8 @@ final class Detours {
                 .toList();
         boolean undoesKnocks =
                 traffic.bytesPerSecond() >= BUSY_BYTES_PER_SECOND || sign.relayedMillis() >= LONG_ROUND_TRIP_MILLIS;
-        return peer.isAt(peer.now()::isNested) && undoesKnocks
+        // A trial closes the relay's path, by which the peer may be repeating a handshake that it has cut short.
+        return peer.isAt(peer.now()::isNested) && undoesKnocks && !traffic.mayCross() && !traffic.hasCrossed()
                 ? trial(peer, outOfRelay, targets, sign.relayedMillis())
                 : Optional.empty();
     }

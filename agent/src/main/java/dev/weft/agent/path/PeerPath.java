@@ -73,9 +73,6 @@ final class PeerPath {
     /** Longer than any round trip. */
     private static final long ROUND_TRIP_MILLIS = 1_000;
 
-    /** Longer than a round trip through a relay whose legs take 2 s each. */
-    private static final long SLOW_RELAY_MILLIS = 4_500;
-
     /** For this long after a search begins, its handshake is expected at any moment. */
     private static final long EXPECTED_MILLIS = 5_000;
 
@@ -127,11 +124,6 @@ final class PeerPath {
 
     /** When WireGuard was last seen to begin a handshake, which it does when a packet waits. */
     private long wantedMillis = LONG_AGO;
-
-    /** How many of the peer's handshakes through a relay this end's quick tries have cut short. */
-    private int interrupted;
-
-    private long interruptedMillis = LONG_AGO;
 
     /** When the member last died or came back. */
     private long verdictMillis;
@@ -277,8 +269,14 @@ final class PeerPath {
                     + ANSWER_MILLIS
                     + ENDPOINT_MILLIS * peer.wanted().endpoints().size();
         }
-        enter(State.SEARCHING);
+        Tries earlier = tries;
         tries = new Tries(peer.now().goesBefore(peer.key()), millis());
+        // A new detour is tried at once, since the peer's handshakes may have come by a path that is one-way.
+        if ((state == State.SEARCHING || traffic.hasCrossed())
+                && peer.detour().filter(detour -> !known.contains(detour)).isEmpty()) {
+            tries.follow(earlier);
+        }
+        enter(State.SEARCHING);
         isUnreached |= peer.needsRelay();
         orders.nudges().add(peer.key());
         Optional<Endpoint> first = peer.detour()
@@ -315,19 +313,12 @@ final class PeerPath {
         if (peer.isOnDemand() && !peer.member().status().isUndoubted()) {
             tries.endQuick();
         }
-        // The relay leads there, but slowly. The first end's last try gets time, and the second end only answers.
-        long lastMillis = peer.now().goesBefore(peer.key()) ? interruptedMillis : receivedMillis;
-        if (interrupted > 1 && millis() - lastMillis < SLOW_RELAY_MILLIS) {
-            return;
-        }
+        boolean isAnswering = peer.present().receivedBytes() > 0 && millis() - receivedMillis < Tries.SLOW_MILLIS;
+        boolean stays = isAnswering && tries.staysWithPeer(millis()) && peer.detour().isEmpty() && !peer.shuns(present);
         boolean isQuick = tries.areQuick();
-        tries.take(() -> candidates(present), present, millis()).ifPresent(next -> {
+        tries.take(() -> stays ? List.of(present) : candidates(present), present, isAnswering, millis()).ifPresent(next -> {
             tried.add(next);
             if (isQuick) {
-                if (peer.isAt(peer.now()::isNested) && peer.present().receivedBytes() > 0) {
-                    interrupted++;
-                    interruptedMillis = millis();
-                }
                 restart(next);
                 orders.note(
                         Level.INFO, "handshake.again", "peers", peer.wanted().label(), "at", next, "cause", "local");
@@ -359,7 +350,6 @@ final class PeerPath {
             tries = new Tries(peer.now().goesBefore(peer.key()), millis());
         }
         enter(State.UP);
-        interrupted = 0;
         better = new BetterPath();
         wantedMillis = LONG_AGO;
         detours.knockFrom(millis() + ROUND_TRIP_MILLIS);

@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The core's limits, and what only certain counters provoke, with peers whose state the test writes. */
 class PathCoreTest {
     private static final Endpoint ELSEWHERE = Endpoint.parse("203.0.113.9:4000");
+    private static final Endpoint ANNOUNCED = Endpoint.parse("192.0.2.2:51820");
     private static final PublicKey32 PEER = Worlds.key(2);
 
     private final PathCore core = new PathCore(() -> new SplittableRandom(1));
@@ -123,6 +124,39 @@ class PathCoreTest {
         after(100);
 
         assertThat(after(500).restarts()).isEqualTo(isRepeated ? Map.of(PEER, ELSEWHERE) : Map.of());
+    }
+
+    /** Where the peer is recreated in each of these seconds, if its initiations arrive in those given. */
+    private Map<Integer, Endpoint> triesAmidInitiations(PublicKey32 key, int seconds, Integer... arrivals) {
+        Member member = Worlds.member(2, MemberStatus.ALIVE, key, ANNOUNCED);
+        members.add(member);
+        set(member, ANNOUNCED, 0, 0);
+        after(0);
+        Map<Integer, Endpoint> tries = new TreeMap<>();
+        for (int second = 1; second <= seconds; second++) {
+            if (List.of(arrivals).contains(second)) {
+                long receivedBytes = Objects.requireNonNull(peers.get(key)).receivedBytes();
+                set(member, ELSEWHERE, 0, receivedBytes + PeerState.INITIATION_BYTES);
+            }
+            after(50);
+            Endpoint at = after(950).restarts().get(key);
+            if (at != null) {
+                tries.put(second, at);
+                set(member, at, 0, 0);
+            }
+        }
+        return tries;
+    }
+
+    @Test
+    void firstEndRepeatsACrossedHandshakeWhereItHeardThePeerAndGivesItTime() {
+        assertThat(triesAmidInitiations(PEER, 8, 1, 4)).isEqualTo(Map.of(1, ELSEWHERE, 4, ELSEWHERE));
+    }
+
+    @Test
+    void secondEndYieldsToTheFirstButNotForEver() {
+        assertThat(triesAmidInitiations(Worlds.key(0), 16, 1, 4, 8, 12))
+                .isEqualTo(Map.of(1, ELSEWHERE, 15, ANNOUNCED));
     }
 
     private static Endpoint portOn(Member relay) {

@@ -1,0 +1,40 @@
+package dev.weft.agent.path;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.agent.path.simulated.Kind;
+import dev.weft.agent.path.simulated.Node;
+import dev.weft.agent.path.simulated.World;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Round trips that are longer than the pauses between the quick tries. */
+class SlowPathTest extends PathScenario {
+    SlowPathTest(@TempDir Path folder) {
+        super(folder);
+    }
+
+    @Test
+    void relayedPairHasAPathWithinAMinuteOfAFreshStart() {
+        Node hub = add("hub", Kind.PUBLIC, World.HUB);
+        Node one = add("one", Kind.SYMMETRIC);
+        Node two = add("two", Kind.EASY);
+        List<Node> nodes = List.of(hub, one, two);
+        world.setRoundTrip(ofMillis(1_600));
+        for (int gapMillis : List.of(0, 370, 740)) {
+            nodes.forEach(Node::cutPower);
+            nodes.forEach(node -> node.place().rebootRouter(false));
+            for (Node node : nodes) {
+                world.run(ofMillis(gapMillis));
+                node.powerOn();
+            }
+            long start = world.millis();
+            assertThat(world.reaches(one, two, ofSeconds(60))).isTrue();
+            measured("a slow relay", start);
+        }
+    }
+}
