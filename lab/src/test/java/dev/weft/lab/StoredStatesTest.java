@@ -128,12 +128,14 @@ class StoredStatesTest {
         NodeId member = NodeId.parse(recorded.path("id").asText());
         List<String> changes = new ArrayList<>();
         for (JsonNode change : recorded.path("history")) {
-            changes.add(change.path("time").asText() + " " + change.path("status").asText());
+            changes.add(
+                    change.path("time").asText() + " " + change.path("status").asText());
         }
 
         assertThat(StopNotice.in(open(version).view())).containsEntry(member, StopNotice.Purpose.SHUTDOWN);
         Account account = Objects.requireNonNull(new AccountFile(state()).read().get(member));
-        assertThat(account.now().reason().word()).isEqualTo(recorded.path("reason").asText());
+        assertThat(account.now().reason().word())
+                .isEqualTo(recorded.path("reason").asText());
         // An explanation leaves out the state with which the account begins.
         assertThat(account.history().stream().skip(1))
                 .map(seen -> seen.since() + " " + seen.status().word())

@@ -314,18 +314,27 @@ final class PeerPath {
             tries.endQuick();
         }
         boolean isAnswering = peer.present().receivedBytes() > 0 && millis() - receivedMillis < Tries.SLOW_MILLIS;
-        boolean stays = isAnswering && tries.staysWithPeer(millis()) && peer.detour().isEmpty() && !peer.shuns(present);
+        boolean stays =
+                isAnswering && tries.staysWithPeer(millis()) && peer.detour().isEmpty() && !peer.shuns(present);
         boolean isQuick = tries.areQuick();
-        tries.take(() -> stays ? List.of(present) : candidates(present), present, isAnswering, millis()).ifPresent(next -> {
-            tried.add(next);
-            if (isQuick) {
-                restart(next);
-                orders.note(
-                        Level.INFO, "handshake.again", "peers", peer.wanted().label(), "at", next, "cause", "local");
-            } else {
-                point(next);
-            }
-        });
+        tries.take(() -> stays ? List.of(present) : candidates(present), present, isAnswering, millis())
+                .ifPresent(next -> {
+                    tried.add(next);
+                    if (isQuick) {
+                        restart(next);
+                        orders.note(
+                                Level.INFO,
+                                "handshake.again",
+                                "peers",
+                                peer.wanted().label(),
+                                "at",
+                                next,
+                                "cause",
+                                "local");
+                    } else {
+                        point(next);
+                    }
+                });
     }
 
     /** A detour gets all quick tries, since it is known to lead there, and the other end may merely not be ready. */

@@ -155,8 +155,7 @@ class PathCoreTest {
 
     @Test
     void secondEndYieldsToTheFirstButNotForEver() {
-        assertThat(triesAmidInitiations(Worlds.key(0), 16, 1, 4, 8, 12))
-                .isEqualTo(Map.of(1, ELSEWHERE, 15, ANNOUNCED));
+        assertThat(triesAmidInitiations(Worlds.key(0), 16, 1, 4, 8, 12)).isEqualTo(Map.of(1, ELSEWHERE, 15, ANNOUNCED));
     }
 
     private static Endpoint portOn(Member relay) {
