@@ -4,9 +4,8 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.path.simulated.Kind;
-import dev.weft.agent.path.simulated.Node;
-import dev.weft.agent.path.simulated.World;
+import dev.weft.agent.world.Kind;
+import dev.weft.agent.world.Node;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -20,7 +19,7 @@ class SlowPathTest extends PathScenario {
 
     @Test
     void relayedPairHasAPathWithinAMinuteOfAFreshStart() {
-        Node hub = add("hub", Kind.PUBLIC, World.HUB);
+        Node hub = add("hub", Kind.PUBLIC, HUB);
         Node one = add("one", Kind.SYMMETRIC);
         Node two = add("two", Kind.EASY);
         List<Node> nodes = List.of(hub, one, two);
