@@ -2,6 +2,8 @@ package dev.weft.agent.announcement;
 
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.network.SideVpns;
+import dev.weft.agent.os.SteadyTime;
+import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.NodeId;
@@ -16,11 +18,13 @@ public final class OwnAddresses {
     private final Machine machine;
     private final Runnable movedListener;
     private final FactsSource facts;
+    private final SteadyTime time = new SteadyTime(Clock.system());
+    private long clockOffsetSeconds;
     private @Nullable List<InetAddress> known;
     private volatile boolean areStale = true;
     private volatile Map<NodeId, Endpoint> sessions = Map.of();
 
-    /** @param movedListener is called when the addresses turn out to have changed */
+    /** @param movedListener is called when the addresses turn out to have changed, or to be back after a sleep */
     public OwnAddresses(Machine machine, FactsSource facts, Runnable movedListener) {
         this.machine = machine;
         this.movedListener = movedListener;
@@ -57,7 +61,11 @@ public final class OwnAddresses {
             throw e;
         }
         known = local;
-        if (before != null && !Set.copyOf(before).equals(Set.copyOf(local))) {
+        // After a sleep the link may return before its absence was seen, and another LAN may lease the same address.
+        long offset = time.clockOffsetSeconds();
+        boolean hasSlept = offset > clockOffsetSeconds + 1;
+        clockOffsetSeconds = offset;
+        if (before != null && (hasSlept || !Set.copyOf(before).equals(Set.copyOf(local)))) {
             // A peer that only listens would not notice that this machine has moved.
             movedListener.run();
         }
