@@ -33,7 +33,8 @@ class DeadMembersTest extends PathScenario {
     }
 
     private void awaitDeath() {
-        assertThat(shownWithin(ofSeconds(30), () -> Shown.by(here).status(there).equals("dead"))).isTrue();
+        assertThat(shownWithin(ofSeconds(30), () -> Shown.by(here).status(there).equals("dead")))
+                .isTrue();
     }
 
     private TunnelJson tunnel() {
@@ -43,8 +44,12 @@ class DeadMembersTest extends PathScenario {
     /** How many passes the agent has made, the regular polls included. */
     private int passes() {
         String count = "weft_reconcile_seconds_count ";
-        return here.ask(agent -> agent.text("/metrics")).lines().filter(line -> line.startsWith(count))
-                .mapToInt(line -> Integer.parseInt(line.substring(count.length()))).findFirst().orElseThrow();
+        return here.ask(agent -> agent.text("/metrics"))
+                .lines()
+                .filter(line -> line.startsWith(count))
+                .mapToInt(line -> Integer.parseInt(line.substring(count.length())))
+                .findFirst()
+                .orElseThrow();
     }
 
     private boolean failsAtOnce() {
@@ -63,9 +68,9 @@ class DeadMembersTest extends PathScenario {
 
         List<String> unused = List.of(dropsProbes ? "unknown" : "up", Cause.AGENT_DOWN.word());
         assertThat(shownWithin(ofMinutes(10), () -> {
- TunnelJson shown = tunnel();
- return !unused.equals(List.of(shown.state(), shown.cause()));
-}))
+                    TunnelJson shown = tunnel();
+                    return !unused.equals(List.of(shown.state(), shown.cause()));
+                }))
                 .isFalse();
         assertThat(world.lostPings(here, there, ofSeconds(10))).isZero();
         assertShown(here, there, "up");
@@ -121,8 +126,7 @@ class DeadMembersTest extends PathScenario {
         world.lose(0);
         here.ping(there, () -> {});
 
-        assertThat(shownWithin(ofMinutes(5), () -> tunnel().works()))
-                .isFalse();
+        assertThat(shownWithin(ofMinutes(5), () -> tunnel().works())).isFalse();
         assertThat(world.reaches(here, there, ofSeconds(5))).isFalse();
     }
 
@@ -131,7 +135,8 @@ class DeadMembersTest extends PathScenario {
         List<Node> all = new ArrayList<>(List.of(here, there));
         IntStream.range(0, 5).forEach(number -> all.add(join("other" + number, world.place(Kind.PUBLIC), NO_RELAY)));
         world.run(ofSeconds(20));
-        List<List<String>> changesOfAll = all.stream().map(PathScenario::changesOf).toList();
+        List<List<String>> changesOfAll =
+                all.stream().map(PathScenario::changesOf).toList();
         world.drop((from, to) ->
                 (from.address().getAddress()[3] & 2) != (to.address().getAddress()[3] & 2));
         awaitDeath();
@@ -152,9 +157,7 @@ class DeadMembersTest extends PathScenario {
         world.run(ofMinutes(5));
         int passes = passes();
         world.run(ofSeconds(90));
-        assertThat(passes() - passes)
-                .as("polls at rest, with one member off")
-                .isBetween(20, 26);
+        assertThat(passes() - passes).as("polls at rest, with one member off").isBetween(20, 26);
 
         there.powerOn();
         assertThat(world.reaches(here, there, ofSeconds(5))).isTrue();

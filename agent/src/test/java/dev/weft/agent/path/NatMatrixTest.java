@@ -24,27 +24,27 @@ class NatMatrixTest extends PathScenario {
         MeasuredMatrix measured = new MeasuredMatrix();
         assertThat(measured.kinds()).hasSize(9);
         List<String> differences = new ArrayList<>();
-            join("hub", world.place(Kind.DUAL_STACK), HUB);
-            List<Node> residents = new ArrayList<>();
-            for (Kind kind : measured.kinds()) {
-                world.run(Duration.ofSeconds(3));
-                residents.add(join("resident" + residents.size(), world.place(kind), NO_RELAY));
-            }
-            world.run(Duration.ofSeconds(20));
-            Node newcomer = null;
-            for (Kind kind : measured.kinds()) {
-                newcomer = newcomer == null ? join("newcomer", world.place(kind), NO_RELAY) : replace(newcomer, world.place(kind));
-                Map<Node, String> cells = visit(newcomer, residents);
-                System.out.println(
-                        kind + ": " + residents.stream().map(cells::get).toList());
-                for (Node resident : residents) {
-                    String cell = cells.getOrDefault(resident, "no ping");
-                    if (!cell.startsWith(
-                            measured.isDirect(kind, resident.place().kind()) ? "direct" : "relayed")) {
-                        differences.add(kind + " to " + resident.place().kind() + ": " + cell);
-                    }
+        join("hub", world.place(Kind.DUAL_STACK), HUB);
+        List<Node> residents = new ArrayList<>();
+        for (Kind kind : measured.kinds()) {
+            world.run(Duration.ofSeconds(3));
+            residents.add(join("resident" + residents.size(), world.place(kind), NO_RELAY));
+        }
+        world.run(Duration.ofSeconds(20));
+        Node newcomer = null;
+        for (Kind kind : measured.kinds()) {
+            newcomer = newcomer == null
+                    ? join("newcomer", world.place(kind), NO_RELAY)
+                    : replace(newcomer, world.place(kind));
+            Map<Node, String> cells = visit(newcomer, residents);
+            System.out.println(kind + ": " + residents.stream().map(cells::get).toList());
+            for (Node resident : residents) {
+                String cell = cells.getOrDefault(resident, "no ping");
+                if (!cell.startsWith(measured.isDirect(kind, resident.place().kind()) ? "direct" : "relayed")) {
+                    differences.add(kind + " to " + resident.place().kind() + ": " + cell);
                 }
             }
+        }
         assertThat(differences).isEmpty();
     }
 

@@ -23,11 +23,13 @@ class OtherVpnTest extends PathScenario {
         add("hub", Kind.PUBLIC, RELAY);
         Node home = add("home", Kind.EASY);
         Node laptop = add("laptop", Kind.SYMMETRIC);
-        List<Set<String>> before = List.of(Shown.by(home).announced(), Shown.by(laptop).announced());
+        List<Set<String>> before =
+                List.of(Shown.by(home).announced(), Shown.by(laptop).announced());
         laptop.shareVpnWith(home);
         assertThat(world.within(ofMinutes(2), () -> laptop.isInVpnTo(home) || home.isInVpnTo(laptop)))
                 .isFalse();
-        assertThat(List.of(Shown.by(home).announced(), Shown.by(laptop).announced())).isEqualTo(before);
+        assertThat(List.of(Shown.by(home).announced(), Shown.by(laptop).announced()))
+                .isEqualTo(before);
         assertThat(world.lostPings(laptop, home, ofSeconds(5))).isZero();
     }
 
@@ -36,13 +38,15 @@ class OtherVpnTest extends PathScenario {
         add("hub", Kind.PUBLIC);
         Node home = add("home", Kind.EASY);
         Node laptop = add("laptop", Kind.SYMMETRIC);
-        List<Set<String>> before = List.of(Shown.by(home).announced(), Shown.by(laptop).announced());
+        List<Set<String>> before =
+                List.of(Shown.by(home).announced(), Shown.by(laptop).announced());
         laptop.shareVpnWith(home);
         assertThat(world.reaches(laptop, home, ofMinutes(1))).isTrue();
         world.run(ofSeconds(10));
         add("relay", Kind.PUBLIC, RELAY);
         assertThat(laptop.isRelayedTo(home) && home.isRelayedTo(laptop)).isTrue();
         world.run(ofMinutes(1));
-        assertThat(List.of(Shown.by(home).announced(), Shown.by(laptop).announced())).isEqualTo(before);
+        assertThat(List.of(Shown.by(home).announced(), Shown.by(laptop).announced()))
+                .isEqualTo(before);
     }
 }

@@ -54,7 +54,8 @@ public final class PathMoves {
         Place other = any(members).place();
         boolean isVisit = other.kind() == Kind.EASY || other.kind() == Kind.SYMMETRIC;
         node.moveTo(isVisit ? other : nextPlace());
-        return node + " moves to " + (isVisit ? "a member's LAN, " : "") + node.place().kind();
+        return node + " moves to " + (isVisit ? "a member's LAN, " : "")
+                + node.place().kind();
     }
 
     /** A hub gets new addresses, and so does the name in its {@code tcpUrl}. */
@@ -72,7 +73,8 @@ public final class PathMoves {
     }
 
     public String rotateKey(Node node) {
-        return node + " changes its key: " + node.attempt("", List.of("rotate-key")).all().strip();
+        return node + " changes its key: "
+                + node.attempt("", List.of("rotate-key")).all().strip();
     }
 
     /** The routes prefer the second uplink while it is there. */

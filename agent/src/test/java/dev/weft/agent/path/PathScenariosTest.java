@@ -75,8 +75,12 @@ class PathScenariosTest extends PathScenario {
         Node phone = add("phone", Kind.EASY, "metered = true\n");
         List<String> changes = changesOf(home);
 
-        assertThat(shownWithin(ofMinutes(10), () -> Stream.of(hub, home).map(Shown::by)
- .anyMatch(shown -> !shown.status(phone).equals("alive") || !shown.tunnel(phone).state().equals("up"))))
+        assertThat(shownWithin(
+                        ofMinutes(10),
+                        () -> Stream.of(hub, home)
+                                .map(Shown::by)
+                                .anyMatch(shown -> !shown.status(phone).equals("alive")
+                                        || !shown.tunnel(phone).state().equals("up"))))
                 .isFalse();
 
         assertThat(world.lostPings(home, phone, ofSeconds(1))).isZero();
@@ -295,7 +299,8 @@ class PathScenariosTest extends PathScenario {
 
         Printed help = getsToken
                 ? laptop.attempt(owner.weft("invite"), List.of("join", "-", "--no-start"))
-                : laptop.attempt("", List.of("locate", "server", successor.address().getHostAddress()));
+                : laptop.attempt(
+                        "", List.of("locate", "server", successor.address().getHostAddress()));
         assertThat(help.exitCode()).as(help::all).isZero();
         assertThat(world.reaches(laptop, successor, ofMinutes(1))).isTrue();
     }

@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Round trips that are longer than the pauses between the quick tries. */
 class SlowPathTest extends PathScenario {
@@ -35,5 +37,19 @@ class SlowPathTest extends PathScenario {
             assertThat(world.reaches(one, two, ofSeconds(60))).isTrue();
             measured("a slow relay", start);
         }
+    }
+
+    /** The pairs are direct, punched, relayed and carried by TCP. Walks have found such networks without a path. */
+    @ParameterizedTest
+    @ValueSource(ints = {1_200, 1_900})
+    void eachKindOfPairFindsItsPathAndHasItAgainAfterAFreshStart(int roundTripMillis) {
+        world.setRoundTrip(ofMillis(roundTripMillis));
+        join("hub", world.place(Kind.DUAL_STACK), HUB);
+        for (Kind kind : List.of(Kind.TRANSLATING, Kind.EASY, Kind.SYMMETRIC, Kind.NO_UDP)) {
+            add("m" + members.size(), kind);
+        }
+        PathJudge judge = new PathJudge(world, members);
+        judge.pathsAreFound();
+        judge.freshStartIsNoBetter();
     }
 }
