@@ -1,0 +1,77 @@
+package dev.weft.agent.story;
+
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.agent.story.Machine.Fault;
+import dev.weft.agent.world.Kind;
+import dev.weft.agent.world.Place;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** The only public machine is gone without a backup. The address of its successor is on none of its interfaces. */
+@Stories
+public class LostServerTest {
+    private static final Pattern LOCATE = Pattern.compile("weft (locate .*)");
+
+    @Test
+    public void aSuccessorBehindAOneToOneNatIsCalledAndThenMadeToRelay(Stage stage) {
+        Machine home = stage.found(stage.machine("home", Kind.SYMMETRIC));
+        Machine cloud = stage.machine("cloud", Kind.PUBLIC);
+        joinAsTold(stage, cloud, home, home.weft("invite"));
+        Mesh.awaitPing(stage, home, cloud, ofMinutes(1));
+        Machine laptop = stage.join(stage.machine("laptop", Kind.SYMMETRIC), home);
+        Mesh.awaitPing(stage, laptop, home, ofMinutes(1));
+
+        cloud.set(Fault.POWERLESS, true);
+        Machine successor = stage.machine("successor", Kind.ONE_TO_ONE);
+        String outside = successor.outerAddress().getHostAddress();
+        joinAsTold(stage, successor, home, home.weft("invite", "--replace", "cloud"));
+        Mesh.awaitPing(stage, home, cloud, ofMinutes(1));
+        Mesh.awaitPing(stage, successor, home, ofMinutes(1));
+        stage.await(
+                "it announces the address for phones",
+                ofMinutes(1),
+                () -> home.get("/v1/members").toString().contains(outside + ":51820"));
+        assertThat(home.weft("guest", "add", "phone", "--json", "--via", "cloud"))
+                .contains("Endpoint = " + outside + ":");
+
+        laptop.weft("locate", "cloud", outside);
+        Mesh.awaitPing(stage, laptop, successor, ofMinutes(1));
+        // A known fault: the successor does not relay until publicEndpoint is set, although members have reached it.
+        assertThat(stage.within(ofSeconds(40), () -> laptop.pings(home))).isFalse();
+        successor.weft("config", "set", "publicEndpoint", outside + ":51820");
+        Mesh.awaitPing(stage, laptop, home, ofMinutes(1));
+    }
+
+    /** Nobody has typed the address, and the successor does not know it. */
+    @Test
+    void aSuccessorAtTheSameTranslatedAddressNeedsNoCommand(WorldStage stage) {
+        Machine cloud = stage.found(stage.machine("cloud", Kind.PUBLIC));
+        Machine home = stage.join(stage.machine("home", Kind.SYMMETRIC), cloud);
+        Mesh.awaitPing(stage, home, cloud, ofSeconds(40));
+        cloud.weft("role", "set", "home", "owner");
+        Mesh.settle(stage, List.of(cloud, home));
+
+        cloud.set(Fault.POWERLESS, true);
+        Place provider = stage.world.place(Kind.ONE_TO_ONE);
+        provider.takeOuterAddress(cloud.outerAddress());
+        stage.machine("successor", provider).join(home.weft("invite", "--replace", "cloud"));
+        Mesh.awaitPing(stage, home, cloud, ofMinutes(1));
+    }
+
+    private static void joinAsTold(Stage stage, Machine server, Machine home, String token) {
+        server.join(token);
+        Matcher command = LOCATE.matcher("");
+        stage.await(
+                "it prints the command for the other side",
+                ofMinutes(1),
+                () -> command.reset(server.attempt("", List.of("status")).out()).find());
+        String outside = server.outerAddress().getHostAddress();
+        assertThat(home.weft(command.group(1).replace("ADDRESS", outside).split(" ", -1)))
+                .contains("cloud answered at " + outside);
+    }
+}
