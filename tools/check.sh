@@ -3,7 +3,7 @@
 
 long_forms=(-Dplanted.all=true -Dsimulator.seeds=300 -Dlab.absenceSeconds=300 -Dlab.chatRepeats=5 -Dlab.walkSteps=120 -Dwalk.seeds=1000 -Dpaths.seeds=40
     -Dproduct.seeds=300 -Dlaws.seeds=300 -Daccess.seeds=40 -Dlab.accessEpisodes=3 -Dlab.long=true -Dlab.productRounds=6 -Dlab.journeyMoves=40
-    -Dlab.nginx=../target/nginx/usr/sbin/nginx -Dlab.removal=true -Dlab.large=true -Dsimulator.runners=25000 -Dlab.routers=true
+    -Dlab.nginx=../target/nginx/usr/sbin/nginx -Dlab.large=true -Dsimulator.runners=25000 -Dlab.routers=true
     -Ddrill.all=true -Dtruth.seeds=12 -Dlab.truthSteps=20)
 long_labs=(ProductWalkLabTest AccessWalkLabTest LostMachineLabTest RestoredKeysLabTest AlertsLabTest ChatFailuresLabTest AgentDownLabTest
     RendezvousLabTest AcceptingRouterLabTest RegainedAccessLabTest)

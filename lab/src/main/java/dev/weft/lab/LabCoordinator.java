@@ -85,11 +85,6 @@ public final class LabCoordinator {
         awaitLead(plane);
     }
 
-    /** Has node1 switch all nodes to another plane; returns once node1 has switched. */
-    void order(String plane) {
-        order(plane, null, null);
-    }
-
     private void order(String plane, @Nullable String place, @Nullable String key) {
         lab.agents().usePlane(lab.node(1), new PlaneRequestJson(plane, place, key, null, true));
     }

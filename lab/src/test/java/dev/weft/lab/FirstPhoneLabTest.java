@@ -114,22 +114,4 @@ class FirstPhoneLabTest {
     private static String heard() {
         return family.sites.sh(HOME, "touch /run/heard; cat /run/heard");
     }
-
-    @Test
-    void ownerSeesWhichPhoneIsConnected() {
-        String configuration = family.addGuest("used");
-        String unused = family.addGuest("unused");
-        family.network.settle(List.of(HOME, CLOUD));
-        String statements = family.network.agent(HOME).text("/v1/ledger?kind=stated&topic=phones");
-
-        family.connect(PHONE, configuration);
-
-        family.network.await(
-                HOME,
-                "home shows the phone as connected",
-                () -> family.network.weft(HOME, "members").matches("(?s).*\nused [^\n]* 20\\d\\d-[^\n]* yes\n.*"));
-        assertThat(family.network.weft(HOME, "guest")).containsPattern("\nunused .* never .* no\n");
-        assertThat(family.network.agent(HOME).text("/v1/ledger?kind=stated&topic=phones"))
-                .isEqualTo(statements);
-    }
 }

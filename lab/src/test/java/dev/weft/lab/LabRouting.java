@@ -38,16 +38,6 @@ record LabRouting(LivingNetwork network) {
         return network.agent(member).get("/v1/routes", RoutesJson.class);
     }
 
-    /** The state of a router's offer, as a member sees it; empty if it knows of none. */
-    String state(int member, int router, String range) {
-        return routes(member).routes().stream()
-                .filter(route ->
-                        route.range().equals(range) && route.router().name().equals("node" + router))
-                .map(RoutesJson.RouteJson::state)
-                .findFirst()
-                .orElse("");
-    }
-
     /** Adds a guest that never connects. */
     GuestsJson.Added addGuest(String name, int gateway) {
         String key = network.lab

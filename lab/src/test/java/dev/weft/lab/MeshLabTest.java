@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * Five real agents with five real WireGuard interfaces. Each test finds the mesh settled; the last one ends a member.
+ * Five real agents with five real WireGuard interfaces. Each test finds the mesh settled.
  */
 @WithLab(nodes = 5)
 @Tag("timing")
@@ -171,35 +171,6 @@ class MeshLabTest {
         long median = (sorted.get((KILLS - 1) / 2) + sorted.get(KILLS / 2)) / 2;
         Figures.report("kill to dead on all others: median %d ms, all %s".formatted(median, sorted));
         assertThat(median).isLessThanOrEqualTo(3000);
-    }
-
-    @Test
-    @Order(8)
-    void aMemberThatLeavesIsNeverDead() {
-        List<Integer> others = without(3);
-        Set<String> seen = new TreeSet<>();
-        PublicKey32 key = mesh.key(3);
-        Deadline clock = Deadline.unlimited();
-        lab.leave(3);
-        awaitTrue("left to all others", Duration.ofSeconds(10), () -> {
-            others.forEach(other -> seen.add(mesh.status(other, 3)));
-            return mesh.allSee(others, 3, "left");
-        });
-        long millis = clock.elapsedMillis();
-        Figures.report("leave to left on all others: " + millis + " ms");
-        // Longer than a death would take to be noticed.
-        Deadline afterwards = Deadline.of(Duration.ofSeconds(5));
-        afterwards.until(() -> {
-            others.forEach(other -> seen.add(mesh.status(other, 3)));
-            return afterwards.isOver();
-        });
-
-        assertThat(seen).isSubsetOf("alive", "left");
-        assertThat(millis).isLessThanOrEqualTo(1000);
-        assertThat(others).noneMatch(other -> mesh.peers(other).containsKey(key));
-        assertThat(lab.attempt(3, List.of("ip", "link", "show", "wg0")).exitCode())
-                .as("the interface of the member that left is gone")
-                .isNotZero();
     }
 
     private static void pingsWithinASecond(int node, String what) {

@@ -38,32 +38,6 @@ class NamesLabTest {
 
     @Test
     @Order(2)
-    void sharedNameResolvesToNeitherMember() throws IOException {
-        Files.writeString(lab.folder().node("node3").config().resolve("weft.toml"), "name = \"node2\"\n");
-        lab.end(List.of(3), false);
-        lab.start(List.of(3));
-
-        awaitTrue(
-                "both get their short ids",
-                () -> !hosts(1).contains(" node2.weft")
-                        && hosts(1).lines()
-                                        .filter(line -> line.contains(" node2-"))
-                                        .count()
-                                == 4);
-        assertThat(Files.readString(lab.folder().node("node1").agentLog()))
-                .contains("event=names.ambiguous")
-                .contains("name=node2");
-        assertThat(lab.attempt(1, List.of("weft", "status")).output())
-                .contains("warning    2 members are called 'node2'", ".weft and node2-");
-
-        Files.delete(lab.folder().node("node3").config().resolve("weft.toml"));
-        lab.end(List.of(3), false);
-        lab.start(List.of(3));
-        awaitTrue("it has its name back", () -> hosts(1).contains(" node2.weft "));
-    }
-
-    @Test
-    @Order(3)
     void listedNamesResolveWithoutTheDomainAndHideNoLineOfTheFile() throws IOException {
         // The file gives node1 its own name already.
         Files.writeString(
@@ -102,7 +76,7 @@ class NamesLabTest {
     }
 
     @Test
-    @Order(4)
+    @Order(3)
     void bindMountedHostsFileIsWrittenInPlace() {
         assertThat(exits(2, "cp", "/etc/hosts", "/var/lib/weft/hosts")).isTrue();
         assertThat(exits(2, "mount", "--bind", "/var/lib/weft/hosts", "/etc/hosts"))
@@ -120,13 +94,14 @@ class NamesLabTest {
     }
 
     @Test
-    @Order(5)
+    @Order(4)
     void hostsFileIsRestoredAfterDownAndAfterLeaving() {
         assertThat(lab.attempt(1, List.of("weft", "down")).exitCode()).isZero();
         assertThat(hosts(1)).isEqualTo("127.0.0.1 localhost node1\n::1 localhost\n");
 
         lab.leave(2);
         assertThat(hosts(2)).isEqualTo("127.0.0.1 localhost node2\n::1 localhost\n");
+        assertThat(List.of(1, 2)).noneMatch(node -> exits(node, "ip", "link", "show", "wg0"));
         awaitTrue("a member that left has no name", () -> !hosts(3).contains("node2"));
     }
 

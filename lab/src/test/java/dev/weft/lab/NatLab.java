@@ -90,12 +90,6 @@ class NatLab extends TestLab {
         }
     }
 
-    /** Gives a node a private address, to which a host on the bridge forwards all that it gets. */
-    void moveToProvider(int node, int provider) {
-        run(node, "ip", "link", "delete", "eth0");
-        new Router(host(provider)).serve(host(node), "172.31.0.1", "172.31.0.2", Uplink.ONE_TO_ONE);
-    }
-
     /** Has a host drop what it should forward, as the policy that Docker sets does. */
     void dropForwarded(int node) {
         feed(node, """

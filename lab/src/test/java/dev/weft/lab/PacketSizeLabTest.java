@@ -54,6 +54,18 @@ class PacketSizeLabTest {
         carries(BEHIND_A, BEHIND_B, 1_216);
     }
 
+    @Test
+    void aRelayCarriesForInterfacesThatAreAllTooSmallForANestedPacket() throws IOException {
+        String small = "mtu = 1280\n";
+        nat.found("relay = true\n" + small);
+        nat.join(BEHIND_A, small);
+        nat.join(BEHIND_B, small);
+        nat.await("the relay carries", () -> nat.pings(BEHIND_A, BEHIND_B));
+
+        nat.transfer(BEHIND_A, BEHIND_B, nat.address(BEHIND_B), BYTES);
+        nat.transfer(BEHIND_B, BEHIND_A, nat.address(BEHIND_A), BYTES);
+    }
+
     /** Waits until both ends have found a size, of at least that many bytes, and moves data each way. */
     private void carries(int one, int other, int bytes) throws IOException {
         assertThat(Deadline.of(LIMIT)

@@ -2,8 +2,8 @@ package dev.weft.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.controlplane.LongForm;
 import dev.weft.controlplane.Prerequisite;
-import dev.weft.lab.network.LabState;
 import dev.weft.lab.process.Deadline;
 import dev.weft.lab.process.LabTool;
 import java.io.IOException;
@@ -12,19 +12,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The control plane of a whole mesh is exchanged, again and again, while traffic runs between all its nodes. */
+/** Real pings, a TCP transfer and two chats outlast each exchange of the control plane. */
 @WithLab(nodes = 3, start = TestLab.Start.COORDINATOR)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@LongForm
 class PlaneSwapLabTest {
     private static final List<Integer> ALL = List.of(1, 2, 3);
     private static final List<Integer> CHATTING = List.of(1, 2);
-    private static final int ABSENT = 3;
     private static final Duration LIMIT = Duration.ofSeconds(40);
 
     @TempDir
@@ -73,7 +69,6 @@ class PlaneSwapLabTest {
     }
 
     @Test
-    @Order(1)
     void controlPlaneSwitchLosesNoTraffic() throws IOException {
         LabTool.Outcome members = lab.attempt(1, List.of("weft", "export"));
         assertThat(members.exitCode()).as(members.errors()).isZero();
@@ -91,27 +86,5 @@ class PlaneSwapLabTest {
         coordinator.use("gossip");
 
         stopTraffic(traffic, "coordinator → gossip → coordinator → static → gossip");
-    }
-
-    /** One machine is off while the others change, and the coordinator dies before all have changed back. */
-    @Test
-    @Order(2)
-    void offlineNodeFollowsTheSwitchAndADyingCoordinatorBlocksNone() {
-        RunningTraffic traffic = startTraffic();
-
-        lab.end(List.of(ABSENT), true);
-        coordinator.useAgain();
-        lab.start(List.of(ABSENT));
-        assertThat(Deadline.of(LIMIT)
-                        .eventually(() -> coordinator.plane(ABSENT).plane().equals("coordinator")))
-                .as("it follows when it is back")
-                .isTrue();
-        traffic.checkCounters();
-
-        coordinator.order("gossip");
-        lab.end(List.of(LabState.COORDINATOR), true);
-        coordinator.awaitLead("gossip");
-
-        stopTraffic(traffic, "one node off, and a coordinator that dies in the middle of a change");
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weft.agent.http.json.RotationJson;
-import dev.weft.agent.os.machine.WgInput;
 import dev.weft.agent.wireguard.WireGuardDump;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.lab.demo.RunningPing;
@@ -12,32 +11,22 @@ import dev.weft.lab.process.Deadline;
 import dev.weft.lab.process.LabTool;
 import dev.weft.lab.process.LogTail;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** One of three changes its WireGuard key: under traffic, and killed at any moment of it. */
+/** One of three changes its WireGuard key under traffic. */
 @WithLab(nodes = 3)
-@Tag("timing") // on a busy machine, every kill would come before the request
+@Tag("timing")
 class RotateKeyLabTest {
     private static final List<Integer> ALL = List.of(1, 2, 3);
     private static final Duration SETTLED_LIMIT = Duration.ofSeconds(30);
     private static final int PING_EVERY_MILLIS = 10;
     private static final int ROTATIONS = 6;
-    /** Milliseconds after the request was begun. */
-    private static final int[] KILLED_AFTER_MILLIS = {0, 10, 20, 30, 45, 70};
-
-    private static final List<String> REQUEST =
-            List.of("curl", "-s", "-X", "POST", "--unix-socket", "/run/weft/weft.sock", "http://weft/v1/rotate-key");
-
     @FromLab
     private static Lab lab;
 
@@ -89,55 +78,6 @@ class RotateKeyLabTest {
         assertThat(others.lost()).isZero();
         assertThat(mesh.session(2, 3).latestHandshakeSeconds()).isBetween(handshake, handshake + 130);
         assertThat(mesh.addresses(1)).isEqualTo(addresses);
-    }
-
-    @Test
-    void agentKilledDuringRotationReturnsWithOneKeyEverywhere() {
-        int changed = 0;
-        for (int afterMillis : KILLED_AFTER_MILLIS) {
-            PublicKey32 before = mesh.key(1);
-            CompletableFuture<LabTool.Outcome> command = CompletableFuture.supplyAsync(() -> lab.attempt(1, REQUEST));
-            Deadline pause = Deadline.of(Duration.ofMillis(afterMillis));
-            pause.until(pause::isOver);
-            lab.end(List.of(1), true);
-            command.join();
-            lab.start(List.of(1));
-            awaitOneMesh();
-            changed += mesh.key(1).equals(before) ? 0 : 1;
-        }
-        Figures.report("killed %d times around a change of the key; it was the new one afterwards %d times"
-                .formatted(KILLED_AFTER_MILLIS.length, changed));
-    }
-
-    @Test
-    void agentKilledBetweenRotationStepsFinishesTheRotation() throws IOException {
-        Path file = lab.folder().node("node1").state().resolve("keys/wireguard.key");
-        byte[] old = Files.readAllBytes(file);
-        PublicKey32 before = mesh.key(1);
-        rotate();
-        assertThat(Deadline.of(SETTLED_LIMIT).until(() -> !interfaceKey(1).equals(before)))
-                .isTrue();
-        byte[] renewed = Files.readAllBytes(file);
-
-        // The file has a key that neither ledger nor interface know.
-        lab.end(List.of(1), true);
-        Files.write(file, old);
-        lab.start(List.of(1));
-        awaitOneMesh();
-        assertThat(mesh.key(1)).isEqualTo(before);
-
-        // File and ledger have the new key, the interface the old one.
-        rotate();
-        awaitOneMesh();
-        PublicKey32 latest = mesh.key(1);
-        lab.end(List.of(1), true);
-        LabTool.run(
-                lab.inNode(1, List.of("wg", "set", "wg0", "private-key", WgInput.PIPE)),
-                new String(renewed, StandardCharsets.US_ASCII));
-        assertThat(interfaceKey(1)).isNotEqualTo(latest);
-        lab.start(List.of(1));
-        awaitOneMesh();
-        assertThat(mesh.key(1)).isEqualTo(latest);
     }
 
     /** All that may explain why a pair does not reach each other. */

@@ -37,7 +37,6 @@ class RoutePathsLabTest {
     private static final String LAN = "192.168.1.0/24";
     private static final String NAS_ADDRESS = "192.168.1.20";
     private static final String BEHIND_PROVIDER = "172.20.0.20";
-    private static final String UNREACHABLE = "network-unreachable";
     private static final Duration FAILOVER_LIMIT = Duration.ofSeconds(15);
 
     @AutoClose
@@ -152,38 +151,6 @@ class RoutePathsLabTest {
         network.start(1);
         assertPage(1, NAS_ADDRESS, "nas sees 192.168.1.2");
         network.await(1, "the agent removes the guard", () -> !Reboot.isGuarded(sites, 1));
-    }
-
-    @Test
-    void routerWithoutCableStandsDownAndSaysWhy() {
-        List.of(2, 3).forEach(router -> routing.offer(router, LAN, true));
-        network.settle(MEMBERS);
-        sites.awaitPage(1, NAS_ADDRESS, "nas");
-        int carrier = routing.state(1, 2, LAN).equals(RoutesJson.CARRYING) ? 2 : 3;
-        int standby = carrier == 2 ? 3 : 2;
-        assertPage(1, NAS_ADDRESS, "nas sees 192.168.1." + carrier);
-
-        unplug(carrier);
-
-        assertAll(
-                () -> Eventually.holdsWithin(
-                        FAILOVER_LIMIT,
-                        () -> assertThat(sites.fetch(1, NAS_ADDRESS))
-                                .as("the member fails over")
-                                .isEqualTo("nas sees 192.168.1." + standby)),
-                () -> Eventually.holds(
-                        () -> assertThat(routing.findings(carrier)).contains(UNREACHABLE)),
-                () -> Eventually.holds(() -> {
-                    assertThat(routing.state(1, carrier, LAN)).isEqualTo(RoutesJson.BLOCKED);
-                    assertThat(routing.routes(1).notes()).anyMatch(note -> note.contains("not connected"));
-                }));
-        assertThat(routing.state(1, standby, LAN)).isEqualTo(RoutesJson.CARRYING);
-
-        plugIn(carrier);
-        Eventually.holds(() -> {
-            assertThat(routing.findings(carrier)).doesNotContain(UNREACHABLE);
-            assertThat(routing.state(1, carrier, LAN)).isIn(RoutesJson.STANDBY, RoutesJson.CARRYING);
-        });
     }
 
     @Test

@@ -9,9 +9,6 @@ import dev.weft.lab.process.Launcher;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The commands of docs/3-how-to/routes.md on real agents. node2 and node3 are in the network of a NAS, and node4 in
+ * The commands of docs/3-how-to/routes.md on real agents. node2 is in the network of a NAS, and node4 in
  * that of a printer, which has the same range and address.
  */
 @Tag("lab")
@@ -27,9 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 class RoutesLabTest {
     private static final int NAS = 5;
     private static final int PRINTER = 6;
-
-    /** Far above the aim of 5 s, since other labs run beside this one. The measured gap is printed. */
-    private static final double LONGEST_GAP_SECONDS = 15;
 
     @TempDir
     private Path scratch;
@@ -41,21 +35,20 @@ class RoutesLabTest {
             HowTo page = new HowTo(network, "routes.md");
             sites.lan(NAS, "192.168.1.20/24", "192.168.1.21/24", "192.168.2.20/24", "fd00:1::20/64");
             sites.plug(2, NAS, "192.168.1.2/24", "192.168.2.2/24", "fd00:1::2/64");
-            sites.plug(3, NAS, "192.168.1.3/24");
             sites.lan(PRINTER, "192.168.1.20/24", "192.168.4.20/24");
             sites.plug(4, PRINTER, "192.168.1.4/24", "192.168.4.4/24");
             sites.serve(NAS, "nas", 80, 445);
             sites.serve(PRINTER, "printer", 80);
             String untouched = sites.settings(4);
-            List.of(2, 3, 4).forEach(node -> network.install(node, 1, false));
-            network.settle(List.of(1, 2, 3, 4));
+            List.of(2, 4).forEach(node -> network.install(node, 1, false));
+            network.settle(List.of(1, 2, 4));
 
             List<String> before = Stream.of(1, 2).map(sites::settings).toList();
             assertThat(page.run(2, "weft route add 192.168.1.0/24"))
                     .contains("not approved", "weft route approve node2 192.168.1.0/24");
             assertThat(sites.refused(2, "weft route approve node2 192.168.1.0/24"))
                     .contains("only an owner");
-            network.settle(List.of(1, 2, 3, 4));
+            network.settle(List.of(1, 2, 4));
             assertThat(Stream.of(1, 2).map(sites::settings))
                     .as("an offer alone changes nothing")
                     .isEqualTo(before);
@@ -79,7 +72,6 @@ class RoutesLabTest {
             forwardsNothingElse(network, sites);
             routesIpv6(network, sites);
             enforcesRules(network, sites, page);
-            failsOver(network, sites);
 
             assertThat(network.lab.addLan(List.of(1))).contains("192.168.1.20");
             assertThatThrownBy(() -> network.lab.addLan(List.of(1))).hasMessageContaining("already");
@@ -204,48 +196,5 @@ class RoutesLabTest {
         List.of(1, 2)
                 .forEach(node -> sites.sh(
                         node, "nft list ruleset >/run/saved; (echo flush ruleset; cat /run/saved) | nft --check -f -"));
-    }
-
-    private static void failsOver(LivingNetwork network, Sites sites) throws IOException {
-        new LabRouting(network).offer(3, "192.168.1.0/24", true);
-        network.settle(List.of(1, 2, 3));
-        sites.awaitConverged(2);
-
-        network.stop(2);
-        network.await(
-                1,
-                "node2 is dead",
-                () -> Objects.equals(network.status(1).members().get("dead"), 1L));
-        sites.sh(1, "ping -c 20 -i 0.2 192.168.1.20");
-        assertThat(sites.fetch(1, "192.168.1.20:445"))
-                .as("a router without its agent")
-                .isEqualTo("nas sees 192.168.1.2");
-
-        Process ping = sites.start(1, "sh", "-c", "exec ping -D -i 0.1 192.168.1.20 >/run/ping");
-        network.await(
-                1, "the ping runs", () -> sites.sh(1, "cat /run/ping || true").contains("bytes from"));
-        network.powerOff(2);
-        sites.awaitPage(1, "192.168.1.20:445", "nas sees 192.168.1.3");
-        long answers = answerTimes(sites).size();
-        network.await(1, "the ping goes on", () -> answerTimes(sites).size() > answers);
-        ping.destroy();
-        List<Double> times = answerTimes(sites);
-        double gap = IntStream.range(1, times.size())
-                .mapToDouble(at -> times.get(at) - times.get(at - 1))
-                .max()
-                .orElseThrow();
-        Figures.report(String.format(Locale.ROOT, "a router is powered off: no answer for %.1f s", gap));
-        assertThat(gap).isLessThan(LONGEST_GAP_SECONDS);
-        assertThat(sites.fetch(1, "192.168.1.20"))
-                .as("the second router enforces the same rules")
-                .isEmpty();
-    }
-
-    private static List<Double> answerTimes(Sites sites) {
-        return sites.sh(1, "cat /run/ping")
-                .lines()
-                .filter(line -> line.contains("bytes from"))
-                .map(line -> Double.valueOf(line.substring(1, line.indexOf(']'))))
-                .toList();
     }
 }

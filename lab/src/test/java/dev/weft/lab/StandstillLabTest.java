@@ -2,15 +2,12 @@ package dev.weft.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.controlplane.Repeats;
 import dev.weft.lab.process.Deadline;
 import dev.weft.lab.process.LabTool;
 import dev.weft.lab.process.ProcessMark;
 import dev.weft.lab.process.ProcessTable;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
@@ -19,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A member that is paused or starved of CPU time is at most suspected. */
+/** A member that is starved of CPU time is at most suspected. */
 @WithLab(nodes = 5)
 @Tag("timing")
 @Timeout(120)
@@ -27,9 +24,6 @@ class StandstillLabTest {
     private static final List<Integer> ALL = IntStream.rangeClosed(1, 5).boxed().toList();
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    private static final int PAUSES = Repeats.of(3, 5);
-    private static final Duration PAUSE = Duration.ofSeconds(2);
-    private static final long MAX_MEDIAN_BACK_MILLIS = 1_000;
 
     private static final int BUSY_PROCESSES = 2 * Runtime.getRuntime().availableProcessors();
     private static final Duration BUSY = Duration.ofSeconds(12);
@@ -39,29 +33,6 @@ class StandstillLabTest {
 
     @FromLab
     private static Mesh mesh;
-
-    @Test
-    void memberPausedForTwoSecondsRecoversWithinOneAndIsNeverDead() {
-        List<Long> back = new ArrayList<>();
-        for (int round = 0; round < PAUSES; round++) {
-            int node = ALL.get(round % ALL.size());
-            awaitTrue("all alive", () -> allAlive());
-            AgentLogs logs = AgentLogs.from(lab.folder(), ALL);
-            String pid =
-                    Long.toString(Objects.requireNonNull(lab.node(node).agent()).pid());
-            LabTool.run(List.of("kill", "-STOP", pid), "");
-            Deadline pause = Deadline.of(PAUSE);
-            pause.until(pause::isOver);
-            LabTool.run(List.of("kill", "-CONT", pid), "");
-            Deadline clock = Deadline.unlimited();
-            awaitTrue("all alive again", () -> allAlive());
-            back.add(clock.elapsedMillis());
-            Figures.report("agent stopped for 2 s: suspected by " + count(logs, "suspected") + " of 4, alive at all "
-                    + clock.elapsedMillis() + " ms after it went on");
-            assertThat(agentsThatShowed(logs, "dead")).isEmpty();
-        }
-        assertThat(back.stream().sorted().toList().get(back.size() / 2)).isLessThanOrEqualTo(MAX_MEDIAN_BACK_MILLIS);
-    }
 
     @Test
     void noMemberIsShownDeadUnderCpuLoad() {

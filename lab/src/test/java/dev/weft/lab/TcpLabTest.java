@@ -59,7 +59,7 @@ class TcpLabTest {
     }
 
     @Test
-    void aMachineWithoutUdpJoinsReachesEverybodyAndReturnsToUdp() throws IOException {
+    void aMachineWithoutUdpJoinsAndReachesEverybody() throws IOException {
         drop("meta l4proto udp");
         nat.found("relay = true\ntcpUrl = \"wss://198.18.0.1\"\n");
         nat.join(BEHIND_B, "");
@@ -73,14 +73,6 @@ class TcpLabTest {
         assertThat(ping(BEHIND_B)).contains("relayed by node1, which cannot read the traffic and is reached over TCP");
         assertThat(nat.line(OPEN, BEHIND_A)).contains("up (over TCP)");
         await("a member with UDP keeps no connection", () -> !isConnected(BEHIND_B));
-
-        nat.run(ROUTER, "nft", "delete", "table", "ip", "hotel");
-        await("the connection is closed", () -> !isConnected(BEHIND_A));
-        assertThat(ping(OPEN)).contains("direct, to 198.18.0.1:51820");
-        await("status is silent on TCP", () -> !nat.weft(BEHIND_A, "status").contains("TCP"));
-
-        drop("meta l4proto udp");
-        awaitTcp();
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.weft.agent.http.json.RoutesJson;
 import dev.weft.agent.story.Machine.Fault;
 import dev.weft.agent.world.Kind;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -27,7 +28,9 @@ class RoutersTest {
     private void build(Stage stage) {
         owner = stage.found(stage.machine("owner", Kind.PUBLIC));
         List<Machine> routers = List.of(stage.machineInLan("left"), stage.machineInLan("right"));
-        nas = stage.machineInLan("nas").lanAddress();
+        Machine host = stage.machineInLan("nas");
+        host.serve(80, 445);
+        nas = host.lanAddress();
         for (Machine router : routers) {
             stage.join(router, owner).weft("route", "add", Stage.LAN);
             stage.await("the owner knows", Mesh.SOON, () -> !state(router).isEmpty());
@@ -43,6 +46,9 @@ class RoutersTest {
     @Test
     void aRouterCarriesOnWithoutItsAgentAndIsReplacedWithoutPower(Stage stage) {
         build(stage);
+        InetSocketAddress allowed = new InetSocketAddress(nas, 445);
+        Mesh.applyRules(owner, "allow owner to " + nas.getHostAddress() + " port 445");
+        Mesh.settle(stage, List.of(owner, carrier, standby));
         carrier.set(Fault.STOPPED, true);
         stage.await("it is dead", Mesh.SOON, () -> Mesh.allSee(List.of(owner), carrier, "dead"));
         for (int ping = 0; ping < 20; ping++) {
@@ -54,6 +60,9 @@ class RoutersTest {
         carrier.set(Fault.POWERLESS, true);
         stage.await("the other takes over", FAILOVER, () -> owner.pings(nas));
         assertThat(state(standby)).isEqualTo(RoutesJson.CARRYING);
+        assertThat(owner.reachable(List.of(allowed, new InetSocketAddress(nas, 80))))
+                .as("it enforces the same rules")
+                .containsExactly(allowed);
     }
 
     @Test
