@@ -78,6 +78,8 @@ class ComingAndGoingTest {
     @Test
     void aMemberThatStandsStillForTwoSecondsIsBackWithinOneAndNeverDead(WorldStage stage) {
         List<Machine> all = Mesh.of(stage, "a", "b", "c", "d", "e");
+        // Newcomers are spared, and accuse nobody.
+        stage.pass(ofSeconds(35));
         all.forEach(Machine::followEvents);
         for (Machine paused : all) {
             paused.set(Fault.PAUSED, true);
