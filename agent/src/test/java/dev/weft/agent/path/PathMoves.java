@@ -34,13 +34,6 @@ public final class PathMoves {
         random = world.random();
     }
 
-    /** One in four takes up to 2 s. */
-    public String drawRoundTrip() {
-        world.setRoundTrip(
-                Duration.ofMillis(random.nextInt(4) == 0 ? random.nextInt(200, 2_001) : random.nextInt(2, 200)));
-        return "round trips take " + world.roundTrip().toMillis() + " ms";
-    }
-
     /** A new place for a member that is no hub. */
     public Place nextPlace() {
         if (places < FIRST.size()) {

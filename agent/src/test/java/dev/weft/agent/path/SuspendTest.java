@@ -8,6 +8,7 @@ import dev.weft.agent.world.Node;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,5 +37,22 @@ class SuspendTest extends PathScenario {
             assertThat(world.millis() - start).isLessThanOrEqualTo(1_000);
             world.run(ofSeconds(30));
         }
+    }
+
+    @Test
+    void laptopThatWakesElsewhereAfterMonthsFindsEvenAMachineThatWasRebuilt() {
+        add("hub", Kind.PUBLIC, RELAY);
+        Node home = add("home", Kind.EASY);
+        Node laptop = add("laptop", Kind.EASY);
+        laptop.sleep();
+        replace(home, home.place());
+        world.run(ofSeconds(30));
+        world.skip(Duration.ofDays(90));
+        world.run(ofSeconds(60));
+
+        laptop.wake();
+        laptop.moveTo(world.place(Kind.SYMMETRIC));
+
+        new PathJudge(world, members).pathsAreFound();
     }
 }
