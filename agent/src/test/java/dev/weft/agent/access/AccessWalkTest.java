@@ -34,8 +34,9 @@ class AccessWalkTest {
     }
 
     static Stream<Arguments> walks() {
-        long first = Long.getLong("access.seed", 1);
-        return LongStream.range(first, first + Long.getLong("access.seeds", 4))
+        return Stream.of(System.getProperty("access.seed", "1").split(",", -1))
+                .mapToLong(Long::parseLong)
+                .flatMap(first -> LongStream.range(first, first + Long.getLong("access.seeds", 4)))
                 .boxed()
                 .flatMap(seed -> Stream.of(
                                 System.getProperty("access.sizes", seed % 4 == 1 ? "ONE,TWO,OFFICE" : "OFFICE")

@@ -222,6 +222,8 @@ public class Machines implements AutoCloseable {
     /** Returns when the agents have told each other what they can, and have applied it. */
     public void settle() {
         long end = stage.millis() + SETTLE_WITHIN.toMillis();
+        // Most news has spread by then, which saves a round.
+        pass(QUIET.dividedBy(5));
         Map<String, JsonNode> before;
         Map<String, JsonNode> now = statuses();
         do {

@@ -385,7 +385,7 @@ final class Kernel extends FakeKernel {
     void receiveFromTunnel(WireGuardModel wireguard, Datagram datagram) {
         tunnel(each -> each.wireguard.equals(wireguard)).ifPresent(tunnel -> {
             if (datagram.to().port() >= FIRST_RELAY_PORT
-                    && datagram.to().port() != NameDuties.DNS_PORT
+                    && (datagram.to().port() != NameDuties.DNS_PORT || datagram.from().port() == WIREGUARD_PORT)
                     && !datagram.isTcp()
                     && has(datagram.to().address())) {
                 tables.relayed(datagram).filter(any -> forwards).ifPresent(wireguard::send);
