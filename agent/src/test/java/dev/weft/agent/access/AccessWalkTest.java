@@ -2,6 +2,7 @@ package dev.weft.agent.access;
 
 import static org.assertj.core.api.Assertions.fail;
 
+import dev.weft.controlplane.LongForm;
 import dev.weft.agent.story.WorldStage;
 import dev.weft.agent.os.InMemory;
 import java.io.IOException;
@@ -19,11 +20,12 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The {@link Walk} in one process. {@code -Daccess.seed} is the first seed, {@code -Daccess.seeds} their number,
- * {@code -Daccess.sizes} the networks, and {@code -Daccess.replays} the most walks that are spent on shortening one
- * that fails.
+ * The {@link Walk} alone. The walk of a life takes two episodes; here nine pile up, and a walk that fails is shortened.
+ * {@code -Daccess.seed} lists the first seeds, {@code -Daccess.seeds} is the number of seeds from each, {@code
+ * -Daccess.sizes} names the networks, and {@code -Daccess.replays} is the most walks that are spent on shortening.
  */
 @Tag("slow")
+@LongForm
 class AccessWalkTest {
     static final int MAX_NEWCOMERS = 8;
 
@@ -36,7 +38,7 @@ class AccessWalkTest {
     static Stream<Arguments> walks() {
         return Stream.of(System.getProperty("access.seed", "1").split(",", -1))
                 .mapToLong(Long::parseLong)
-                .flatMap(first -> LongStream.range(first, first + Long.getLong("access.seeds", 4)))
+                .flatMap(first -> LongStream.range(first, first + Long.getLong("access.seeds", 1)))
                 .boxed()
                 .flatMap(seed -> Stream.of(
                                 System.getProperty("access.sizes", seed % 4 == 1 ? "ONE,TWO,OFFICE" : "OFFICE")

@@ -2,6 +2,7 @@ package dev.weft.agent.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import dev.weft.agent.story.Machine;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -28,6 +29,9 @@ import java.util.stream.Stream;
 
 /** What the manual lets people do with {@link Machines}, and what they can see of the outcome. */
 public final class Network implements AutoCloseable {
+    /** The time within which a tunnel replaces a session that its other end has dropped. */
+    static final Duration NEW_SESSION = Duration.ofSeconds(20);
+
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration ANSWER_WITHIN = Duration.ofMinutes(2);
 
@@ -293,6 +297,18 @@ public final class Network implements AutoCloseable {
 
     public boolean reaches(String device, String machine, int port) {
         return reaches(device, new Port(machine, port, false));
+    }
+
+    /** If one end of a tunnel has dropped the session, WireGuard on the other notices that after 15 s. */
+    public boolean comesToReach(String device, String machine, int port) {
+        Instant end = machines.now().plus(NEW_SESSION);
+        while (machines.now().isBefore(end)) {
+            if (reaches(device, machine, port)) {
+                return true;
+            }
+            machines.pass(Duration.ofSeconds(1));
+        }
+        return false;
     }
 
     public boolean reachesInLan(String device, String machine, int port) {

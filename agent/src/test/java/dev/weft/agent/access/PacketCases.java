@@ -4,7 +4,6 @@ import static dev.weft.agent.access.Machines.SERVER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.world.Printed;
-import java.time.Duration;
 import java.util.List;
 
 /** The stories that are told both in one process and with packets. Each starts where {@link #prepare} ends. */
@@ -79,13 +78,9 @@ public final class PacketCases {
 
         network.start("bob", "bob");
         assertThat(renewal.err()).contains("keeps its former key");
-        // The gateway has dropped the phone's session meanwhile, which WireGuard notices after 15 s.
-        for (int tries = 10; tries > 0 && !network.reaches("phone", SERVER, WEB); tries--) {
-            network.pass(Duration.ofSeconds(2));
-        }
-        assertThat(List.of(network.reaches("phone", SERVER, SSH), network.reaches("phone", SERVER, WEB)))
+        assertThat(List.of(network.comesToReach("phone", SERVER, WEB), network.reaches("phone", SERVER, SSH)))
                 .as(() -> "a failed command leaves the denied port closed, and the other open\n" + network.transcript())
-                .containsExactly(false, true);
+                .containsExactly(true, false);
     }
 
     public static void laptopDecidesInItsSessionAndIsRevoked(Network network) {

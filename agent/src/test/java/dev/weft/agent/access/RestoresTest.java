@@ -96,7 +96,7 @@ class RestoresTest {
 
         assertThat(restore(SERVER, " --yes --exact"))
                 .contains("undoes    guest lost: none -> valid", "port 80 -> all ports");
-        assertThat(network.reaches("lost", SERVER, SSH)).isTrue();
+        assertThat(network.comesToReach("lost", SERVER, SSH)).isTrue();
     }
 
     @Test
@@ -148,6 +148,7 @@ class RestoresTest {
             network.run(machine, command);
         });
         assertThat(network.get(ELSEWHERE, "/v1/guests").findValuesAsText("state"))
+                .as(() -> network.transcript() + network.get(ELSEWHERE, "/v1/members") + network.get(ELSEWHERE, "/v1/guests"))
                 .containsExactly("valid", "valid", "outdated");
         mend(ELSEWHERE, Code.GUEST_CUT_OFF, "status", this::renew);
 

@@ -38,8 +38,6 @@ public final class Walk {
     static final String NEVER = "expect tag:contractor never reaches server";
     static final String ALWAYS = "expect router reaches server port " + PacketCases.WEB;
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
-
     final Network network;
     final Size size;
     final Map<String, Integer> endings = new TreeMap<>();
@@ -267,7 +265,7 @@ public final class Walk {
 
     /** A gain counts at once. An access may be missing for as long as WireGuard takes to replace a dead session. */
     private void judge() {
-        Instant end = network.machines().now().plus(PATIENCE);
+        Instant end = network.machines().now().plus(Network.NEW_SESSION);
         Map<String, String> missing = probe();
         while (!missing.isEmpty() && network.machines().now().isBefore(end)) {
             network.machines().settle();
@@ -353,6 +351,8 @@ public final class Walk {
         } else if (access.equals(Access.key(named.label))) {
             // The server vouches for no machine with which it has no tunnel.
             return named.hasArrived && !named.label.equals(SERVER) && isInTouch(named);
+        } else if (access.isPortOf(ROUTER) && !has(Access.key(ROUTER))) {
+            return false;
         } else if (access.isQueries()
                 && !(beginning.gains.stream().anyMatch(Access::isQueries)
                         && cast.all().anyMatch(guest -> guest.isGuest() && has(Access.key(guest.label))))) {
