@@ -2,6 +2,7 @@ package dev.weft.agent.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.story.Machine;
 import dev.weft.agent.os.InMemory;
 import dev.weft.agent.story.WorldStage;
 import dev.weft.agent.finding.Code;
@@ -44,7 +45,10 @@ class RestoresTest {
 
     private String restore(String machine, String options) {
         network.machines().stop(SERVER);
-        network.machines().stop(machine);
+        if (!machine.equals(SERVER)) {
+            // Without its agent, it would still answer with the same WireGuard key.
+            network.machines().get(SERVER).set(Machine.Fault.POWERLESS, true);
+        }
         String printed = network.run(machine, "restore " + archive + options).all();
         network.start(machine, SERVER);
         return printed;
@@ -148,7 +152,7 @@ class RestoresTest {
             network.run(machine, command);
         });
         assertThat(network.get(ELSEWHERE, "/v1/guests").findValuesAsText("state"))
-                .as(() -> network.transcript() + network.get(ELSEWHERE, "/v1/members") + network.get(ELSEWHERE, "/v1/guests"))
+                .as(network::transcript)
                 .containsExactly("valid", "valid", "outdated");
         mend(ELSEWHERE, Code.GUEST_CUT_OFF, "status", this::renew);
 

@@ -26,6 +26,7 @@ class ShortWalksTest {
             dora: rules apply --yes +allow phone to server port 7002; heal
             an owner signs the line of a demoted one again | cut carl,dora; anna: role set @carl member --yes; \
             carl: rules apply --yes +allow bob to server port 7001; dora: tag set @router staff --yes; heal
+            a tag takes the router with it | anna: tag set @router family --yes; anna: revoke tag:family --yes
             an old file names a namesake | anna: revoke @bob --yes; anna: invite > m1; join m1 as bob; \
             anna: rules apply --yes +tag family =; anna: job
             """)

@@ -3,8 +3,7 @@ package dev.weft.agent.access;
 import static dev.weft.agent.access.Machines.ROUTER;
 import static dev.weft.agent.access.Machines.SERVER;
 
-import java.util.function.BiConsumer;
-import java.util.LinkedHashMap;
+import java.util.function.Consumer;
 import dev.weft.agent.access.Cast.Device;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,8 +69,11 @@ public final class Walk {
         }
     }
 
-    /** @param subject what should not be so */
-    public record Fault(int step, String subject, String text) {
+    /**
+     * @param subject what should not be so
+     * @param isHonestTagLost see {@link Grants#wentWithAnHonestTag}
+     */
+    public record Fault(int step, String subject, String text, boolean isHonestTagLost) {
         @Override
         public String toString() {
             return "after step " + step + ", " + text;
@@ -266,17 +268,17 @@ public final class Walk {
     /** A gain counts at once. An access may be missing for as long as WireGuard takes to replace a dead session. */
     private void judge() {
         Instant end = network.machines().now().plus(Network.NEW_SESSION);
-        Map<String, String> missing = probe();
+        List<Fault> missing = probe();
         while (!missing.isEmpty() && network.machines().now().isBefore(end)) {
             network.machines().settle();
             hearsay.spread(machines());
             missing = probe();
         }
-        missing.forEach(this::fault);
+        missing.forEach(this::note);
     }
 
-    /** Returns the texts about what is missing, by their subjects. */
-    private Map<String, String> probe() {
+    /** Returns the faults that are about something missing. */
+    private List<Fault> probe() {
         Instant from = network.machines().now();
         probed = Probes.of(network, cast);
         probes += probed.size();
@@ -287,17 +289,17 @@ public final class Walk {
         boolean reachesServer = cast.all()
                 .anyMatch(device -> has(Access.tag(device.place, "contractor"))
                         && Machines.PORTS.stream().anyMatch(port -> has(Access.port(device.place, SERVER, port))));
-        Map<String, String> missing = judgeLosses(new Grants(law, cast));
+        List<Fault> missing = judgeLosses(new Grants(law, cast));
         // A trial that lapses between two probes would mix two states.
         if (decisions.stream().noneMatch(trial -> isLapsing(trial, from))) {
-            requireNamed(NEVER, reachesServer, this::fault);
-            requireNamed(ALWAYS, !has(Access.port(ROUTER, SERVER, PacketCases.WEB)), missing::put);
+            requireNamed(NEVER, reachesServer, this::note);
+            requireNamed(ALWAYS, !has(Access.port(ROUTER, SERVER, PacketCases.WEB)), missing::add);
         }
         return missing;
     }
 
-    private Map<String, String> judgeLosses(Grants grants) {
-        Map<String, String> wrong = new LinkedHashMap<>();
+    private List<Fault> judgeLosses(Grants grants) {
+        List<Fault> wrong = new ArrayList<>();
         Set<Access> missing = grants.all()
                 .flatMap(grant -> grant.granted.stream())
                 .filter(access -> cast.has(access.who()) && !has(access))
@@ -310,10 +312,10 @@ public final class Walk {
                 grants.all().forEach(grant -> grant.granted.remove(access));
             } else if (wouldShow(access)) {
                 grants.standing(access)
-                        .ifPresent(grant -> wrong.put(
+                        .ifPresent(grant -> wrong.add(new Fault(steps.size(),
                                 "not " + access,
                                 "it is not so that " + access + ", which " + grant
-                                        + " has granted, and no command was meant to take"));
+                                        + " has granted, and no command was meant to take", grants.wentWithAnHonestTag(access, grant))));
             }
         }
         return wrong;
@@ -395,24 +397,28 @@ public final class Walk {
         }
     }
 
-    private void requireNamed(String expectation, boolean isBroken, BiConsumer<String, String> fault) {
+    private void requireNamed(String expectation, boolean isBroken, Consumer<Fault> fault) {
         if (isBroken
                 && rulesInForce().contains(expectation)
                 && hearsay.of(SERVER).stream().noneMatch(decision -> decision.overrides)
                 && !network.findings(SERVER).contains("expectation-broken")) {
-            fault.accept(expectation, "'" + expectation + "' is broken, nobody overrode it, and no finding names it");
+            fault.accept(new Fault(steps.size(), expectation, "'" + expectation + "' is broken, nobody overrode it, and no finding names it", false));
         }
     }
 
     void fault(String subject, String text) {
-        if (faults.stream().noneMatch(fault -> fault.subject().equals(subject))) {
-            faults.add(new Fault(steps.size(), subject, text));
+        note(new Fault(steps.size(), subject, text, false));
+    }
+
+    private void note(Fault fault) {
+        if (faults.stream().noneMatch(earlier -> earlier.subject().equals(fault.subject()))) {
+            faults.add(fault);
         }
     }
 
-    /** The steps up to the first fault, for people. */
+    /** The steps up to the last fault, for people. */
     public String story() {
-        int end = faults.isEmpty() ? steps.size() : faults.get(0).step();
+        int end = faults.isEmpty() ? steps.size() : faults.get(faults.size() - 1).step();
         return Stream.iterate(1, number -> number + 1)
                 .limit(end)
                 .map(number -> "%3d  %s".formatted(number, steps.get(number - 1)))
