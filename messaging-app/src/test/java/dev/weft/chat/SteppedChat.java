@@ -1,6 +1,5 @@
 package dev.weft.chat;
 
-import java.util.function.Supplier;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.chat.agent.AgentView;
 import dev.weft.chat.agent.PolledAgent;
@@ -23,6 +22,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 final class Cast {
     static final List<String> TAGS = List.of("family", "staff", "contractor");
 
-    /** The machines whose ports are probed. No step renames them, and only the revocation of a tag can remove the router. */
+    /**
+     * The machines whose ports are probed. No step renames them, and only the revocation of a tag can remove the
+     * router.
+     */
     static final List<String> RECEIVERS = List.of(Machines.SERVER, Machines.ROUTER);
 
     private static final int SHORT_ID = 8;

@@ -7,8 +7,8 @@ import static dev.weft.agent.access.PacketCases.SSH;
 import static dev.weft.agent.access.PacketCases.WEB;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.story.WorldStage;
 import dev.weft.agent.os.InMemory;
+import dev.weft.agent.story.WorldStage;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;

@@ -5,10 +5,10 @@ import static dev.weft.agent.access.Machines.ROUTER;
 import static dev.weft.agent.access.Machines.SERVER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.world.Printed;
-import dev.weft.agent.story.WorldStage;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.agent.os.InMemory;
+import dev.weft.agent.story.WorldStage;
+import dev.weft.agent.world.Printed;
 import dev.weft.program.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,11 +6,10 @@ import static dev.weft.agent.access.NatSites.LAPTOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.story.WorldStage;
+import dev.weft.agent.testing.Folders;
 import dev.weft.agent.world.Kind;
 import dev.weft.agent.world.Printed;
-import dev.weft.agent.testing.Folders;
 import dev.weft.chat.ChatSettings;
-import dev.weft.controlplane.MemberStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +20,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -131,7 +129,8 @@ final class LossDrill {
             stage.pass(Duration.ofSeconds(2));
             type(owner, "", "route approve home " + NatSites.HOME_LAN);
             type(owner, "", "dns add office.internal " + sites.printerAddress());
-            rules += "allow laptop to all\nallow laptop to %1$s\nallow all to %1$s port 53\n".formatted(sites.printerAddress());
+            rules += "allow laptop to all\nallow laptop to %1$s\nallow all to %1$s port 53\n"
+                    .formatted(sites.printerAddress());
             rules += "allow all to home port " + ChatSettings.DEFAULT_PORT + "\n";
         }
         type(owner, "", "guest add phone --via cloud");
@@ -173,7 +172,8 @@ final class LossDrill {
         chats.talk("during the loss");
         sites.reinstall(lost, facts.contains("moved"));
         if (facts.contains("backup") || facts.contains("first-backup")) {
-            restoreText = type(lost, "", "restore " + folder.resolve("backup.tar.gz")).all();
+            restoreText =
+                    type(lost, "", "restore " + folder.resolve("backup.tar.gz")).all();
             start(lost);
             return;
         }

@@ -2,12 +2,11 @@ package dev.weft.agent.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.story.WorldStage;
 import dev.weft.agent.os.InMemory;
+import dev.weft.agent.story.WorldStage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;

@@ -1,18 +1,15 @@
 package dev.weft.agent.access;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import dev.weft.agent.story.WorldStage;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.agent.hosts.NameDuties;
 import dev.weft.agent.story.Machine;
 import dev.weft.agent.story.Machine.Fault;
 import dev.weft.agent.story.Stage;
+import dev.weft.agent.story.WorldStage;
 import dev.weft.agent.world.Kind;
 import dev.weft.agent.world.Printed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
@@ -25,11 +22,13 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The machines of a {@link Stage} by their labels. One exists from its first mention, and is never reinstalled. A
@@ -149,7 +148,10 @@ public class Machines implements AutoCloseable {
         stage.within(
                 JOIN_WITHIN,
                 () -> !device.runs()
-                        || !device.get("/v1/status").at("/node/standing").asText().equals("joining"));
+                        || !device.get("/v1/status")
+                                .at("/node/standing")
+                                .asText()
+                                .equals("joining"));
     }
 
     public void stop(String machine) {
@@ -250,12 +252,16 @@ public class Machines implements AutoCloseable {
         Map<String, Map<String, JsonNode>> circles = new LinkedHashMap<>();
         statuses.forEach((machine, status) -> {
             if (status.at("/node/standing").asText().equals("member")) {
-                String side = groups.stream().map(group -> group.contains(machine)).toList().toString();
+                String side = groups.stream()
+                        .map(group -> group.contains(machine))
+                        .toList()
+                        .toString();
                 circles.computeIfAbsent(side + status.at("/network/id"), same -> new LinkedHashMap<>())
                         .put(machine, status);
             }
         });
-        return circles.values().stream().allMatch(circle -> isOfOneMind(circle) || isOfOneMind(withoutOutcasts(circle)));
+        return circles.values().stream()
+                .allMatch(circle -> isOfOneMind(circle) || isOfOneMind(withoutOutcasts(circle)));
     }
 
     private static boolean isOfOneMind(Map<String, JsonNode> statuses) {
@@ -264,7 +270,8 @@ public class Machines implements AutoCloseable {
 
     private Map<String, JsonNode> withoutOutcasts(Map<String, JsonNode> statuses) {
         Set<JsonNode> out = statuses.keySet().stream()
-                .flatMap(machine -> get(machine).get("/v1/members").path("members").valueStream())
+                .flatMap(machine ->
+                        get(machine).get("/v1/members").path("members").valueStream())
                 .filter(member -> member.path("status").asText().matches("revoked|left"))
                 .map(member -> member.path("id"))
                 .collect(Collectors.toSet());
@@ -304,14 +311,19 @@ public class Machines implements AutoCloseable {
     public Optional<String> lookUp(String device, String machine, String name) {
         if (stage instanceof WorldStage world && !name.endsWith(".weft")) {
             nameServers = Objects.requireNonNullElseGet(nameServers, () -> new NameServers(world));
-            nameServers.runOn(devices.keySet().stream().filter(started::contains).map(this::get).toList());
+            nameServers.runOn(devices.keySet().stream()
+                    .filter(started::contains)
+                    .map(this::get)
+                    .toList());
         }
         // Rules may close the resolver's port to another member, so the machine itself asks for those.
         Machine asker = get(started.contains(device) ? machine : device);
         return get(machine)
                 .meshAddress()
                 .flatMap(server -> asker.lookUp(new InetSocketAddress(server, NameDuties.DNS_PORT), name))
-                .map(answer -> nameServers != null && nameServers.isPublic(answer) ? PUBLIC_RESOLVER : answer.getHostAddress());
+                .map(answer -> nameServers != null && nameServers.isPublic(answer)
+                        ? PUBLIC_RESOLVER
+                        : answer.getHostAddress());
     }
 
     @Override

@@ -21,7 +21,8 @@ final class NameServers {
     }
 
     void runOn(List<Machine> machines) {
-        machines.forEach(machine -> servers.computeIfAbsent(machine, this::install).keepRunning());
+        machines.forEach(
+                machine -> servers.computeIfAbsent(machine, this::install).keepRunning());
     }
 
     private NameServer install(Machine machine) {

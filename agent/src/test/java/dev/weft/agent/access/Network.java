@@ -2,12 +2,11 @@ package dev.weft.agent.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Instant;
-import dev.weft.agent.story.Machine;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.weft.agent.access.Machines.Port;
+import dev.weft.agent.story.Machine;
 import dev.weft.agent.world.Printed;
 import dev.weft.program.client.HttpReply;
 import dev.weft.program.client.SocketExchange;
@@ -16,6 +15,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;

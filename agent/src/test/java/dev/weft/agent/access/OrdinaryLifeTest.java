@@ -5,10 +5,8 @@ import static dev.weft.agent.access.PacketCases.SSH;
 import static dev.weft.agent.access.PacketCases.WEB;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.story.WorldStage;
 import dev.weft.agent.os.InMemory;
-import java.io.IOException;
-import java.nio.file.Files;
+import dev.weft.agent.story.WorldStage;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

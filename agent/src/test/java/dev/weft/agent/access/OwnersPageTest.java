@@ -3,8 +3,8 @@ package dev.weft.agent.access;
 import static dev.weft.agent.access.Machines.SERVER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.story.WorldStage;
 import dev.weft.agent.os.InMemory;
+import dev.weft.agent.story.WorldStage;
 import dev.weft.controlplane.LongForm;
 import java.io.IOException;
 import java.nio.file.Files;

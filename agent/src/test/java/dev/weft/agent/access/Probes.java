@@ -2,11 +2,11 @@ package dev.weft.agent.access;
 
 import static dev.weft.agent.access.Machines.SERVER;
 
-import java.util.LinkedHashMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.agent.access.Cast.Device;
 import dev.weft.agent.access.Machines.Port;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -6,9 +6,9 @@ import static dev.weft.agent.access.PacketCases.SSH;
 import static dev.weft.agent.access.PacketCases.WEB;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.os.InMemory;
 import dev.weft.agent.story.WorldStage;
 import dev.weft.agent.world.Printed;
-import dev.weft.agent.os.InMemory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;

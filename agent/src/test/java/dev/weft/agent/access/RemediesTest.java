@@ -3,10 +3,10 @@ package dev.weft.agent.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.daemon.AgentPaths;
+import dev.weft.agent.finding.Code;
 import dev.weft.agent.os.InMemory;
 import dev.weft.agent.story.WorldStage;
 import dev.weft.agent.world.Printed;
-import dev.weft.agent.finding.Code;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,10 +50,7 @@ class RemediesTest {
 
     private void append(String machine, String line) throws IOException {
         Files.writeString(
-                paths(machine).configFile(),
-                line + "\n",
-                StandardOpenOption.CREATE,
-                StandardOpenOption.APPEND);
+                paths(machine).configFile(), line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 
     /** The steps that {@code weft status} prints below the finding. */

@@ -2,10 +2,10 @@ package dev.weft.agent.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.story.Machine;
-import dev.weft.agent.os.InMemory;
-import dev.weft.agent.story.WorldStage;
 import dev.weft.agent.finding.Code;
+import dev.weft.agent.os.InMemory;
+import dev.weft.agent.story.Machine;
+import dev.weft.agent.story.WorldStage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,7 +91,12 @@ class RestoresTest {
         closeAfterABackup();
         assertThat(network.run(SERVER, "restore " + archive + " --dry-run").out())
                 .contains("keeps     guest lost");
-        Files.writeString(WorldStage.node(network.machines().get(SERVER)).paths().stateFolder().resolve("keys/identity.key"), "damaged");
+        Files.writeString(
+                WorldStage.node(network.machines().get(SERVER))
+                        .paths()
+                        .stateFolder()
+                        .resolve("keys/identity.key"),
+                "damaged");
 
         restore(SERVER, " --yes");
         assertThat(network.reaches("phone", SERVER, 80)).isTrue();
@@ -147,7 +152,9 @@ class RestoresTest {
         restore(ELSEWHERE, "");
         network.pass(Duration.ofSeconds(30));
         mend(ELSEWHERE, Code.RESTORED_ELSEWHERE, "status", (machine, command) -> {
-            assertThat(machine + ": " + command).isEqualTo("home: locate server " + network.machines().get(ELSEWHERE).outerAddress().getHostAddress());
+            assertThat(machine + ": " + command)
+                    .isEqualTo("home: locate server "
+                            + network.machines().get(ELSEWHERE).outerAddress().getHostAddress());
             network.heal();
             network.run(machine, command);
         });

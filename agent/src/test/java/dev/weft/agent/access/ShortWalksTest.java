@@ -2,8 +2,8 @@ package dev.weft.agent.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.story.WorldStage;
 import dev.weft.agent.os.InMemory;
+import dev.weft.agent.story.WorldStage;
 import dev.weft.controlplane.LongForm;
 import java.nio.file.Path;
 import java.util.List;
@@ -72,6 +72,22 @@ class ShortWalksTest {
             assertThat(walk.faults())
                     .as(() -> story + "\n" + walk.story() + "\n" + network.transcript())
                     .isEmpty();
+        }
+    }
+
+    /** A known fault: the thief's rules stay beside the honest ones, and a tag has to be in both. */
+    @Test
+    void cutTakesATagThatAnOwnerGaveOnTopOfAThiefsRules(@TempDir(factory = InMemory.class) Path folder) {
+        try (Network network = new Network(new Machines(new WorldStage(folder, 1)))) {
+            Walk walk = new Walk(network, Walk.Size.TWO);
+            List.of(
+                            "anna: role set @server owner --yes",
+                            "steal anna",
+                            "anna: rules apply --yes -allow tag:family to server port 7002",
+                            "server: rules apply --yes +tag staff = phone",
+                            "server: revoke @anna --since THEFT --yes")
+                    .forEach(walk::take);
+            assertThat(walk.faults()).as(network::transcript).isNotEmpty().allMatch(Walk.Fault::isHonestTagLost);
         }
     }
 

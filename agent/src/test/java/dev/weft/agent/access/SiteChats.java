@@ -2,14 +2,12 @@ package dev.weft.agent.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.concurrent.Executors;
-import dev.weft.controlplane.time.Moment;
-import java.time.Duration;
-import dev.weft.agent.world.World;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.weft.chat.ChatSettings;
+import dev.weft.agent.world.World;
 import dev.weft.chat.SteppedChat;
+import dev.weft.controlplane.time.Moment;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.TreeMap;
+import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +45,12 @@ final class SiteChats implements AutoCloseable {
     }
 
     void start(String name) {
-        SteppedChat chat = sites.node(name).run(() -> new SteppedChat(folder(name), sites.get(name).socket(), () -> new Moment(world.millis(), world.wallMillis()), inFlight));
+        SteppedChat chat = sites.node(name)
+                .run(() -> new SteppedChat(
+                        folder(name),
+                        sites.get(name).socket(),
+                        () -> new Moment(world.millis(), world.wallMillis()),
+                        inFlight));
         chats.put(name, chat);
         running.add(chat);
         world.run(Duration.ofSeconds(2));

@@ -3,7 +3,6 @@ package dev.weft.agent.access;
 import static dev.weft.agent.access.Machines.ROUTER;
 import static dev.weft.agent.access.Machines.SERVER;
 
-import java.util.function.Consumer;
 import dev.weft.agent.access.Cast.Device;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -312,10 +312,12 @@ public final class Walk {
                 grants.all().forEach(grant -> grant.granted.remove(access));
             } else if (wouldShow(access)) {
                 grants.standing(access)
-                        .ifPresent(grant -> wrong.add(new Fault(steps.size(),
+                        .ifPresent(grant -> wrong.add(new Fault(
+                                steps.size(),
                                 "not " + access,
                                 "it is not so that " + access + ", which " + grant
-                                        + " has granted, and no command was meant to take", grants.wentWithAnHonestTag(access, grant))));
+                                        + " has granted, and no command was meant to take",
+                                grants.wentWithAnHonestTag(access, grant))));
             }
         }
         return wrong;
@@ -365,7 +367,8 @@ public final class Walk {
         return cast.all()
                 .filter(device -> device.hasArrived && has(Access.key(device.label)))
                 .filter(device -> access.isRole() ? device.equals(named) : device.place.equals(access.who()))
-                .anyMatch(device -> !(access.isPort() || access.isQueries()) || (!access.isPortOf(device.label) && isInTouch(device)));
+                .anyMatch(device -> !(access.isPort() || access.isQueries())
+                        || (!access.isPortOf(device.label) && isInTouch(device)));
     }
 
     private boolean isInTouch(Device device) {
@@ -402,7 +405,11 @@ public final class Walk {
                 && rulesInForce().contains(expectation)
                 && hearsay.of(SERVER).stream().noneMatch(decision -> decision.overrides)
                 && !network.findings(SERVER).contains("expectation-broken")) {
-            fault.accept(new Fault(steps.size(), expectation, "'" + expectation + "' is broken, nobody overrode it, and no finding names it", false));
+            fault.accept(new Fault(
+                    steps.size(),
+                    expectation,
+                    "'" + expectation + "' is broken, nobody overrode it, and no finding names it",
+                    false));
         }
     }
 
@@ -418,7 +425,8 @@ public final class Walk {
 
     /** The steps up to the last fault, for people. */
     public String story() {
-        int end = faults.isEmpty() ? steps.size() : faults.get(faults.size() - 1).step();
+        int end =
+                faults.isEmpty() ? steps.size() : faults.get(faults.size() - 1).step();
         return Stream.iterate(1, number -> number + 1)
                 .limit(end)
                 .map(number -> "%3d  %s".formatted(number, steps.get(number - 1)))

@@ -279,7 +279,8 @@ class DecisionFlowTest {
         assertThat(run("invite list").out()).containsPattern("open .* node3 via node1");
 
         mesh.leave(third);
-        Await.until("the agent closes the invite", () -> run("invite list").out().contains("withdrawn"));
+        Await.until(
+                "the agent closes the invite", () -> run("invite list").out().contains("withdrawn"));
 
         assertThat(json("invite list").at("/invites/1/state").asText()).isEqualTo("withdrawn");
     }
