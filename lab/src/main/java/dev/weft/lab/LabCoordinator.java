@@ -81,12 +81,8 @@ public final class LabCoordinator {
     }
 
     private void use(String plane, @Nullable String place, @Nullable String key) {
-        order(plane, place, key);
-        awaitLead(plane);
-    }
-
-    private void order(String plane, @Nullable String place, @Nullable String key) {
         lab.agents().usePlane(lab.node(1), new PlaneRequestJson(plane, place, key, null, true));
+        awaitLead(plane);
     }
 
     /** Waits until this plane leads on every node with a running agent. */
