@@ -13,8 +13,8 @@ import dev.weft.agent.world.Kind;
 import dev.weft.agent.world.Node;
 import dev.weft.agent.world.Printed;
 import dev.weft.controlplane.Endpoint;
-import dev.weft.lab.network.Lan;
 import dev.weft.lab.network.LabState;
+import dev.weft.lab.network.Lan;
 import dev.weft.lab.network.Namespaces;
 import dev.weft.lab.network.Uplink;
 import dev.weft.lab.process.LabException;
@@ -109,7 +109,11 @@ final class LabMachine implements Machine {
     private void startCoordinator() {
         coordinator = LabTool.background(
                 lab.inNode(number, List.of("setsid", "weft", "coordinator")), lab.environment(), folder.agentLog());
-        LabWait.await(lab, number, "the coordinator listens", () -> !sh("ss -Htln", "").isBlank());
+        LabWait.await(
+                lab,
+                number,
+                "the coordinator listens",
+                () -> !sh("ss -Htln", "").isBlank());
     }
 
     @Override
@@ -126,15 +130,14 @@ final class LabMachine implements Machine {
 
     @Override
     public Printed inConsole(URI link, List<String> arguments) {
-        String exchange = "exec 3<>/dev/tcp/%s/%d; base64 -d >&3; base64 -w0 <&3"
-                .formatted(link.getHost(), link.getPort());
+        String exchange =
+                "exec 3<>/dev/tcp/%s/%d; base64 -d >&3; base64 -w0 <&3".formatted(link.getHost(), link.getPort());
         List<String> command = lab.inNode(number, List.of("timeout", "28", "bash", "-ec", exchange));
         Function<byte[], byte[]> bytes = request -> Base64.getDecoder()
                 .decode(LabTool.attempt(command, Base64.getEncoder().encodeToString(request))
                         .output());
         try {
-            return new ConsoleRelay(
-                            link, request -> new String(bytes.apply(request.getBytes(ISO_8859_1)), ISO_8859_1))
+            return new ConsoleRelay(link, request -> new String(bytes.apply(request.getBytes(ISO_8859_1)), ISO_8859_1))
                     .during(
                             stage.files().resolve("console.sock"),
                             option -> attempt("", List.of(Machine.words(arguments, option.toArray(String[]::new)))));
@@ -184,8 +187,8 @@ final class LabMachine implements Machine {
 
     @Override
     public void followEvents() {
-        follower = new Thread(
-                () -> Events.follow(folder.socket(), json -> told.add(new Told(stage.millis(), false, json))));
+        follower = new Thread(() ->
+                Events.follow(folder.socket(), json -> told.add(new Told(stage.millis(), false, json))));
         follower.start();
     }
 
@@ -229,7 +232,11 @@ final class LabMachine implements Machine {
         String save = "ip route save dev eth0 >/etc/weft/routes; ";
         String restore = "ip route restore </etc/weft/routes";
         switch (fault) {
-            case PAUSED -> sh("kill -" + (isOn ? "STOP " : "CONT ") + process().orElseThrow().pid(), "");
+            case PAUSED ->
+                sh(
+                        "kill -" + (isOn ? "STOP " : "CONT ")
+                                + process().orElseThrow().pid(),
+                        "");
             case UNPLUGGED -> sh(isOn ? save + "ip link set eth0 down" : "ip link set eth0 up; " + restore, "");
             case ROUTELESS -> sh(isOn ? save + "ip route flush dev eth0" : restore, "");
             case POWERLESS -> setPower(!isOn);

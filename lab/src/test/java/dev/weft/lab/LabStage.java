@@ -50,8 +50,7 @@ final class LabStage extends TestLab implements Stage {
             lan.make(List.of());
         }
         LabMachine machine = machine(name, Kind.PUBLIC);
-        lan.plugIn(
-                machine.number, machine.host(), List.of(machine.lanAddress().getHostAddress() + "/24"));
+        lan.plugIn(machine.number, machine.host(), List.of(machine.lanAddress().getHostAddress() + "/24"));
         // The LAN is to be the only way between its machines.
         for (LabMachine other : inLan) {
             other.sh("ip route add prohibit " + machine.outerAddress().getHostAddress(), "");

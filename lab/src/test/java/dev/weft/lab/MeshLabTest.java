@@ -25,9 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/**
- * Five real agents with five real WireGuard interfaces. Each test finds the mesh settled.
- */
+/** Five real agents with five real WireGuard interfaces. Each test finds the mesh settled. */
 @WithLab(nodes = 5)
 @Tag("timing")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

@@ -27,6 +27,7 @@ class RotateKeyLabTest {
     private static final Duration SETTLED_LIMIT = Duration.ofSeconds(30);
     private static final int PING_EVERY_MILLIS = 10;
     private static final int ROTATIONS = 6;
+
     @FromLab
     private static Lab lab;
 

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The commands of docs/3-how-to/routes.md on real agents. node2 is in the network of a NAS, and node4 in
- * that of a printer, which has the same range and address.
+ * The commands of docs/3-how-to/routes.md on real agents. node2 is in the network of a NAS, and node4 in that of a
+ * printer, which has the same range and address.
  */
 @Tag("lab")
 @Timeout(600)

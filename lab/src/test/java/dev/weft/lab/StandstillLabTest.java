@@ -24,7 +24,6 @@ class StandstillLabTest {
     private static final List<Integer> ALL = IntStream.rangeClosed(1, 5).boxed().toList();
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-
     private static final int BUSY_PROCESSES = 2 * Runtime.getRuntime().availableProcessors();
     private static final Duration BUSY = Duration.ofSeconds(12);
 

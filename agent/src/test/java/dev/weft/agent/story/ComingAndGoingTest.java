@@ -37,7 +37,8 @@ class ComingAndGoingTest {
                         "laptop is dead");
         laptop.start();
         Mesh.settle(stage, both);
-        assertThat(server.weft("explain", "laptop")).contains("server declared it dead, based on", "it came back online");
+        assertThat(server.weft("explain", "laptop"))
+                .contains("server declared it dead, based on", "it came back online");
 
         laptop.weft("down");
         assertThat(Mesh.wireguard(laptop)).isEmpty();
@@ -132,10 +133,13 @@ class ComingAndGoingTest {
             Endpoint moved = new Endpoint(laptop.outerAddress(), 51_820);
             assertThat(WorldStage.node(all.get(0)).endpointOf(WorldStage.node(laptop)))
                     .contains(moved);
-            stage.await("only the new address is announced", Mesh.SOON, () -> Mesh.member(all.get(2), laptop)
-                    .orElseThrow()
-                    .endpoints()
-                    .equals(List.of(moved.toString())));
+            stage.await(
+                    "only the new address is announced",
+                    Mesh.SOON,
+                    () -> Mesh.member(all.get(2), laptop)
+                            .orElseThrow()
+                            .endpoints()
+                            .equals(List.of(moved.toString())));
             Mesh.settle(stage, all);
         }
     }

@@ -47,8 +47,10 @@ class GatewayTest {
 
         stage.machine("phone", Kind.EASY).useConfiguration(configuration);
 
-        stage.await("it shows the phone as connected", Mesh.SOON, () -> owner.weft("members")
-                .matches("(?s).*\nused [^\n]* 20\\d\\d-[^\n]* yes\n.*"));
+        stage.await(
+                "it shows the phone as connected",
+                Mesh.SOON,
+                () -> owner.weft("members").matches("(?s).*\nused [^\n]* 20\\d\\d-[^\n]* yes\n.*"));
         assertThat(owner.weft("guest")).containsPattern("\nunused .* never .* no\n");
         assertThat(owner.get(statements)).isEqualTo(before);
     }
@@ -65,7 +67,8 @@ class GatewayTest {
 
         gateway.set(Fault.POWERLESS, false);
 
-        stage.await("it names the fault", Mesh.SOON, () -> Mesh.findings(gateway).contains("routing-failed"));
+        stage.await(
+                "it names the fault", Mesh.SOON, () -> Mesh.findings(gateway).contains("routing-failed"));
         Mesh.awaitAllPings(stage, both, Mesh.SOON);
         assertThat(Mesh.status(gateway).interfaceProblem()).isEmpty();
         assertThatCode(() -> gateway.ask(agent -> agent.text("/readyz"))).doesNotThrowAnyException();
@@ -101,9 +104,10 @@ class GatewayTest {
         assertThat(addGuest("former")).contains(":" + GUEST_PORT);
         Supplier<Optional<WireGuardState>> guests =
                 () -> WorldStage.node(gateway).kernel().readWireGuard("wg0-guests");
-        stage.await("it has the guest", Mesh.SOON, () -> guests.get()
-                .filter(state -> state.peers().size() == 1)
-                .isPresent());
+        stage.await(
+                "it has the guest",
+                Mesh.SOON,
+                () -> guests.get().filter(state -> state.peers().size() == 1).isPresent());
         owner.weft("guest", "remove", "former");
         stage.await("the port is free", Mesh.SOON, () -> guests.get().isEmpty());
         Mesh.settle(stage, both);

@@ -36,7 +36,9 @@ class KeyRotationTest {
             awaitOneKey(stage, all);
             changed.add(!Mesh.key(rotating).equals(before));
         }
-        assertThat(changed).as("some kills came before the change, and some after").hasSize(2);
+        assertThat(changed)
+                .as("some kills came before the change, and some after")
+                .hasSize(2);
     }
 
     @Test
@@ -47,7 +49,10 @@ class KeyRotationTest {
         String old = Files.readString(file);
         PublicKey32 before = Mesh.key(rotating);
         rotating.weft("rotate-key");
-        stage.await("the interface has another", Mesh.SOON, () -> !Mesh.key(rotating).equals(before));
+        stage.await(
+                "the interface has another",
+                Mesh.SOON,
+                () -> !Mesh.key(rotating).equals(before));
         String renewed = Files.readString(file);
 
         // The file has a key that neither ledger nor interface know.
@@ -73,9 +78,13 @@ class KeyRotationTest {
 
     private static void awaitOneKey(Stage stage, List<Machine> all) {
         Mesh.settle(stage, all);
-        stage.await("all know the key that the interface has", Mesh.SOON, () -> all.stream()
-                .map(observer -> Mesh.member(observer, all.get(0)).orElseThrow().wireguardKey())
-                .allMatch(Mesh.key(all.get(0)).toString()::equals));
+        stage.await(
+                "all know the key that the interface has",
+                Mesh.SOON,
+                () -> all.stream()
+                        .map(observer ->
+                                Mesh.member(observer, all.get(0)).orElseThrow().wireguardKey())
+                        .allMatch(Mesh.key(all.get(0)).toString()::equals));
         Mesh.awaitAllPings(stage, all, ofSeconds(10));
     }
 }

@@ -2,7 +2,6 @@ package dev.weft.agent.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.world.Kind;
@@ -10,6 +9,7 @@ import dev.weft.agent.world.Printed;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

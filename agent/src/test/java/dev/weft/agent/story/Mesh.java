@@ -60,9 +60,10 @@ final class Mesh {
     }
 
     static boolean allSee(List<Machine> observers, Machine subject, String status) {
-        return observers.stream().allMatch(observer -> member(observer, subject)
-                .filter(member -> member.status().equals(status))
-                .isPresent());
+        return observers.stream()
+                .allMatch(observer -> member(observer, subject)
+                        .filter(member -> member.status().equals(status))
+                        .isPresent());
     }
 
     /** Waits until each of them shows just as many members alive, and all have one ledger. */
@@ -71,7 +72,9 @@ final class Mesh {
             List<StatusJson> each = all.stream().map(Mesh::status).toList();
             return each.stream()
                     .allMatch(status -> status.members().getOrDefault("alive", 0L) == all.size()
-                            && status.ledger().digest().equals(each.get(0).ledger().digest()));
+                            && status.ledger()
+                                    .digest()
+                                    .equals(each.get(0).ledger().digest()));
         });
     }
 
@@ -82,7 +85,8 @@ final class Mesh {
     }
 
     static void awaitAllPings(Stage stage, List<Machine> all, Duration limit) {
-        all.forEach(from -> all.stream().filter(to -> !to.equals(from)).forEach(to -> awaitPing(stage, from, to, limit)));
+        all.forEach(
+                from -> all.stream().filter(to -> !to.equals(from)).forEach(to -> awaitPing(stage, from, to, limit)));
     }
 
     /** All that a command prints, whether or not it succeeds, with single blanks between the words. */

@@ -23,7 +23,11 @@ class NamesTest {
                 "both get their short ids",
                 Mesh.SOON,
                 () -> !hosts(owner).contains(" server.weft")
-                        && hosts(owner).lines().filter(line -> line.contains(" server-")).count() == 4);
+                        && hosts(owner)
+                                        .lines()
+                                        .filter(line -> line.contains(" server-"))
+                                        .count()
+                                == 4);
         assertThat(owner.weft("status")).contains("warning    2 members are called 'server'", ".weft and server-");
 
         restart(all.get(2), "");

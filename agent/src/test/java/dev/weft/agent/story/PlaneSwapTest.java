@@ -69,8 +69,11 @@ public class PlaneSwapTest {
     }
 
     private static void awaitLead(Stage stage, List<Machine> all, String plane) {
-        stage.await(plane + " leads " + all, ofSeconds(40), () -> all.stream()
-                .allMatch(machine ->
-                        machine.get("/v1/plane").path("plane").asText().equals(plane)));
+        stage.await(
+                plane + " leads " + all,
+                ofSeconds(40),
+                () -> all.stream()
+                        .allMatch(machine ->
+                                machine.get("/v1/plane").path("plane").asText().equals(plane)));
     }
 }

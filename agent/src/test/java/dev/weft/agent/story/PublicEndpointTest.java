@@ -69,7 +69,8 @@ class PublicEndpointTest {
         home.rebootRouter(true);
         assertThat(laptop.pings(founder)).isFalse();
         assertThat(joinAtTheOuterAddress())
-                .contains("keeps its identity", laptop.meshAddress().orElseThrow().getHostAddress())
+                .contains(
+                        "keeps its identity", laptop.meshAddress().orElseThrow().getHostAddress())
                 .doesNotContain("Next");
         Mesh.awaitPing(stage, laptop, founder, LIMIT);
     }
@@ -107,6 +108,7 @@ class PublicEndpointTest {
     }
 
     private String joinAtTheOuterAddress() {
-        return laptop.weft("join", founder.weft("invite", "--endpoint", outside()).strip());
+        return laptop.weft(
+                "join", founder.weft("invite", "--endpoint", outside()).strip());
     }
 }

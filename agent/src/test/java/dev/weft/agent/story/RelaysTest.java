@@ -29,12 +29,18 @@ public class RelaysTest {
 
         Machine spare = stage.join(stage.machine("spare", Kind.PUBLIC), cloud);
         Mesh.settle(stage, List.of(cloud, home, laptop, spare));
-        stage.await("the laptop names its relay", Mesh.SOON, () -> !relay(laptop, home).isEmpty());
+        stage.await(
+                "the laptop names its relay",
+                Mesh.SOON,
+                () -> !relay(laptop, home).isEmpty());
         List<Machine> relays = relay(laptop, home).equals("cloud") ? List.of(cloud, spare) : List.of(spare, cloud);
         relays.get(0).set(Fault.POWERLESS, true);
 
         Mesh.awaitPing(stage, laptop, home, ofMinutes(1));
-        stage.await("it names the other", Mesh.SOON, () -> relay(laptop, home).equals(relays.get(1).toString()));
+        stage.await(
+                "it names the other",
+                Mesh.SOON,
+                () -> relay(laptop, home).equals(relays.get(1).toString()));
     }
 
     @Test
@@ -67,16 +73,21 @@ public class RelaysTest {
         Set<InetAddress> routers = Set.of(home.outerAddress(), laptop.outerAddress());
         stage.world.drop((from, to) -> routers.contains(from.address()) && routers.contains(to.address()));
         Mesh.awaitPing(stage, laptop, home, ofSeconds(40));
-        stage.await("both say so", Mesh.SOON, () -> both(home, laptop, tunnel -> tunnel.state().equals("relayed")));
+        stage.await(
+                "both say so",
+                Mesh.SOON,
+                () -> both(home, laptop, tunnel -> tunnel.state().equals("relayed")));
         assertThat(List.of(cloud, home, laptop))
                 .allSatisfy(machine -> assertThat(machine.weft("ledger", "--kind", "suspected", "--json"))
                         .contains("\"total\" : 0"));
 
         stage.world.drop((from, to) -> false);
         AtomicInteger lost = new AtomicInteger();
-        Runnable ping = () -> lost.addAndGet(
-                stage.world.lostPings(WorldStage.node(laptop), WorldStage.node(home), ofSeconds(3)));
-        for (long end = stage.millis() + 60_000; !both(home, laptop, tunnel -> tunnel.state().equals("up")); ping.run()) {
+        Runnable ping = () ->
+                lost.addAndGet(stage.world.lostPings(WorldStage.node(laptop), WorldStage.node(home), ofSeconds(3)));
+        for (long end = stage.millis() + 60_000;
+                !both(home, laptop, tunnel -> tunnel.state().equals("up"));
+                ping.run()) {
             assertThat(stage.millis()).as("the direct way is found again").isLessThan(end);
         }
         ping.run();
@@ -106,12 +117,18 @@ public class RelaysTest {
 
         // The same address and connections, so that nothing but an answer by UDP tells the agent.
         stage.world.drop((from, to) -> false);
-        stage.await("status is silent on TCP", ofSeconds(90), () -> !laptop.weft("status").contains("TCP"));
+        stage.await(
+                "status is silent on TCP",
+                ofSeconds(90),
+                () -> !laptop.weft("status").contains("TCP"));
         stage.await(
                 "the way is UDP",
                 Mesh.SOON,
                 () -> Mesh.says(laptop, "ping", "cloud").contains("direct, to " + address + ":51820"));
-        stage.await("the connection is closed", ofSeconds(90), () -> WorldStage.node(laptop).connectionsTo(443) == 0);
+        stage.await(
+                "the connection is closed",
+                ofSeconds(90),
+                () -> WorldStage.node(laptop).connectionsTo(443) == 0);
 
         stage.world.drop(udp);
         awaitTcp.run();

@@ -27,7 +27,10 @@ public class ShortLivedTest {
         Mesh.applyRules(owner, "tag ci =", "deny tag:ci to all port 7002");
         assertThat(owner.weft("rules")).contains("tag ci =\n");
         assertThat(Mesh.says(owner, "invite", "--tag", "cii")).contains("no tag 'cii'");
-        stage.await("the owner reaches both", Mesh.SOON, () -> owner.reachable(ports).size() == 2);
+        stage.await(
+                "the owner reaches both",
+                Mesh.SOON,
+                () -> owner.reachable(ports).size() == 2);
 
         // The cache hears of the invite only from the runner.
         cache.set(Fault.STOPPED, true);
@@ -47,7 +50,10 @@ public class ShortLivedTest {
         stage.await("the runner has left", Mesh.SOON, () -> Mesh.allSee(List.of(cache), runner, "left"));
 
         owner.start();
-        stage.await("it is forgotten", ofMinutes(3), () -> Mesh.member(cache, runner).isEmpty());
+        stage.await(
+                "it is forgotten",
+                ofMinutes(3),
+                () -> Mesh.member(cache, runner).isEmpty());
         cache.set(Fault.STOPPED, true);
         cache.start();
         assertThat(cache.weft("ledger")).contains("for good").doesNotContain("joined, invited by owner, tagged");

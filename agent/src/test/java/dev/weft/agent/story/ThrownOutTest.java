@@ -93,8 +93,7 @@ class ThrownOutTest {
     }
 
     private void rejoinsAsItsStatusAdvises(Stage stage) {
-        assertThat(admin.weft("status"))
-                .containsSubsequence("this machine was revoked by", "weft invite", "weft join");
+        assertThat(admin.weft("status")).containsSubsequence("this machine was revoked by", "weft invite", "weft join");
         assertThat(admin.weft("join", staying.get(0).weft("invite").strip())).contains("Ready to join");
         admin.start();
         Mesh.settle(stage, stayingAnd(admin));
@@ -105,18 +104,23 @@ class ThrownOutTest {
         stage.within(ofSeconds(3), () -> {
             assertThat(areNoPeers()).isTrue();
             assertThat(Mesh.allSee(staying, admin, "revoked")).isTrue();
-            assertThat(staying).allMatch(machine -> Mesh.member(machine, invitee).isEmpty());
+            assertThat(staying)
+                    .allMatch(machine -> Mesh.member(machine, invitee).isEmpty());
             return false;
         });
     }
 
     private static void awaitThatItKnows(Stage stage, Machine out) {
-        stage.await(out + " knows", ofSeconds(20), () -> Mesh.status(out).node().standing().equals("revoked"));
+        stage.await(
+                out + " knows",
+                ofSeconds(20),
+                () -> Mesh.status(out).node().standing().equals("revoked"));
         stage.await("it has no peers", CUT_OFF, () -> Mesh.peers(out).isEmpty());
     }
 
     private boolean areNoPeers() {
-        return staying.stream().allMatch(machine -> Collections.disjoint(Mesh.peers(machine).keySet(), outKeys));
+        return staying.stream()
+                .allMatch(machine -> Collections.disjoint(Mesh.peers(machine).keySet(), outKeys));
     }
 
     /** A machine that learns of its revocation at once has sent only introductions. */

@@ -211,7 +211,8 @@ final class WorldMachine implements Machine {
 
     @Override
     public void restoreFrom(Machine source) {
-        Folders.replace(WorldStage.node(source).folder().resolve("backup"), node.paths().stateFolder());
+        Folders.replace(
+                WorldStage.node(source).folder().resolve("backup"), node.paths().stateFolder());
     }
 
     @Override

@@ -2,9 +2,6 @@ package dev.weft.agent.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletableFuture;
-import dev.weft.agent.os.ProcessRunner;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.agent.cli.CommandRun;
 import dev.weft.agent.cli.CommandText;
@@ -16,6 +13,7 @@ import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.daemon.RunningSettings;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.os.HostName;
+import dev.weft.agent.os.ProcessRunner;
 import dev.weft.agent.testing.FakeKernel;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.IpPrefix;
@@ -37,6 +35,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -93,7 +93,9 @@ public final class Node {
     private static String runReal(List<String> command, String input) {
         try {
             return CompletableFuture.supplyAsync(
-                            () -> ProcessRunner.local().withTimeLimit(COMMAND_LIMIT.toMillis()).run(command, input),
+                            () -> ProcessRunner.local()
+                                    .withTimeLimit(COMMAND_LIMIT.toMillis())
+                                    .run(command, input),
                             task -> new Thread(task).start())
                     .join();
         } catch (CompletionException e) {

@@ -36,8 +36,7 @@ public final class Place {
         };
         while (routers.size() < count) {
             InetAddress outer = Endpoint.parseAddress(routers.isEmpty() ? world.nextIpv4() : "100.64.0.2");
-            Router router =
-                    new Router(kind, outside, outer, first(), world.time, world.random);
+            Router router = new Router(kind, outside, outer, first(), world.time, world.random);
             routers.add(router);
             outside = router.inside;
         }
