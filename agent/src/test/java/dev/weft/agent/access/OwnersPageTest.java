@@ -97,7 +97,9 @@ class OwnersPageTest {
         network.cutOff("carl");
         network.restore("carl");
         network.pass(Duration.ofSeconds(30));
-        assertThat(network.isAdmitted("old-pc", "carl")).isTrue();
+        // It has no tunnel to old-pc, and so vouches for no caller at that address.
+        assertThat(network.get("carl", "/v1/members/old-pc").path("status").asText())
+                .isEqualTo("dead");
         network.heal();
         network.attempt("anna", "status");
 
