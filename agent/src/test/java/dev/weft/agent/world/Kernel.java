@@ -299,8 +299,8 @@ final class Kernel extends FakeKernel {
                     "tailscale0",
                     startVpn(),
                     datagram -> later(world.internet.delayMillis, () -> {
-                        if (!cables.isEmpty() && inVpn.has(to)) {
-                            inVpn.receive("tailscale0", datagram);
+                        if (isOnline() && inVpn.isOnline() && inVpn.has(to)) {
+                            inVpn.receive("tailscale0", datagram.sentBy(node));
                         }
                     })));
         }
@@ -385,7 +385,8 @@ final class Kernel extends FakeKernel {
     void receiveFromTunnel(WireGuardModel wireguard, Datagram datagram) {
         tunnel(each -> each.wireguard.equals(wireguard)).ifPresent(tunnel -> {
             if (datagram.to().port() >= FIRST_RELAY_PORT
-                    && (datagram.to().port() != NameDuties.DNS_PORT || datagram.from().port() == WIREGUARD_PORT)
+                    && (datagram.to().port() != NameDuties.DNS_PORT
+                            || datagram.from().port() == WIREGUARD_PORT)
                     && !datagram.isTcp()
                     && has(datagram.to().address())) {
                 tables.relayed(datagram).filter(any -> forwards).ifPresent(wireguard::send);
@@ -398,6 +399,9 @@ final class Kernel extends FakeKernel {
     private void receive(String device, Datagram datagram) {
         if (isOn
                 && !world.isCut(datagram.sender(), node)
+                // As systemd sets it, Linux takes nothing from a source to which it has no route.
+                && (hasDefaultRoutes
+                        || hop(Way.ANY, datagram.from().address(), null).isPresent())
                 && tables.admits(datagram)
                 && !forwarding.takesReply(datagram)) {
             take(device, datagram, Way.UNDERLAY);
