@@ -13,6 +13,7 @@ import dev.weft.agent.kernel.KernelState;
 import dev.weft.agent.kernel.Ownership;
 import dev.weft.agent.kernel.Plan;
 import dev.weft.agent.kernel.Planner;
+import dev.weft.agent.kernel.Step;
 import dev.weft.agent.os.CommandException;
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.SteadyTime;
@@ -400,7 +401,14 @@ public final class ReconcilePass {
                 : plan(before.desired().kernel(), round.actual(), view)
                         .where(action -> before.isInPlace(action.feature())
                                 && action.feature() != Feature.HOST_ROUTES
-                                && action.feature() != Feature.PATHS);
+                                && action.feature() != Feature.PATHS
+                                && !isOfVanishedLink(action, round.actual()));
+    }
+
+    /** The settings of an adapter that was unplugged have gone with it, and nobody has changed them. */
+    private static boolean isOfVanishedLink(Action action, ActualKernel actual) {
+        return action.step() instanceof Step.SetSysctl set
+                && !actual.routing().settings().containsKey(set.setting().device());
     }
 
     private PassResult converge(Snapshot snapshot, Round first) {

@@ -39,13 +39,15 @@ final class ConnectedSockets implements AutoCloseable {
     /** A connected socket. */
     static final class Connected {
         final DatagramChannel channel;
+        final InetAddress address;
         private final long firstProbe;
         private Step.Probe probe;
         private long probedAt;
         private boolean isHeard;
 
-        private Connected(DatagramChannel channel, Step.Probe probe) {
+        private Connected(DatagramChannel channel, InetAddress address, Step.Probe probe) {
             this.channel = channel;
+            this.address = address;
             this.firstProbe = probe.id();
             this.probe = probe;
         }
@@ -115,7 +117,7 @@ final class ConnectedSockets implements AutoCloseable {
             channel.setOption(StandardSocketOptions.SO_REUSEPORT, true);
             channel.bind(new InetSocketAddress(bindTo, local.getPort()));
             channel.connect(address);
-            Connected connected = new Connected(channel, probe);
+            Connected connected = new Connected(channel, address.getAddress(), probe);
             channel.register(selector, SelectionKey.OP_READ, connected);
             return connected;
         } catch (IOException | RuntimeException e) {

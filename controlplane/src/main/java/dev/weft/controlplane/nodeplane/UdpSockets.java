@@ -8,6 +8,7 @@ import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.udp.AddressSockets;
 import java.io.IOException;
 import java.net.BindException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.PortUnreachableException;
 import java.net.StandardSocketOptions;
@@ -174,11 +175,21 @@ final class UdpSockets implements AutoCloseable {
                 own.heard();
             }
         } catch (PortUnreachableException e) {
-            refused.add(own.probe());
+            if (!isEndOfTcp(own.address)) {
+                refused.add(own.probe());
+            }
         } catch (IOException e) {
             // A firewall or router on the path rejected it (ICMP "administratively prohibited" or similar, which anyone
             // can forge). That says nothing about the process, so the protocol treats it as a lost datagram.
         }
+    }
+
+    /**
+     * A member that is reached over TCP has an address in 127.84.67.0/24, at a socket of this machine. When the
+     * connection has ended, it is this host that refuses, which says nothing about the member.
+     */
+    private static boolean isEndOfTcp(InetAddress address) {
+        return address.getHostAddress().startsWith("127.84.67.");
     }
 
     /** The kernel may return an error, for example when an interface disappears; later datagrams may still arrive. */
