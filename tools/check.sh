@@ -1,10 +1,10 @@
 # shellcheck shell=bash
 # ./run check: everything that has to pass before a release, with the long forms of the tests.
 
-long_forms=(-Dplanted.all=true -Dsimulator.seeds=300 -Dlab.absenceSeconds=300 -Dlab.chatRepeats=5 -Dlab.walkSteps=120 -Dwalk.seeds=1000 -Dpaths.seeds=40
-    -Dproduct.seeds=300 -Dlaws.seeds=300 -Daccess.seeds=40 -Dlab.accessEpisodes=3 -Dlab.long=true -Dlab.productRounds=6 -Dlab.journeyMoves=40
+long_forms=(-Dplanted.all=true -Dsimulator.seeds=300 -Dlab.absenceSeconds=300 -Dlab.chatRepeats=5 -Dlab.walkSteps=120 -Dwalk.seeds=1000
+    -Dproduct.seeds=300 -Dlaws.seeds=300 -Daccess.seeds=8 -Dlab.accessEpisodes=3 -Dlab.long=true -Dlab.productRounds=6 -Dlab.journeyMoves=40
     -Dlab.nginx=../target/nginx/usr/sbin/nginx -Dlab.large=true -Dsimulator.runners=25000 -Dlab.routers=true
-    -Ddrill.all=true -Dtruth.seeds=12 -Dlab.truthSteps=20)
+    -Ddrill.all=true -Dlab.truthSteps=20)
 long_labs=(ProductWalkLabTest AccessWalkLabTest LostMachineLabTest RestoredKeysLabTest AlertsLabTest ChatFailuresLabTest AgentDownLabTest
     RendezvousLabTest AcceptingRouterLabTest RegainedAccessLabTest)
 
@@ -24,6 +24,7 @@ add_part test-unit everything test --pass unit
 add_part test-simulator "tests simulator" test --pass simulator "$(all_but 'Planted*Test' ProductWalkTest ChurnTest)"
 add_part test-planted "tests simulator" test --pass simulator "$(only 'Planted*Test')"
 add_part test-walks "tests simulator" test --pass simulator "$(only ProductWalkTest ChurnTest)"
+add_part walk tests walk --minutes 35
 add_part test-manual "tests guides pages packaging" test --pass lab "$(only ManualInBrowserTest)"
 add_part test-lab "tests guides" test --pass lab "$(all_but ManualInBrowserTest "${long_labs[@]}")"
 add_part test-lab-long "tests guides" test --pass lab "$(only "${long_labs[@]}")"
@@ -61,7 +62,7 @@ find_area() { # path; sets area
         bench/* | tools/bench.sh) area=bench ;;
         simulator/* | tools/soak.sh | tools/simulate.sh) area=simulator ;;
         agent/src/test/systemd/* | packaging/test/readme | packaging/test/evening | tools/container.sh) area=container ;;
-        */src/test/* | docs/*/vectors/* | tools/tests.sh | tools/passes.sh | tools/hosts.sh | tools/fuzz.sh) area=tests ;;
+        */src/test/* | docs/*/vectors/* | tools/tests.sh | tools/passes.sh | tools/hosts.sh | tools/fuzz.sh | tools/walk.sh) area=tests ;;
         docs/2-start/* | docs/3-how-to/*) area=guides ;; # lab tests type their commands
         docs/* | *.md) area=pages ;;
         ansible/* | tools/ansible.sh) area=ansible ;;

@@ -29,7 +29,7 @@ class TruthLabTest {
     @Timeout(480)
     void oneEpisodeUnderEachPlane(@TempDir Path scratch) {
         try (LabStage stage = new LabStage("truth", SIZE + 1, scratch);
- Story story = new Story(Site.ofPublicMachines(stage, SIZE))) {
+                Story story = new Story(Site.ofPublicMachines(stage, SIZE))) {
             underGossip(story);
             throughAnOutage(stage, story);
             underTheCoordinator(story);
@@ -103,11 +103,11 @@ class TruthLabTest {
         long seed = Long.getLong("lab.walkSeed", 1);
         Figures.report("seed " + seed);
         try (LabStage stage = new LabStage("truthwalk", SIZE + 1, scratch);
- Story story = new Story(Site.ofPublicMachines(stage, SIZE))) {
+                Story story = new Story(Site.ofPublicMachines(stage, SIZE))) {
             Walker walker = new Walker(story, seed, any -> true);
-walker.use(first);
-walker.stir(Integer.getInteger("lab.truthSteps", 6));
-walker.rest();
+            walker.use(first);
+            walker.stir(Integer.getInteger("lab.truthSteps", 6));
+            walker.rest();
         }
     }
 }

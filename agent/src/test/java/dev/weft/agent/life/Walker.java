@@ -15,7 +15,6 @@ import dev.weft.agent.truth.Story;
 import dev.weft.controlplane.planes.PlaneKind;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,11 +31,11 @@ public final class Walker {
     /** Before anybody notices, while they do, and beyond each of the documented limits. */
     private static final List<Integer> PAUSES_MILLIS = List.of(200, 1_500, 3_000, 6_000, 15_000, 36_000, 60_000);
 
-    private static final List<PlaneKind> PLANES = List.of(
-            PlaneKind.GOSSIP, PlaneKind.GOSSIP, PlaneKind.COORDINATOR, PlaneKind.COORDINATOR, PlaneKind.STATIC);
+    private static final List<PlaneKind> PLANES =
+            List.of(PlaneKind.GOSSIP, PlaneKind.GOSSIP, PlaneKind.COORDINATOR, PlaneKind.COORDINATOR, PlaneKind.STATIC);
 
     final SplittableRandom random;
-    final Map<KnownFault, Integer> knownFaults = new EnumMap<>(KnownFault.class);
+    final Set<KnownFault> knownFaults = new TreeSet<>();
 
     private final Story story;
     private final IntPredicate mayRestore;
@@ -49,7 +48,7 @@ public final class Walker {
 
     private PlaneKind plane = PlaneKind.GOSSIP;
 
-    /** @param mayRestore the members whose state it may back up and restore */
+    /** It backs up and restores only the members that {@code mayRestore} accepts. */
     public Walker(Story story, long seed, IntPredicate mayRestore) {
         this.story = story;
         this.mayRestore = mayRestore;
@@ -85,6 +84,10 @@ public final class Walker {
     public void use(PlaneKind next) {
         plane = next;
         story.use(plane);
+    }
+
+    void useAnyPlane() {
+        use(any(PLANES));
     }
 
     /** Takes that many steps, and ends the troubles that are left. */
@@ -126,9 +129,14 @@ public final class Walker {
         for (Falsehood falsehood : story.falsehoods.take()) {
             KnownFault.behind(falsehood, story.truth)
                     .ifPresentOrElse(
-                            known -> knownFaults.merge(known, 1, Integer::sum),
+                            known -> {
+                                if (knownFaults.add(known)) {
+                                    System.out.println("KNOWN " + known + ": " + falsehood);
+                                }
+                            },
                             () -> unknown.putIfAbsent(falsehood.rule(), falsehood));
         }
+
         assertThat(unknown.values()).isEmpty();
     }
 
@@ -140,12 +148,16 @@ public final class Walker {
             nodes.add(Site.COORDINATOR);
         }
         nodes.removeIf(node -> now.has(node, Condition.ASLEEP) || !(isOfLink ? now.isOnline(node) : now.acts(node)));
+        // A boot would bring the routes back.
+        nodes.removeIf(node -> fault == Fault.POWERLESS && now.has(node, Condition.ROUTELESS));
         harm(any(nodes), fault);
     }
 
     void harm(int node, Fault fault) {
         trouble(node + " " + fault, () -> story.begin(node, fault), () -> {
-            if (node != Site.COORDINATOR && mayRestore.test(node) && !story.now().runs(node)) {
+            if (node != Site.COORDINATOR
+                    && mayRestore.test(node)
+                    && !story.now().runs(node)) {
                 story.backUpOrRestore(node);
             }
             story.end(node, fault);

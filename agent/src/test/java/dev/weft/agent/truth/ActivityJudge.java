@@ -8,9 +8,8 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -19,6 +18,7 @@ import java.util.stream.Stream;
 public final class ActivityJudge implements Judge {
     public static final String RETURN = "Activity tells of the return of a member that is there";
     public static final String ABSENCE = "Activity does not end with the return of a member that is away";
+    public static final String JUST_BEFORE = "just before, it had announced: ";
 
     /** As in activity.js, with the topic Availability and after "Show earlier". */
     private static final String REQUEST =
@@ -46,6 +46,10 @@ public final class ActivityJudge implements Judge {
         Map<Integer, Row> absences = new TreeMap<>();
         Map<Integer, Row> returns = new TreeMap<>();
         for (Row row : rows(node)) {
+            if (row.text.matches(".*(ended the outage|was still cut off).*")) {
+                // It replaces its author's list, and does not name those that stay on it.
+                absences.values().removeIf(list -> list.author == row.author && list.text.startsWith("lost contact"));
+            }
             for (int member : subjects(row, GONE, LOST)) {
                 absences.put(member, row);
                 returns.remove(member);
@@ -55,20 +59,41 @@ public final class ActivityJudge implements Judge {
                 absences.remove(member);
             }
         }
-        // With a members file, no entries travel.
-        require(node, absences, RETURN, (then, other) -> then.sees(node, other)
-                && then.plane(node) != PlaneKind.STATIC
-                && then.plane(other) != PlaneKind.STATIC);
-        require(node, returns, ABSENCE, (then, other) -> then.misses(node, other));
+        absences.remove(node);
+        returns.remove(node);
+        absences.forEach((other, row) -> requireNot(
+                node,
+                other,
+                row,
+                RETURN,
+                // One that is still cut off from the member has nothing to take back. A members file carries no news.
+                then -> then.sees(node, other)
+                        && (row.author == other
+                                || row.author == node
+                                || (then.sees(row.author, other) && then.sees(node, row.author)))
+                        && Stream.of(node, other, row.author).noneMatch(each -> then.plane(each) == PlaneKind.STATIC)));
+        returns.forEach((other, row) -> requireNot(node, other, row, ABSENCE, then -> then.misses(node, other)));
     }
 
-    private void require(int self, Map<Integer, Row> last, String rule, BiPredicate<Situation, Integer> refutes) {
-        last.remove(self);
-        last.forEach((other, row) -> judge.about(other, row.millis)
+    private void requireNot(int self, int other, Row row, String rule, Predicate<Situation> refutation) {
+        boolean holds = !truth.always(NOTICE_MILLIS, site.millis(), refutation);
+        judge.about(other, row.millis)
+                .by(row.author)
                 .require(
-                        !truth.always(NOTICE_MILLIS, site.millis(), then -> refutes.test(then, other)),
+                        holds,
                         rule,
-                        Instant.ofEpochMilli(row.millis) + " " + site.name(row.author) + " " + row.text));
+                        Instant.ofEpochMilli(row.millis) + " " + site.name(row.author) + " " + row.text,
+                        holds ? "" : announcedJustBefore(self, other, row));
+    }
+
+    /** It helps to tell why a row is the last. */
+    private String announcedJustBefore(int self, int other, Row row) {
+        Instant time = Instant.ofEpochMilli(row.millis);
+        List<String> texts = site.machine(self)
+                .get("/v1/ledger?kind=announced&author=" + site.id(other) + "&since=" + time.minusMillis(NOTICE_MILLIS)
+                        + "&until=" + time)
+                .findValuesAsText("text");
+        return texts.isEmpty() ? "" : JUST_BEFORE + texts;
     }
 
     private List<Row> rows(int node) {
@@ -89,7 +114,7 @@ public final class ActivityJudge implements Judge {
         if (!named.find()) {
             return ofAuthor.matcher(row.text).find() ? List.of(row.author) : List.of();
         }
-        String names = Objects.requireNonNullElse(named.group(1), named.group(named.groupCount()) + "");
+        String names = named.group(1) != null ? named.group(1) : named.group(2);
         return Stream.of(names.split(", | and ", -1)).map(site::named).toList();
     }
 }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -19,9 +20,18 @@ public final class AlertJudge implements Judge {
     private final Chronicle truth;
     private final Falsehoods judge;
     private final List<Alert> owed = new ArrayList<>();
+    private final List<Alert> delivered = new ArrayList<>();
     private final Map<List<Integer>, Page> lastPages = new HashMap<>();
 
-    private record Alert(int self, int other, long millis, JsonNode member) {}
+    private record Alert(int self, int other, long millis, JsonNode member) {
+        /** The stream may be a little behind the hook. */
+        boolean isDeliveredBy(Alert run, long slackMillis) {
+            return self == run.self
+                    && run.millis >= millis - 1_000 - slackMillis
+                    && Stream.of("id", "status", "incarnation")
+                            .allMatch(field -> member.path(field).equals(run.member.path(field)));
+        }
+    }
 
     private record Page(String kind, long millis) {}
 
@@ -35,7 +45,8 @@ public final class AlertJudge implements Judge {
     public void hear(int node, long millis, boolean isHook, JsonNode json) {
         if (isHook) {
             json.required("events")
-                    .forEach(event -> page(node, millis, event, json.required("text").asText()));
+                    .forEach(event ->
+                            page(node, millis, event, json.required("text").asText()));
         } else if (site.hasHook(node) && json.path("alert").asBoolean()) {
             JsonNode member = json.required("member");
             owed.add(new Alert(node, site.withId(member.required("id")), millis, member));
@@ -45,12 +56,7 @@ public final class AlertJudge implements Judge {
     private void page(int self, long now, JsonNode event, String text) {
         JsonNode member = event.required("member");
         int other = site.withId(member.required("id"));
-        owed.stream()
-                .filter(alert -> alert.self == self
-                        && Stream.of("id", "status", "incarnation")
-                                .allMatch(field -> alert.member.path(field).equals(member.path(field))))
-                .findFirst()
-                .ifPresent(owed::remove);
+        delivered.add(new Alert(self, other, now, member));
         String kind = event.required("event").asText();
         if (kind.equals("member-updated") || other == Site.STRANGER) {
             return;
@@ -75,6 +81,14 @@ public final class AlertJudge implements Judge {
                 text);
     }
 
+    private boolean isDelivered(Alert alert) {
+        Optional<Alert> run = delivered.stream()
+                .filter(each -> alert.isDeliveredBy(each, site.slackMillis()))
+                .findFirst();
+        run.ifPresent(delivered::remove);
+        return run.isPresent();
+    }
+
     /** An alert is due once its agent has had the time for a run of the hook. */
     @Override
     public void look(int node) {
@@ -82,8 +96,14 @@ public final class AlertJudge implements Judge {
         if (truth.always(HOOK_MILLIS, now, then -> then.acts(node))) {
             for (Alert alert : List.copyOf(owed)) {
                 if (alert.self == node && now - alert.millis > HOOK_MILLIS + site.slackMillis()) {
+                    // What the hook of an unwatched machine is told gets to no judge.
                     judge.about(alert.other, alert.millis)
-                            .require(false, DELIVERY, Instant.ofEpochMilli(alert.millis), alert.member);
+                            .require(
+                                    isDelivered(alert)
+                                            || truth.ever(now - alert.millis, now, then -> !then.watches(node)),
+                                    DELIVERY,
+                                    Instant.ofEpochMilli(alert.millis),
+                                    alert.member);
                     owed.remove(alert);
                 }
             }

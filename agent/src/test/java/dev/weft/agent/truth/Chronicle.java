@@ -70,7 +70,7 @@ public final class Chronicle {
         return deeds.get(deeds.size() - 1);
     }
 
-    /** @param stirred the machines whose paths may have to be found anew after it */
+    /** The {@code stirred} machines may have to find their paths anew after it. */
     void note(String text, Collection<Integer> stirred, UnaryOperator<Situation> change, Runnable deed) {
         Situation result = change.apply(now()).with(stirred, Condition.MENDING, true);
         long began = site.millis();
@@ -108,8 +108,8 @@ public final class Chronicle {
     }
 
     boolean mayHaveRestored() {
-        return !restoredAt.isEmpty() || soFar(then -> then.marks().stream()
-                .anyMatch(mark -> mark.condition() == Condition.UNWATCHED));
+        return !restoredAt.isEmpty()
+                || soFar(then -> then.marks().stream().anyMatch(mark -> mark.condition() == Condition.UNWATCHED));
     }
 
     /** Whether the machine's agent may have ended between these times. */

@@ -21,6 +21,10 @@ public enum Condition {
     BEHIND,
     /** It is not simply a public machine, so its paths may depend on a relay, and take their time. */
     HIDDEN,
+    /** It is public, and has a second link to a LAN with other members. */
+    IN_LAN,
+    /** It has a new key or new addresses, of which some members may not have heard. */
+    UNHEARD,
     /** It has no UDP over IPv4, and so no promised way to the coordinator. */
     REMOTE,
     /** A relay that all can reach. */

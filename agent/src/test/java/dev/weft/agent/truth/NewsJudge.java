@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Holds the events of one run of an agent against the chronicle, and against what they said before. */
 final class NewsJudge {
@@ -75,8 +76,12 @@ final class NewsJudge {
                     "a brief planned stop alerts nobody",
                     member);
         } else if (status.equals("alive")) {
+            // Its announcement may come by way of another member, which has not missed it yet.
             judge.require(
-                    truth.ever(NOTICE_MILLIS, now, then -> then.mayTalk(self, other)),
+                    IntStream.rangeClosed(Site.COORDINATOR, truth.site.size())
+                            .filter(via -> via != other)
+                            .anyMatch(via -> truth.ever(NOTICE_MILLIS, now, then -> then.mayTalk(via, other))
+                                    && truth.ever(NOTICE_MILLIS, now, then -> then.mayTalk(self, via))),
                     "nobody is alive again without a sign of life",
                     member);
         }

@@ -114,7 +114,10 @@ final class ScreenJudge {
                 member);
         // The metric leaves the dead out.
         judge.require(
-                (isUp(tunnel) && !status.equals("dead")) == (screens.metric("weft_tunnel_up", member.required("id").toString()) == 1),
+                (isUp(tunnel) && !status.equals("dead"))
+                        == (screens.metric(
+                                        "weft_tunnel_up", member.required("id").toString())
+                                == 1),
                 "the metrics show the list's tunnels",
                 member,
                 tunnel);
@@ -139,7 +142,8 @@ final class ScreenJudge {
     }
 
     private void explanation(int other, JsonNode explanation) {
-        for (String list : List.of("entries", "history")) {
+        // The history is dated by this machine's own clock.
+        for (String list : truth.datesRightly(self) ? List.of("entries", "history") : List.of("entries")) {
             List<Long> times = explanation.path(list).findValues("time").stream()
                     .map(Screens::millis)
                     .filter(time -> time > truth.startMillis())
@@ -199,7 +203,8 @@ final class ScreenJudge {
                             NOTICE_MILLIS,
                             now,
                             then -> !then.acts(self)
-                                    || (truth.now().reports(self) && !(then.reports(self) && then.talk(self, Site.COORDINATOR)))),
+                                    || (truth.now().reports(self)
+                                            && !(then.reports(self) && then.talk(self, Site.COORDINATOR)))),
                     "nothing fresh is shown as stale",
                     plane);
         } else if (truth.now().reports(self)) {
@@ -223,7 +228,8 @@ final class ScreenJudge {
                 ? Set.of(truth.site.withId(finding.get("id")))
                 : screens.listed()
                         .valueStream()
-                        .filter(member -> !Set.of("left", "revoked").contains(member.path("status").asText()))
+                        .filter(member -> !Set.of("left", "revoked")
+                                .contains(member.path("status").asText()))
                         .map(member -> truth.site.withId(member.required("id")))
                         .filter(other -> other != self)
                         .collect(Collectors.toSet());

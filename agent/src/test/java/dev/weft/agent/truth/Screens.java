@@ -38,8 +38,7 @@ record Screens(
             JsonNode plane = agent.get("/v1/plane", JsonNode.class);
             JsonNode listed = agent.get("/v1/members", JsonNode.class);
             Map<Integer, JsonNode> members = new TreeMap<>();
-            listed.path("members")
-                    .forEach(member -> members.put(site.withId(member.path("id")), member));
+            listed.path("members").forEach(member -> members.put(site.withId(member.path("id")), member));
             members.keySet().removeIf(other -> other == node || !now.watches(other));
             Map<Integer, JsonNode> explanations = new TreeMap<>();
             members.keySet()
@@ -62,9 +61,7 @@ record Screens(
                     agent.text("/v1/text/members"),
                     agent.text("/v1/text/status?summary=true"));
             if (gist(listed, plane)
-                            .equals(gist(
-                                    agent.get("/v1/members", JsonNode.class),
-                                    agent.get("/v1/plane", JsonNode.class)))) {
+                    .equals(gist(agent.get("/v1/members", JsonNode.class), agent.get("/v1/plane", JsonNode.class)))) {
                 return screens;
             }
         }

@@ -31,7 +31,7 @@ public final class Site {
     private final List<String> ids = new ArrayList<>(List.of(""));
     private final Set<Machine> hooked;
 
-    /** @param hooked the members whose settings have a {@link #hook} */
+    /** Takes running members, of which the {@code hooked} ones have a {@link #hook} in their settings. */
     public Site(Stage stage, List<Machine> members, Collection<Machine> hooked) {
         this.stage = stage;
         this.hooked = Set.copyOf(hooked);

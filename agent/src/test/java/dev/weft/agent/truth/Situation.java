@@ -23,7 +23,8 @@ public record Situation(int size, Set<Mark> marks, Set<Integer> side, Map<Intege
 
     public Situation with(Collection<Integer> nodes, Condition condition, boolean isOn) {
         Set<Mark> next = new LinkedHashSet<>(marks);
-        List<Mark> changed = nodes.stream().map(node -> new Mark(node, condition)).toList();
+        List<Mark> changed =
+                nodes.stream().map(node -> new Mark(node, condition)).toList();
         if (isOn) {
             next.addAll(changed);
         } else {
@@ -84,7 +85,7 @@ public record Situation(int size, Set<Mark> marks, Set<Integer> side, Map<Intege
     /** Without a default route, a machine still reaches the members in its LAN. */
     private boolean mayBeOnline(int node) {
         return !has(node, Condition.POWERLESS, Condition.UNPLUGGED, Condition.ASLEEP)
-                && (!has(node, Condition.ROUTELESS) || has(node, Condition.HIDDEN));
+                && (!has(node, Condition.ROUTELESS) || has(node, Condition.HIDDEN, Condition.IN_LAN));
     }
 
     boolean mayConnect(int one, int other) {
@@ -95,8 +96,8 @@ public record Situation(int size, Set<Mark> marks, Set<Integer> side, Map<Intege
         return mayConnect(one, other)
                 && isOnline(one)
                 && isOnline(other)
-                && !has(one, Condition.LOSSY)
-                && !has(other, Condition.LOSSY);
+                && !has(one, Condition.LOSSY, Condition.UNHEARD)
+                && !has(other, Condition.LOSSY, Condition.UNHEARD);
     }
 
     /** Whether packets pass between the two machines. A hidden one is promised that with a relay, and after a rest. */
@@ -108,10 +109,15 @@ public record Situation(int size, Set<Mark> marks, Set<Integer> side, Map<Intege
         } else if (!has(one, Condition.HIDDEN) && !has(other, Condition.HIDDEN)) {
             return true;
         }
+        // Any public member may be the pair's relay of the moment, and a members file follows no new address.
         return IntStream.rangeClosed(1, size)
-                .filter(relay -> has(relay, Condition.RELAY) && hasCleanLine(one, relay))
-                .anyMatch(relay ->
-                        IntStream.of(one, other, relay).allMatch(node -> acts(node) && !has(node, Condition.MENDING)));
+                        .filter(node -> node == one || node == other || !has(node, Condition.HIDDEN))
+                        .noneMatch(node ->
+                                has(node, Condition.MENDING, Condition.LOSSY) || plane(node) == PlaneKind.STATIC)
+                && acts(one)
+                && acts(other)
+                && IntStream.rangeClosed(1, size)
+                        .anyMatch(relay -> has(relay, Condition.RELAY) && acts(relay) && hasCleanLine(one, relay));
     }
 
     /** Whether their programs can talk. */

@@ -11,7 +11,8 @@ import java.util.regex.Pattern;
 
 /** Holds the state that one member gives for another, with its time and its reason, against the chronicle. */
 record StateJudge(Chronicle truth, Falsehoods judge, int self, int other) {
-    private static final Pattern WITNESS = Pattern.compile("^(?:its host told )?(\\S+) (that no|got no|lost contact|could not)");
+    private static final Pattern WITNESS =
+            Pattern.compile("^(?:its host told )?(\\S+) (that no|got no|lost contact|could not)");
 
     void judge(JsonNode member, long now) {
         long since = Screens.millis(member.required("since"));
@@ -79,7 +80,8 @@ record StateJudge(Chronicle truth, Falsehoods judge, int self, int other) {
                     other,
                     state);
             judge.require(
-                    truth.ever(VERDICT_MILLIS, since, then -> then.mayAct(other) || then.plane(self) == PlaneKind.STATIC),
+                    truth.ever(
+                            VERDICT_MILLIS, since, then -> then.mayAct(other) || then.plane(self) == PlaneKind.STATIC),
                     "no return lies within the absence",
                     other,
                     state);

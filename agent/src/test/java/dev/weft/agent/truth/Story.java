@@ -54,7 +54,10 @@ public final class Story implements AutoCloseable {
 
     /** Those that the chronicle watches. */
     public List<Integer> members() {
-        return IntStream.rangeClosed(1, site.size()).filter(now()::watches).boxed().toList();
+        return IntStream.rangeClosed(1, site.size())
+                .filter(now()::watches)
+                .boxed()
+                .toList();
     }
 
     public Situation now() {
@@ -67,7 +70,7 @@ public final class Story implements AutoCloseable {
 
     /** Does something that changes the situation, and after which these machines may have to find their paths anew. */
     public void note(String text, Collection<Integer> stirred, UnaryOperator<Situation> change, Runnable deed) {
-        if (IS_VERBOSE) {
+        if (IS_VERBOSE && !text.isEmpty()) {
             System.out.println(Instant.ofEpochMilli(site.millis()) + " DEED " + text);
         }
         truth.note(text, stirred, change, deed);
@@ -129,7 +132,11 @@ public final class Story implements AutoCloseable {
     }
 
     public void restart(int node, String... command) {
-        during(site.name(node) + " runs " + List.of(command), List.of(node), Condition.RESTARTING, () -> site.machine(node).weft(command));
+        during(
+                site.name(node) + " runs " + List.of(command),
+                List.of(node),
+                Condition.RESTARTING,
+                () -> site.machine(node).weft(command));
     }
 
     /** Backs up a machine whose agent does not run, or restores it if it has a backup. */
@@ -158,7 +165,10 @@ public final class Story implements AutoCloseable {
                         switch (plane) {
                             case GOSSIP -> Map.of();
                             case COORDINATOR -> site.coordinator;
-                            case STATIC -> Map.of("membersFile", machine.store("members", machine.ask(agent -> agent.text("/v1/export"))));
+                            case STATIC ->
+                                Map.of(
+                                        "membersFile",
+                                        machine.store("members", machine.ask(agent -> agent.text("/v1/export"))));
                         });
                 request.put("plane", plane.word());
                 note(
@@ -258,7 +268,10 @@ public final class Story implements AutoCloseable {
 
     /** Tells the judges that the last fault has ended. */
     public void rest() {
-        judges.forEach(Judge::atRest);
+        for (Judge judge : judges) {
+            falsehoods.listenTo(1, site.millis());
+            judge.atRest();
+        }
     }
 
     @Override

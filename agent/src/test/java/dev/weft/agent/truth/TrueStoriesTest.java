@@ -9,12 +9,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.agent.os.InMemory;
 import dev.weft.agent.story.Machine.Fault;
-import dev.weft.agent.story.Stage;
 import dev.weft.agent.story.WorldStage;
 import dev.weft.controlplane.planes.PlaneKind;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 @Timeout(120)
 class TrueStoriesTest {
-    private final Stage stage;
+    private final WorldStage stage;
     private final Story story;
 
     TrueStoriesTest(@TempDir(factory = InMemory.class) Path folder) {
@@ -122,6 +123,30 @@ class TrueStoriesTest {
         story.pass(HOOK_MILLIS);
 
         assertThat(story.pages(1)).containsExactly("node5 is dead");
+    }
+
+    @Test
+    void theEndOfAConnectionOverTcpKillsNobody() {
+        stage.world.name("hub.example.org", story.site.machine(1).outerAddress());
+        story.restart(1, "config", "set", "relay", "true");
+        story.restart(1, "config", "set", "tcpUrl", "wss://hub.example.org");
+        InetAddress blocked = story.site.machine(5).outerAddress();
+        story.during("node5 has no UDP", List.of(5), Condition.LOSSY, () -> {
+            stage.world.drop((from, to) ->
+                    Stream.of(from, to).anyMatch(end -> end.address().equals(blocked))
+                            && Stream.of(from, to).noneMatch(end -> end.port() == 443));
+            story.await("node5 uses TCP", () -> usesTcp(5));
+            story.pass(NOTICE_MILLIS);
+            stage.world.lose(0);
+        });
+        story.pages(1).clear();
+        story.await("node5 uses UDP", () -> !usesTcp(5));
+        story.pass(HOOK_MILLIS);
+        assertThat(story.pages(1)).isEmpty();
+    }
+
+    private boolean usesTcp(int node) {
+        return story.get(node, "/v1/status").toString().contains("connected over TCP");
     }
 
     /** Returns when the split healed. */
