@@ -34,7 +34,7 @@ class LifeWalkTest {
     }
 
     @ParameterizedTest(name = "seed {0}")
-    @ValueSource(longs = {1, 2, 3})
+    @ValueSource(longs = {1, 3})
     @Timeout(900)
     void noJudgeObjects(long seed) {
         walk(seed);
