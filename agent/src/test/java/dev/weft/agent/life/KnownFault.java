@@ -53,7 +53,8 @@ enum KnownFault {
                 said.rule().equals(AlertJudge.DELIVERY) && truth.hasRestarted(said.speaker(), time, time + HOOK_MILLIS);
             case RETURN_UNTOLD_AFTER_A_LOST_LINK ->
                 said.rule().equals(ActivityJudge.RETURN)
-                        && said.text().matches(".* as offline.*" + ActivityJudge.JUST_BEFORE + ".*");
+                        && said.text().matches(".* as offline.*" + ActivityJudge.JUST_BEFORE + ".*")
+                        && !HISTORY_FALSIFIED_BY_A_CLOCK_BEHIND.explains(said, truth);
             case OUTAGE_NEVER_ENDS ->
                 said.rule().equals(ActivityJudge.RETURN)
                         && time <= said.millis()

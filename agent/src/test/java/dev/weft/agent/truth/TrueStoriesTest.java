@@ -10,12 +10,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.agent.os.InMemory;
 import dev.weft.agent.story.Machine.Fault;
 import dev.weft.agent.story.WorldStage;
+import dev.weft.agent.world.Kind;
 import dev.weft.controlplane.planes.PlaneKind;
-import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -130,19 +129,23 @@ class TrueStoriesTest {
         stage.world.name("hub.example.org", story.site.machine(1).outerAddress());
         story.restart(1, "config", "set", "relay", "true");
         story.restart(1, "config", "set", "tcpUrl", "wss://hub.example.org");
-        InetAddress blocked = story.site.machine(5).outerAddress();
-        story.during("node5 has no UDP", List.of(5), Condition.LOSSY, () -> {
-            stage.world.drop((from, to) ->
-                    Stream.of(from, to).anyMatch(end -> end.address().equals(blocked))
-                            && Stream.of(from, to).noneMatch(end -> end.port() == 443));
+        story.note(
+                "node5 goes behind a NAT",
+                List.of(5),
+                now -> now.with(5, Condition.HIDDEN, true),
+                () -> story.site.machine(5).moveTo(Kind.EASY));
+        story.pass(NOTICE_MILLIS);
+        story.split(Set.of(1, 5));
+        story.pass(HOOK_MILLIS);
+        story.during("node1 gets a new address", List.of(1), Condition.LOSSY, () -> {
+            story.site.machine(1).moveTo(Kind.PUBLIC);
+            stage.world.name("hub.example.org", story.site.machine(1).outerAddress());
+            // Nobody can tell node5 the new address, so it looks the name up.
             story.await("node5 uses TCP", () -> usesTcp(5));
-            story.pass(NOTICE_MILLIS);
-            stage.world.lose(0);
         });
-        story.pages(1).clear();
         story.await("node5 uses UDP", () -> !usesTcp(5));
         story.pass(HOOK_MILLIS);
-        assertThat(story.pages(1)).isEmpty();
+        assertThat(activity()).noneMatch(text -> text.contains("came back"));
     }
 
     private boolean usesTcp(int node) {
