@@ -34,8 +34,10 @@ import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.ProcessRunner;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.feed.UnreadableException;
 import dev.weft.program.command.ExitCode;
 import dev.weft.program.command.Remedy;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -273,7 +275,9 @@ final class DoctorCommand extends WeftCommand {
         try {
             known = Setup.lastKnown(paths, config);
         } catch (RuntimeException e) {
-            findings.add(Check.found("network", Code.STATE_DAMAGED, ErrorText.of(e)));
+            boolean isUnread = e instanceof UnreadableException || e.getCause() instanceof AccessDeniedException;
+            findings.add(
+                    Check.found("network", isUnread ? Code.STATE_UNREADABLE : Code.STATE_DAMAGED, ErrorText.of(e)));
             findings.addAll(doctor.ofStopped(null, List.of(), List.of(), Duties.NONE));
             return findings;
         }

@@ -42,6 +42,11 @@ public enum Code {
             "A file in the state folder is missing, truncated or otherwise damaged. Weft never resets it by"
                     + " itself.",
             "Restore a backup with 'weft restore FILE', or put the folder aside and join again with an invite from 'weft invite --replace NODE'."),
+    STATE_UNREADABLE(
+            Symptom.START,
+            Severity.WARNING,
+            "A file in the state folder could not be read, so nothing is known about its content.",
+            "Remove the cause that the finding names, and keep the file."),
     PROGRAMS_MISSING(
             Symptom.START,
             Severity.WARNING,

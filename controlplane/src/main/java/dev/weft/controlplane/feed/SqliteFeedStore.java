@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConfig.JournalMode;
 import org.sqlite.SQLiteConfig.SynchronousMode;
+import org.sqlite.SQLiteErrorCode;
 
 /**
  * Keeps entries in one SQLite file with a write-ahead log. A store that cannot be read back exactly is rejected, never
@@ -38,16 +39,6 @@ public final class SqliteFeedStore implements FeedStore {
      * The write-ahead log is reused after this many pages, because it must fit into the space reserved for a full disk.
      */
     private static final int CHECKPOINT_PAGES = 128;
-
-    /** SQLite's error codes for a full disk and for a failed write. */
-    private static final int SQLITE_FULL = 13;
-
-    private static final int SQLITE_IOERR = 10;
-    /** Those for a file that may only be read, and one that cannot be created. */
-    private static final int SQLITE_READONLY = 8;
-
-    private static final int SQLITE_CANTOPEN = 14;
-    private static final int PRIMARY_CODE = 0xff;
 
     /** What to do about a damaged store of a member. */
     public static final String MEMBERS_REMEDY =
@@ -94,7 +85,7 @@ public final class SqliteFeedStore implements FeedStore {
             Connection connection = null;
             try {
                 syncLog(file);
-                connection = config.createConnection("jdbc:sqlite:" + file);
+                connection = StoreFile.connect(file, config);
                 if (fresh) {
                     create(connection, network);
                 } else {
@@ -108,9 +99,9 @@ public final class SqliteFeedStore implements FeedStore {
                 throw e;
             } catch (SQLException e) {
                 closeQuietly(connection, e);
-                if (fresh || !isUnwritable(e)) {
-                    throw StoreFile.damaged(file, remedy, String.valueOf(e.getMessage()), e);
-                } else if (!isDiskFull(e) || !reserve.release()) {
+                if (!fresh && !isUnwritable(e)) {
+                    throw StoreFile.notRead(file, remedy, e);
+                } else if (fresh || !isDiskFull(e) || !reserve.release()) {
                     throw cannotWrite(file, e);
                 }
             }
@@ -124,6 +115,7 @@ public final class SqliteFeedStore implements FeedStore {
      */
     static List<Entry> read(Path file, NetworkId network, int maxEntryBytes) {
         StoreFile.requireHeader(file, MEMBERS_REMEDY);
+        SqliteLibrary.loadFor(file);
         SQLiteConfig config = new SQLiteConfig();
         config.setReadOnly(true);
         // The last commits are in the log. Without locks, SQLite keeps its index in memory instead of in a file.
@@ -133,7 +125,7 @@ public final class SqliteFeedStore implements FeedStore {
             check(file, MEMBERS_REMEDY, connection, network);
             return new SqliteFeedStore(file, MEMBERS_REMEDY, maxEntryBytes, connection, new DiskReserve(file)).load();
         } catch (SQLException e) {
-            throw StoreFile.damaged(file, MEMBERS_REMEDY, String.valueOf(e.getMessage()), e);
+            throw StoreFile.notRead(file, MEMBERS_REMEDY, e);
         }
     }
 
@@ -226,7 +218,7 @@ public final class SqliteFeedStore implements FeedStore {
                 entries.add(entry);
             }
         } catch (SQLException e) {
-            throw StoreFile.damaged(file, remedy, String.valueOf(e.getMessage()), e);
+            throw StoreFile.notRead(file, remedy, e);
         }
         return entries;
     }
@@ -286,13 +278,13 @@ public final class SqliteFeedStore implements FeedStore {
     }
 
     private static boolean isUnwritable(SQLException e) {
-        int code = e.getErrorCode() & PRIMARY_CODE;
-        return isDiskFull(e) || code == SQLITE_READONLY || code == SQLITE_CANTOPEN;
+        SQLiteErrorCode code = StoreFile.code(e);
+        return isDiskFull(e) || code == SQLiteErrorCode.SQLITE_READONLY || code == SQLiteErrorCode.SQLITE_CANTOPEN;
     }
 
     private static boolean isDiskFull(SQLException e) {
-        int code = e.getErrorCode() & PRIMARY_CODE;
-        return code == SQLITE_FULL || code == SQLITE_IOERR;
+        SQLiteErrorCode code = StoreFile.code(e);
+        return code == SQLiteErrorCode.SQLITE_FULL || code == SQLiteErrorCode.SQLITE_IOERR;
     }
 
     private static StoreException cannotWrite(Path file, Exception e) {

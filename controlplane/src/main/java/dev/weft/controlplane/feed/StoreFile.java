@@ -7,8 +7,10 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConfig;
+import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteOpenMode;
 
 /** SQLite file handling shared by all stores. */
@@ -16,7 +18,43 @@ public final class StoreFile {
     private static final int HEADER_BYTES = 100;
     private static final int BUSY_MILLIS = 10_000;
 
+    private static final int PRIMARY_CODE = 0xff;
+
+    /** What SQLite says of a file that it has read. A query fails as a plain error if its table or column is gone. */
+    private static final Set<SQLiteErrorCode> DAMAGE = Set.of(
+            SQLiteErrorCode.SQLITE_CORRUPT,
+            SQLiteErrorCode.SQLITE_NOTADB,
+            SQLiteErrorCode.SQLITE_ERROR,
+            SQLiteErrorCode.SQLITE_MISMATCH);
+
     private StoreFile() {}
+
+    /** Opens the file with SQLite. */
+    public static Connection connect(Path file, SQLiteConfig config) throws SQLException {
+        SqliteLibrary.loadFor(file);
+        return config.createConnection("jdbc:sqlite:" + file);
+    }
+
+    /** Explains a failed read. It gives the remedy only for damage, since the user will then replace the file. */
+    public static StoreException notRead(Path file, String remedy, SQLException e) {
+        return isDamage(e) ? damaged(file, remedy, String.valueOf(e.getMessage()), e) : unreadable(file, e);
+    }
+
+    private static boolean isDamage(SQLException e) {
+        return DAMAGE.contains(code(e));
+    }
+
+    /** The primary result code, without the extended bits. */
+    static SQLiteErrorCode code(SQLException e) {
+        return SQLiteErrorCode.getErrorCode(e.getErrorCode() & PRIMARY_CODE);
+    }
+
+    private static StoreException unreadable(Path file, SQLException e) {
+        return new UnreadableException(
+                "cannot read " + file + ": " + e.getMessage() + ". Nothing was changed. Check the disk, the file's"
+                        + " owner and mode, and whether another program uses it.",
+                e);
+    }
 
     public static void close(Connection connection, Path file) {
         try {
@@ -34,7 +72,7 @@ public final class StoreFile {
         }
     }
 
-    static StoreException damaged(Path file, String remedy, String detail, @Nullable Throwable cause) {
+    public static StoreException damaged(Path file, String remedy, String detail, @Nullable Throwable cause) {
         String message = file + " is damaged (" + detail + "). Nothing was changed. " + remedy;
         return cause == null ? new StoreException(message) : new StoreException(message, cause);
     }
@@ -45,7 +83,7 @@ public final class StoreFile {
         SQLiteConfig config = new SQLiteConfig();
         config.resetOpenMode(SQLiteOpenMode.CREATE);
         config.setBusyTimeout(BUSY_MILLIS);
-        try (Connection connection = config.createConnection("jdbc:sqlite:" + file);
+        try (Connection connection = connect(file, config);
                 PreparedStatement vacuum = connection.prepareStatement("VACUUM INTO ?")) {
             vacuum.setString(1, copy.toString());
             vacuum.execute();
@@ -59,11 +97,14 @@ public final class StoreFile {
         if (Files.notExists(file)) {
             return false;
         }
-        try (Connection connection = new SQLiteConfig().createConnection("jdbc:sqlite:" + file);
+        try (Connection connection = connect(file, new SQLiteConfig());
                 Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery("SELECT count(*) FROM entry")) {
             return rows.next() && rows.getLong(1) > 1;
         } catch (SQLException e) {
+            if (!isDamage(e)) {
+                throw unreadable(file, e);
+            }
             // The enrolment was interrupted even earlier.
             return false;
         }

@@ -163,7 +163,7 @@ final class RestoredState {
                     here.stateFolder().resolve(SettingsRules.FILE),
                     backup.paths().stateFolder().resolve(SettingsRules.FILE));
         } catch (MachineException | KeyFileException e) {
-            preview.add("undoes", "the record of denied members that have changed their names, which is damaged");
+            preview.add("undoes", "the record of denied members that have changed their names, which cannot be read");
         }
     }
 

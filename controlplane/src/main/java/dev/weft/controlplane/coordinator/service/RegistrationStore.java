@@ -25,6 +25,7 @@ final class RegistrationStore implements AutoCloseable {
     private static final int APPLICATION_ID = 0x7765636f;
 
     private static final int VERSION = 1;
+    private static final String REMEDY = "Move it away: the machines register again by themselves.";
 
     private final Path file;
     private final Connection connection;
@@ -35,20 +36,17 @@ final class RegistrationStore implements AutoCloseable {
     }
 
     static RegistrationStore open(Path file) {
-        StoreFile.requireHeader(file, "Move it away: the machines register again by themselves.");
+        StoreFile.requireHeader(file, REMEDY);
         SQLiteConfig config = new SQLiteConfig();
         config.setJournalMode(JournalMode.WAL);
         config.setSynchronous(SynchronousMode.NORMAL);
         config.setBusyTimeout(2_000);
         try {
-            RegistrationStore store = new RegistrationStore(file, config.createConnection("jdbc:sqlite:" + file));
+            RegistrationStore store = new RegistrationStore(file, StoreFile.connect(file, config));
             store.prepare();
             return store;
         } catch (SQLException e) {
-            throw new StoreException(
-                    "cannot open " + file + ": " + e.getMessage() + ". Restore it from a backup, or move it away: the"
-                            + " machines register again by themselves.",
-                    e);
+            throw StoreFile.notRead(file, REMEDY, e);
         }
     }
 
@@ -83,11 +81,10 @@ final class RegistrationStore implements AutoCloseable {
                 machines.put(NodeId.fromBytes(rows.getBytes(1)), new Saved(rows.getLong(2), rows.getLong(3)));
             }
             return machines;
-        } catch (SQLException | RuntimeException e) {
-            throw new StoreException(
-                    file + " is damaged (" + e.getMessage()
-                            + "). Move it away: the machines register again by themselves.",
-                    e);
+        } catch (SQLException e) {
+            throw StoreFile.notRead(file, REMEDY, e);
+        } catch (RuntimeException e) {
+            throw StoreFile.damaged(file, REMEDY, String.valueOf(e.getMessage()), e);
         }
     }
 

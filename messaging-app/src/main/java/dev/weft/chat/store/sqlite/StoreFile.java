@@ -1,6 +1,8 @@
 package dev.weft.chat.store.sqlite;
 
+import dev.weft.controlplane.feed.SqliteLibrary;
 import dev.weft.controlplane.feed.StoreException;
+import dev.weft.controlplane.feed.UnreadableException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +24,7 @@ final class StoreFile {
     /** Creates the file if it is missing, and rejects one that was emptied or that others may have read. */
     static void prepare(Path file) {
         try {
+            SqliteLibrary.loadFor(file);
             if (Files.notExists(file)) {
                 create(file);
             } else if (Files.size(file) < HEADER_BYTES) {
@@ -33,6 +36,8 @@ final class StoreFile {
                 throw new StoreException(file + " has mode " + PosixFilePermissions.toString(mode)
                         + ", so others may read it. If nobody has, run: chmod 600 " + file);
             }
+        } catch (UnreadableException e) {
+            throw new StoreException(String.valueOf(e.getMessage()), e);
         } catch (IOException | SQLException e) {
             throw new StoreException("cannot make " + file + ": " + e, e);
         }
