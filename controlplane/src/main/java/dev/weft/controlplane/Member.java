@@ -8,6 +8,7 @@ import java.net.Inet4Address;
 import java.net.Inet6Address;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 
 /**
  * One node as the ledger describes it. The same ledger gives the same member on every node.
@@ -143,6 +144,15 @@ public record Member(
                         forked,
                         inviter,
                         terms);
+    }
+
+    /** The keys and values that an embedded member has given itself, such as its role; empty if there are none. */
+    public Map<String, String> metadata() {
+        return services.stream()
+                .filter(service -> service.name().equals(Service.METADATA))
+                .findFirst()
+                .map(Service::attributes)
+                .orElse(Map.of());
     }
 
     /** Whether its own name is known. A newcomer goes by its short id until its first announcement. */

@@ -64,6 +64,9 @@ public record Service(String name, int port, Map<String, String> attributes) {
     /** How {@link #MESH_APPLIED} begins while a newcomer does not hold the whole ledger yet. */
     public static final String APPLIED_JOINING = "joining";
 
+    /** Its attributes are a member's {@link Member#metadata}. */
+    public static final String METADATA = "weft-metadata";
+
     public static final int MAX_ATTRIBUTES = 8;
     public static final int MAX_KEY_LENGTH = 32;
     public static final int MAX_VALUE_LENGTH = 128;

@@ -7,16 +7,22 @@ import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MembershipEvent;
+import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.Snapshot.Standing;
+import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.Ipv4Range;
-import dev.weft.controlplane.identity.NodeName;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.nodeplane.Enrolment;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.NodePlaneConfig;
+import dev.weft.controlplane.rules.MemberNames;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -34,10 +40,19 @@ public final class EmbeddedMember implements AutoCloseable {
 
     private final NodePlane plane;
     private final Duration maxWait;
+    private final InetSocketAddress boundAddress;
 
-    private EmbeddedMember(NodePlane plane, Duration maxWait) {
+    /** The caller's own future, which it may cancel without hiding a failure from {@link #members}. */
+    private final CompletableFuture<String> failure;
+
+    private final CompletableFuture<String> planeFailure;
+
+    private EmbeddedMember(NodePlane plane, InetSocketAddress boundAddress, Duration maxWait) {
         this.plane = plane;
+        this.boundAddress = boundAddress;
         this.maxWait = maxWait;
+        this.planeFailure = plane.failure();
+        this.failure = planeFailure.copy();
     }
 
     /** Whether the folder holds a membership, which {@link #resume} can start. */
@@ -46,71 +61,85 @@ public final class EmbeddedMember implements AutoCloseable {
     }
 
     /**
-     * Founds a network, and starts its first member, which owns it. The network is named after that member.
+     * Founds a network, and starts its first member, which owns it. The network is named after that member. A founding
+     * whose member never started, as on a taken port, can be repeated with the same folder.
      *
      * @param folder created if it is missing; it must hold no membership
-     * @param name 1 to 63 lower-case letters, digits and hyphens
-     * @param address where this member listens, and where the others reach it
      */
-    public static EmbeddedMember found(Path folder, String name, Endpoint address) {
-        check(name, address);
-        requireUnused(folder);
-        Enrolment.found(folder, name, Ipv4Range.DEFAULT);
-        return start(folder, name, address, MAX_WAIT);
+    public static EmbeddedMember found(Path folder, MemberConfig config) {
+        config.check();
+        if (!exists(folder)) {
+            Enrolment.found(folder, config.name(), Ipv4Range.DEFAULT);
+        } else if (!Enrolment.isUnstartedFounding(folder)) {
+            throw inUse(folder);
+        }
+        return start(folder, config, MAX_WAIT);
     }
 
     /**
-     * Joins a network, and waits until this member knows all others. A join that got no answer can be repeated with the
-     * same folder and token. The other parameters are those of {@link #found}.
+     * The same for a member without metadata, which the others reach where it listens.
      *
-     * @param token from {@link #invite}
+     * @param name 1 to 63 lower-case letters, digits and hyphens
      */
-    public static EmbeddedMember join(Path folder, String name, Endpoint address, String token) {
-        return join(folder, name, address, token, MAX_WAIT);
+    public static EmbeddedMember found(Path folder, String name, Endpoint address) {
+        return found(folder, MemberConfig.of(name, address.toSocketAddress()));
     }
 
-    static EmbeddedMember join(Path folder, String name, Endpoint address, String token, Duration maxWait) {
-        check(name, address);
-        if (!exists(folder)
-                || !Enrolment.isJoiningWith(folder, Enrolment.read(token).invite())) {
-            requireUnused(folder);
+    /**
+     * Joins a network, and waits until this member knows all others. A join that could not start or got no answer can
+     * be repeated with the same folder and token.
+     *
+     * @param folder created if it is missing; it must hold no membership
+     * @param token from {@link #invite}
+     */
+    public static EmbeddedMember join(Path folder, MemberConfig config, String token) {
+        return join(folder, config, token, MAX_WAIT);
+    }
+
+    /** The same for a member without metadata, which the others reach where it listens. */
+    public static EmbeddedMember join(Path folder, String name, Endpoint address, String token) {
+        return join(folder, MemberConfig.of(name, address.toSocketAddress()), token);
+    }
+
+    static EmbeddedMember join(Path folder, MemberConfig config, String token, Duration maxWait) {
+        config.check();
+        if (!exists(folder)) {
             Enrolment.join(folder, token);
+        } else if (!Enrolment.isJoiningWith(folder, Enrolment.read(token).invite())) {
+            throw inUse(folder);
         }
-        return start(folder, name, address, maxWait);
+        return start(folder, config, maxWait);
     }
 
     /**
      * Starts the member that the folder holds, after {@link #close} or a crash. No other member has to be running. The
-     * name and the address may differ from those of its last run.
+     * name, the addresses and the metadata may differ from those of its last run.
      */
-    public static EmbeddedMember resume(Path folder, String name, Endpoint address) {
-        check(name, address);
+    public static EmbeddedMember resume(Path folder, MemberConfig config) {
+        config.check();
         if (!exists(folder)) {
             throw new ControlPlaneException(folder + " holds no membership: found a network, or join one");
         }
-        return start(folder, name, address, MAX_WAIT);
+        return start(folder, config, MAX_WAIT);
     }
 
-    private static void check(String name, Endpoint address) {
-        NodeName.check(name);
-        if (address.address().isAnyLocalAddress()) {
-            throw new IllegalArgumentException(
-                    "the others cannot reach a member at " + address + ": name one address of this machine");
-        }
+    /** The same for a member without metadata, which the others reach where it listens. */
+    public static EmbeddedMember resume(Path folder, String name, Endpoint address) {
+        return resume(folder, MemberConfig.of(name, address.toSocketAddress()));
     }
 
-    private static void requireUnused(Path folder) {
-        if (exists(folder)) {
-            throw new ControlPlaneException(folder + " holds a membership already: resume it, or use another folder");
-        }
+    private static ControlPlaneException inUse(Path folder) {
+        return new ControlPlaneException(folder + " holds a membership already: resume it, or use another folder");
     }
 
-    private static EmbeddedMember start(Path folder, String name, Endpoint address, Duration maxWait) {
-        NodePlane plane = NodePlane.open(folder, NodePlaneConfig.of(address.toSocketAddress()));
-        EmbeddedMember member = new EmbeddedMember(plane, maxWait);
+    private static EmbeddedMember start(Path folder, MemberConfig config, Duration maxWait) {
+        NodePlane plane = NodePlane.open(folder, NodePlaneConfig.of(config.bind()));
         try {
-            plane.start(new LocalFacts(name, plane.wireguardPublicKey(), List.of(), List.of(address), List.of()));
-            Standing standing = member.awaitStanding(address);
+            PublicKey32 key = plane.wireguardPublicKey();
+            int port = plane.startWith(bound -> config.facts(key, bound));
+            EmbeddedMember member = new EmbeddedMember(
+                    plane, new InetSocketAddress(config.bind().getAddress(), port), maxWait);
+            Standing standing = member.awaitAnnounced(config.facts(key, port));
             if (standing != Standing.MEMBER) {
                 throw new ControlPlaneException("the member in " + folder
                         + (standing == Standing.LEFT ? " has left" : " was revoked")
@@ -123,29 +152,71 @@ public final class EmbeddedMember implements AutoCloseable {
         }
     }
 
-    private Standing awaitStanding(Endpoint address) {
+    private Standing awaitAnnounced(LocalFacts facts) {
         CompletableFuture<Standing> settled = new CompletableFuture<>();
-        plane.failure().thenAccept(reason -> settled.completeExceptionally(new ControlPlaneException(reason)));
         ControlPlane.Subscription subscription = plane.subscribe((snapshot, events) -> {
-            if (isSettled(snapshot, address)) {
+            if (isSettled(snapshot, facts)) {
                 settled.complete(snapshot.standing());
             }
         });
         try (subscription) {
-            return await(settled);
+            await(CompletableFuture.anyOf(settled, planeFailure));
         }
+        requireWorking();
+        return settled.join();
     }
 
     /** A node announces itself a moment after its start, and is missing from {@link #members} until then. */
-    private static boolean isSettled(Snapshot snapshot, Endpoint address) {
+    private static boolean isSettled(Snapshot snapshot, LocalFacts facts) {
         if (snapshot.standing() != Standing.MEMBER) {
             return snapshot.standing() != Standing.JOINING;
         }
         return snapshot.view()
                 .member(snapshot.self())
-                .filter(self ->
-                        self.status().isUndoubted() && self.controlEndpoints().contains(address))
+                .filter(self -> self.status().isUndoubted() && factsOf(self).equals(facts))
                 .isPresent();
+    }
+
+    private static LocalFacts factsOf(Member member) {
+        return new LocalFacts(
+                member.name(), member.wireguardKey(), member.endpoints(), member.controlEndpoints(), member.services());
+    }
+
+    private void requireWorking() {
+        if (planeFailure.isDone()) {
+            throw new ControlPlaneException(
+                    "this member has stopped (" + planeFailure.join() + "): close it, and resume it from its folder");
+        }
+    }
+
+    /** Where this member listens, with the port that the system chose for port 0. */
+    public InetSocketAddress boundAddress() {
+        return boundAddress;
+    }
+
+    /** This member as it has announced itself. Its {@link Member#controlEndpoints} hold the advertised address. */
+    public Member self() {
+        requireWorking();
+        Snapshot snapshot = plane.snapshot();
+        return snapshot.view()
+                .member(snapshot.self())
+                .orElseThrow(() -> new ControlPlaneException(
+                        "this member was revoked: join with a new invite and another folder"));
+    }
+
+    /**
+     * Replaces this member's {@link Member#metadata}, and waits until that is stored. Watchers everywhere then get
+     * {@code UPDATED}. Each change is a signed entry that all members store, so this suits what changes rarely.
+     *
+     * @param metadata within the limits of {@link MemberConfig#withMetadata}
+     */
+    public synchronized void setMetadata(Map<String, String> metadata) {
+        LocalFacts facts = MemberConfig.withMetadata(factsOf(self()), metadata);
+        await(plane.announce(facts));
+        // A member that has written too much lately announces later.
+        if (awaitAnnounced(facts) != Standing.MEMBER) {
+            throw new ControlPlaneException("this member has left or was revoked, so nobody sees its metadata");
+        }
     }
 
     /**
@@ -157,8 +228,14 @@ public final class EmbeddedMember implements AutoCloseable {
         return await(plane.invite(request));
     }
 
-    /** The members as this one sees them now: itself too, and also the dead, but not those that are gone for good. */
+    /**
+     * The members as this one sees them now: itself too, and also the dead, but not those that are gone for good. After
+     * {@link #close}, they are those that it saw last.
+     *
+     * @throws ControlPlaneException after a {@link #failure}, since nobody checks any more who is alive
+     */
     public List<Member> members() {
+        requireWorking();
         return NamedEvents.current(plane.snapshot().view());
     }
 
@@ -166,16 +243,17 @@ public final class EmbeddedMember implements AutoCloseable {
      * Tells the watcher of each of the {@link #members} ({@code JOINED}, or {@code DEAD} for a dead one), and then of
      * every change. A newcomer is reported once its name is known.
      *
-     * @param watcher called on the protocol's thread, so it must return at once and hand other work to another thread
+     * @param watcher called on the protocol's thread, so it must return at once and hand other work to another thread.
+     *     What it throws is logged, and the calls go on; only an {@link OutOfMemoryError} is a {@link #failure}
      * @return closing it ends the calls
      */
     public ControlPlane.Subscription watch(Consumer<MembershipEvent> watcher) {
         return plane.subscribe(new NamedEvents(watcher));
     }
 
-    /** Completes with the reason if this member cannot go on. What it reports is stale from then on. */
+    /** Completes with the reason if this member cannot go on. Its watchers hear nothing from then on. */
     public CompletableFuture<String> failure() {
-        return plane.failure();
+        return failure;
     }
 
     /** The whole contract, for revoking a member, announcing services or reading the signed ledger. */
@@ -183,10 +261,35 @@ public final class EmbeddedMember implements AutoCloseable {
         return plane;
     }
 
-    /** Leaves the network for good, tells the members that can be reached, and closes. The folder is of no more use. */
+    /**
+     * Leaves the network for good, tells the members that can be reached, and closes. The folder is of no more use.
+     *
+     * @throws ControlPlaneException if other members remain, and this is the last living one that may invite. It goes
+     *     on running then. {@code controlPlane().leave()} leaves even so
+     */
     public void leave() {
+        requireAnotherInviter(plane.snapshot());
         await(plane.leave());
         close();
+    }
+
+    private static void requireAnotherInviter(Snapshot snapshot) {
+        View view = snapshot.view();
+        List<Member> current =
+                view.members().stream().filter(MemberNames::isCurrent).toList();
+        List<NodeId> inviters = current.stream()
+                .filter(member -> view.owners().roleOf(member) != Role.MEMBER)
+                .filter(member -> member.status().isPresent() || member.id().equals(snapshot.self()))
+                .map(Member::id)
+                .toList();
+        if (current.size() > 1 && inviters.equals(List.of(snapshot.self()))) {
+            throw new ControlPlaneException("nobody could invite any more, since no other living member may. First "
+                    + (view.owners().contains(snapshot.self())
+                            ? "hand over with controlPlane().governance().setRole(id, Role.OWNER)"
+                            : "let a member join with an invite for an admin")
+                    + ", or let the others leave. close() stops without leaving, and controlPlane().leave() leaves"
+                    + " even so");
+        }
     }
 
     /** Stops without leaving. The others see this member as dead until it {@linkplain #resume resumes}. */

@@ -165,6 +165,11 @@ public final class Enrolment {
         return StateFolder.isJoiningWith(stateFolder, invite.inviteKey());
     }
 
+    /** Whether the folder holds a genesis and nothing else, since its founder has never run. */
+    public static boolean isUnstartedFounding(Path stateFolder) {
+        return StateFolder.isUnstartedFounding(stateFolder);
+    }
+
     /** Whether a process holds the folder's lock. */
     public static boolean isInUse(Path stateFolder) {
         try {

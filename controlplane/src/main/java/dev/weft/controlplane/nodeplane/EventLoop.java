@@ -108,6 +108,10 @@ final class EventLoop {
         return new EventLoop(UdpSockets.bind(listen), core, store, publisher);
     }
 
+    int port() {
+        return sockets.port();
+    }
+
     void setTranslation(Translation now) {
         translation = now;
     }

@@ -49,6 +49,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -230,14 +231,25 @@ public final class NodePlane implements ControlPlane, MemberCaller {
      *
      * @throws ControlPlaneException when the port is taken
      */
-    public synchronized void start(LocalFacts facts) {
+    public void start(LocalFacts facts) {
+        checkSize(facts);
+        startWith(port -> facts);
+    }
+
+    /**
+     * The same for facts that name the port, which the system chooses if the configured one is 0.
+     *
+     * @param factsAtPort must not fail, and must return facts that {@link #fits fit}
+     * @return the port
+     */
+    public synchronized int startWith(IntFunction<LocalFacts> factsAtPort) {
         if (loop != null || closed) {
             throw new IllegalStateException("already started or closed");
         }
-        checkSize(facts);
         EventLoop started = EventLoop.bind(config.listen(), core, store, publisher);
         loop = started;
-        started.start(facts);
+        started.start(factsAtPort.apply(started.port()));
+        return started.port();
     }
 
     /**

@@ -119,7 +119,10 @@ final class Publisher {
         for (Listener listener : List.copyOf(listeners)) {
             try {
                 listener.changed(snapshot, events);
-            } catch (RuntimeException e) {
+            } catch (OutOfMemoryError e) {
+                throw e;
+            } catch (Throwable e) {
+                // Also a failed assertion or a missing class, which harm the listener alone.
                 LOG.error("listener.failed", e);
             }
         }

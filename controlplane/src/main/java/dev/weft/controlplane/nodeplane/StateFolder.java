@@ -160,6 +160,11 @@ final class StateFolder implements AutoCloseable {
         return Files.exists(file) && Arrays.equals(SecretFiles.read(file, PublicKey32.BYTES), inviteKey.toBytes());
     }
 
+    static boolean isUnstartedFounding(Path folder) {
+        Path ledger = folder.resolve(LEDGER_FILE);
+        return Files.notExists(folder.resolve(JOINING_FILE)) && Files.exists(ledger) && !StoreFile.hasHistory(ledger);
+    }
+
     void setJoining(boolean joining) {
         Path file = folder.resolve(JOINING_FILE);
         try {

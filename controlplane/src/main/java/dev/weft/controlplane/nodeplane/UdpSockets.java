@@ -35,6 +35,7 @@ final class UdpSockets implements AutoCloseable {
 
     private final DatagramChannel common;
     private final Selector selector;
+    private final int port;
     private final ConnectedSockets connected;
     private final AddressSockets addresses;
 
@@ -54,6 +55,7 @@ final class UdpSockets implements AutoCloseable {
     private UdpSockets(DatagramChannel common, Selector selector, InetSocketAddress local) {
         this.common = common;
         this.selector = selector;
+        this.port = local.getPort();
         this.connected = new ConnectedSockets(selector, local);
         this.addresses = new AddressSockets(selector, local, SOCKET_BUFFER_BYTES);
     }
@@ -94,6 +96,10 @@ final class UdpSockets implements AutoCloseable {
     static void prepare(DatagramChannel channel) throws IOException {
         channel.configureBlocking(false);
         channel.setOption(StandardSocketOptions.SO_RCVBUF, SOCKET_BUFFER_BYTES);
+    }
+
+    int port() {
+        return port;
     }
 
     /** Waits up to {@code millis} for datagrams; 0 does not wait. */

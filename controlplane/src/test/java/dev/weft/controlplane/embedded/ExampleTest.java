@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.tools.ToolProvider;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ExampleTest {
     private static final Path EXAMPLE = Path.of("../examples/membership");
 
-    /** What an embedding program gets: no optional library, and none of the tests. */
+    /** The jars that came with version 0.7, with which a program may still start today's library. */
     private static final Pattern EMBEDDED = Pattern.compile(
             "(controlplane/target/classes|/(bcprov|sqlite-jdbc|slf4j-api|jspecify|jackson-core|jackson-dataformat-cbor)-[^/]*)$");
 
@@ -36,9 +37,21 @@ class ExampleTest {
                 .splitAsStream(System.getProperty("java.class.path"))
                 .filter(EMBEDDED.asPredicate())
                 .collect(Collectors.joining(File.pathSeparator, classes + File.pathSeparator, ""));
-        String source = EXAMPLE.resolve("src/main/java/example/Presence.java").toString();
+        Path sources = EXAMPLE.resolve("src/main/java");
         assertThat(ToolProvider.getSystemJavaCompiler()
-                        .run(null, null, null, "-Xlint:all,-path", "-Werror", "-cp", path, "-d", classes + "", source))
+                        .run(
+                                null,
+                                null,
+                                null,
+                                "-Xlint:all,-path",
+                                "-Werror",
+                                "-cp",
+                                path,
+                                "-d",
+                                classes + "",
+                                "-sourcepath",
+                                sources + "",
+                                sources + "/example/Presence.java"))
                 .isZero();
 
         ProcessBuilder builder = new ProcessBuilder(EXAMPLE + "/demo", "-cp", path, "example.Presence");
@@ -54,5 +67,20 @@ class ExampleTest {
                         "member-recovered ann",
                         "member-left carol",
                         "members: ann alive\n");
+
+        List<List<String>> keys = said.lines()
+                .filter(line -> line.contains(" keys: "))
+                .map(line -> List.of(line.substring(line.indexOf("keys: ") + 6).split(", ", -1)))
+                .toList();
+        assertThat(keys).hasSize(6);
+        assertThat(keys.subList(0, 3)).containsOnly(keys.get(0));
+        assertThat(keys.get(3))
+                .as("without ann, only its keys have moved")
+                .isEqualTo(keys.get(4))
+                .allMatch(key -> key.endsWith(" bob:8082") || key.endsWith(" carol:8083"))
+                .containsAll(keys.get(0).stream()
+                        .filter(key -> !key.endsWith(" ann:8081"))
+                        .toList());
+        assertThat(keys.get(5)).allMatch(key -> key.endsWith(" ann:8081"));
     }
 }
