@@ -91,14 +91,6 @@
         <groupId>org.xerial</groupId>
         <artifactId>sqlite-jdbc</artifactId>
         <version>${sqlite.version}</version>
-        <classifier>without-natives</classifier>
-      </dependency>
-      <dependency>
-        <!-- Weft runs on Linux alone; the libraries for other systems are half of SQLite's whole jar. -->
-        <groupId>org.xerial</groupId>
-        <artifactId>sqlite-jdbc</artifactId>
-        <version>${sqlite.version}</version>
-        <classifier>natives-linux</classifier>
       </dependency>
       <dependency>
         <groupId>ch.qos.logback</groupId>
@@ -389,6 +381,13 @@
       <id>example</id>
       <modules>
         <module>examples/membership</module>
+      </modules>
+    </profile>
+    <profile>
+      <!-- For ./run library: finds out which jars a program gets with the library. -->
+      <id>library</id>
+      <modules>
+        <module>tools/library</module>
       </modules>
     </profile>
     <profile>

@@ -169,6 +169,13 @@
                     <exclude>org/bouncycastle/x509/**</exclude>
                   </excludes>
                 </filter>
+                <!-- Weft runs on Linux alone; the libraries for other systems are half of SQLite's jar. -->
+                <filter>
+                  <artifact>org.xerial:sqlite-jdbc</artifact>
+                  <excludes>
+                    <exclude>%regex[org/sqlite/native/(FreeBSD|Mac|Windows).*]</exclude>
+                  </excludes>
+                </filter>
                 <filter>
                   <artifact>*:*</artifact>
                   <excludes>

@@ -19,32 +19,20 @@
     <dependency>
       <groupId>com.fasterxml.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-cbor</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>com.fasterxml.jackson.core</groupId>
-          <artifactId>jackson-databind</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>com.fasterxml.jackson.core</groupId>
-          <artifactId>jackson-annotations</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
-      <!-- Only the coordinator's protocol needs it. -->
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-      <optional>true</optional>
     </dependency>
     <dependency>
-      <groupId>org.xerial</groupId>
-      <artifactId>sqlite-jdbc</artifactId>
-      <classifier>without-natives</classifier>
+      <!-- The library does not call it, but versions 0.2 to 0.6 brought it to the programs that depend on them. -->
+      <groupId>net.java.dev.jna</groupId>
+      <artifactId>jna</artifactId>
     </dependency>
     <dependency>
+      <!-- The whole jar: on the module path, the driver finds no native library in another one. -->
       <groupId>org.xerial</groupId>
       <artifactId>sqlite-jdbc</artifactId>
-      <classifier>natives-linux</classifier>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -59,8 +47,24 @@
   </dependencies>
 
   <build>
-    <!-- For those who embed the library. The phase lies between package and install, so that ./run build does not wait for them. -->
     <plugins>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-jar</id>
+            <configuration>
+              <archive>
+                <manifestEntries>
+                  <!-- The name that Java derived from the file of earlier versions. -->
+                  <Automatic-Module-Name>weft.controlplane</Automatic-Module-Name>
+                </manifestEntries>
+              </archive>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- For those who embed the library. The phase lies between package and install, so that ./run build does not wait for them. -->
       <plugin>
         <artifactId>maven-source-plugin</artifactId>
         <version>3.3.1</version>

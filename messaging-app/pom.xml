@@ -15,6 +15,12 @@
     <dependency>
       <groupId>dev.weft</groupId>
       <artifactId>weft-controlplane</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>net.java.dev.jna</groupId>
+          <artifactId>jna</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <!-- With the libraries for commands, HTTP, JSON and logs. -->
@@ -73,6 +79,13 @@
                 </transformer>
               </transformers>
               <filters>
+                <!-- Weft runs on Linux alone; the libraries for other systems are half of SQLite's jar. -->
+                <filter>
+                  <artifact>org.xerial:sqlite-jdbc</artifact>
+                  <excludes>
+                    <exclude>%regex[org/sqlite/native/(FreeBSD|Mac|Windows).*]</exclude>
+                  </excludes>
+                </filter>
                 <filter>
                   <artifact>*:*</artifact>
                   <excludes>

@@ -35,6 +35,7 @@ add_part matrix-containers "tests guides" test -Dtest=ContainerMatrixLabTest -Dl
 add_part soak-mesh "tests simulator" soak "$(all_but ChatSimulatorTest)"
 add_part soak-chat "tests simulator" soak "$(only ChatSimulatorTest)"
 add_part fuzz tests fuzz
+add_part library tests library
 add_part demo "" demo
 add_part planes "" demo --planes
 add_part observe pages observe --check
@@ -57,7 +58,7 @@ for each in commands agent reconcile rules endurance; do add_part "bench-$each" 
 # A file that no line names counts as the product, which every part reads.
 find_area() { # path; sets area
     case $1 in
-        examples/*) area=tests ;;
+        examples/* | tools/library*) area=tests ;;
         */pom.xml | packaging/notices/* | */src/main/*.md) area=product ;;
         bench/* | tools/bench.sh) area=bench ;;
         simulator/* | tools/soak.sh | tools/simulate.sh) area=simulator ;;

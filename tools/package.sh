@@ -59,7 +59,7 @@ tell_version() { # version, seconds, the stage
     sed -i "1s/\"weft [^\"]*\"\$/\"weft ${1//-/\\\\-}\"/" "$3"/man/*/*.1
 }
 
-libraries_of() { # jar; prints group, artifact, version, licence, SHA-256, authors and classifier, separated by tabs
+libraries_of() { # jar; prints group, artifact, version, licence, SHA-256 and authors, separated by tabs
     unzip -p "$1" META-INF/libraries.tsv
 }
 
@@ -68,7 +68,7 @@ describe_licences() { # package, the stage
     mkdir -p "$2/notices/$1"
     unzip -p "$jar" META-INF/THIRD-PARTY-NOTICES.txt >"$2/notices/$1/THIRD-PARTY-NOTICES.txt" &&
         echo "notices/$1/THIRD-PARTY-NOTICES.txt" >"$2/debian/$1.docs" &&
-        libraries_of "$jar" | awk -F '\t' '!listed[$1, $2]++ { printf "  %s:%s:%s\n      %s, by %s\n", $1, $2, $3, $4, $6 }' |
+        libraries_of "$jar" | awk -F '\t' '{ printf "  %s:%s:%s\n      %s, by %s\n", $1, $2, $3, $4, $6 }' |
         cat packaging/debian/copyright - >"$2/debian/$1.copyright"
 }
 

@@ -52,7 +52,7 @@ make_bill_of_materials() {
     {
         for each in "$home"/weft{,-chat}.jar; do libraries_of "$each"; done | LC_ALL=C sort -u |
             jq -R 'split("\t") | {type: "library", group: .[0], name: .[1], version: .[2], author: .[5],
-                purl: ("pkg:maven/\(.[0])/\(.[1])@\(.[2])" + if .[6] == "" then "" else "?classifier=\(.[6])" end),
+                purl: "pkg:maven/\(.[0])/\(.[1])@\(.[2])",
                 licenses: [{license: {id: .[3]}}], hashes: [{alg: "SHA-256", content: .[4]}],
                 in: "packages, tarball, image"}'
         for each in "${architectures[@]}"; do

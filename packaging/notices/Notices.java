@@ -41,15 +41,8 @@ final class Notices {
                     folder.getFileName().toString());
         }
 
-        /** Empty unless the library comes in several jars. */
-        String classifier() {
-            return jar.getFileName()
-                    .toString()
-                    .replaceAll("^" + Pattern.quote(artifact + "-" + version) + "-?|\\.jar$", "");
-        }
-
         String name() {
-            return group + ":" + artifact + ":" + version + (classifier().isEmpty() ? "" : ":" + classifier());
+            return group + ":" + artifact + ":" + version;
         }
     }
 
@@ -100,8 +93,7 @@ final class Notices {
                             library.version(),
                             terms.licence(),
                             hash,
-                            terms.authors(),
-                            library.classifier()))
+                            terms.authors()))
                     .append('\n');
         }
         usersOfText.forEach((text, users) ->

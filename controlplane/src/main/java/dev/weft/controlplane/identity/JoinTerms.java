@@ -100,6 +100,12 @@ public record JoinTerms(List<String> tags, long ephemeralSeconds) {
         return equals(NONE);
     }
 
+    /** The terms as words to append to a sentence about an invite. It stays for programs of version 0.3. */
+    public String text() {
+        return (tags.isEmpty() ? "" : ", tagged " + String.join(" and ", tags))
+                + (isEphemeral() ? ", ephemeral (" + ephemeralSeconds + " s)" : "");
+    }
+
     void encode(CborWriter writer) {
         writer.array(2).array(tags.size());
         tags.forEach(writer::text);
