@@ -21,8 +21,13 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,6 +98,29 @@ class DoctorCommandTest {
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(run.out()).contains("keys and ledger of office are intact", "trouble: not running", "weft agent\n");
+    }
+
+    @Test
+    void aLedgerIsCalledDamagedOnlyOnceItWasRead() throws IOException, SQLException {
+        assertThat(CommandRun.in(folder, "init", "--network", "office").exitCode())
+                .isZero();
+        Path ledger;
+        try (Stream<Path> files = Files.walk(folder)) {
+            ledger =
+                    files.filter(file -> file.endsWith("ledger.db")).findFirst().orElseThrow();
+        }
+        try (Connection other = DriverManager.getConnection("jdbc:sqlite:" + ledger);
+                Statement statement = other.createStatement()) {
+            statement.execute("PRAGMA locking_mode = EXCLUSIVE");
+            statement.execute("BEGIN EXCLUSIVE");
+
+            assertThat(CommandRun.in(folder, "doctor").out())
+                    .contains("[state-unreadable]")
+                    .doesNotContain("damaged", "weft restore");
+        }
+
+        Files.writeString(ledger, "no database ".repeat(100));
+        assertThat(CommandRun.in(folder, "doctor").out()).contains("[state-damaged]");
     }
 
     @Test
