@@ -40,19 +40,26 @@ test_classes() { find "$@" -path '*/src/test/java/*' -name '*Test.java' | sed 's
 # Surefire starts the classes by the times in this file, the longest first.
 write_order() {
     test_classes agent messaging-app lab | awk -v records="$recorded_times" -v usual="$unrecorded_seconds" '
-        FILENAME == records { seconds[$2] = $1; next }
+        FILENAME == records { if ($1 > 0) seconds[$2] = $1; next }
         { print "1," ($0 in seconds ? seconds[$0] : usual) "," $0 }' "$recorded_times" - >lab/target/.surefire-order
 }
 
-# A class that did not run keeps its time, and one that no longer exists loses it.
+# The steps of the last gate, as lines like "310 step:test".
+step_times() {
+    [[ ! -f $logs/gate-steps ]] || awk -F '\t' '
+        $1 == "began" { began[$2] = $3 }
+        $1 == "ended" { name = $2; sub(/ -D.*/, "", name); gsub(/ +/, ",", name); print $3 - began[$2], "step:" name }' "$logs/gate-steps"
+}
+
+# A class that did not run keeps its time, and one that no longer exists loses it. A class that has never run here has 0.
 record_times() {
     local measured
-    [[ -d $reports/lab ]] || fail "there are no reports of labs in $reports" "./run test --all makes them"
-    measured=$(summary times "$reports/lab")
-    awk 'NF == 1 { exists[$1]; next } $2 in exists { seconds[$2] = $1 } END { for (name in seconds) print seconds[name], name }' \
+    [[ -d $reports/lab ]] || fail "there are no reports of labs in $reports" ".ci/run and ./run test --all make them"
+    measured=$(summary times "$reports" && step_times)
+    awk 'NF == 1 { seconds[$1] = 0; next } $2 in seconds || $2 ~ /^step:/ { seconds[$2] = $1 } END { for (name in seconds) print seconds[name], name }' \
         <(test_classes ./*/src) "$recorded_times" - <<<"$measured" | LC_ALL=C sort -k 2 >"$logs/test-times"
     cat "$logs/test-times" >"$recorded_times"
-    say "$recorded_times has the times of $(wc -l <"$recorded_times") classes, $(grep -c . <<<"$measured") of them from the last run."
+    say "$recorded_times has the times of $(wc -l <"$recorded_times") classes and steps, $(grep -c . <<<"$measured") of them from the last run."
 }
 
 # The module lab runs the lab tests of agent and messaging-app with its own, so that they share one queue.

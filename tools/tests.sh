@@ -22,7 +22,7 @@ main job. Where no lab can be made, it runs the others and says so.
   --rest           what --all has beyond the short tests
   --pass NAME      one pass of --all: unit, simulator, lab or lab-timing; -Dtest narrows it
   --prepare        only fetches the programs, and builds the previous version, that --all needs
-  --record         only writes the labs' times of the last run into tools/test-times, which orders their queue
+  --record         only writes the times of the last run's classes, and of the last gate's steps, into tools/test-times
   -Dtest=NAME,…    these classes, one at a time
   -D…              other options of Maven; -Dsimulator.seed=N repeats one seed of the simulators
 

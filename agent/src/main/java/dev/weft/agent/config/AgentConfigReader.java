@@ -170,11 +170,11 @@ public final class AgentConfigReader {
                     "plane = \"coordinator\" needs coordinator and coordinatorKey, as 'weft coordinator' prints them");
             plane = PlaneKind.GOSSIP;
         }
-        Path file = toml.fileOrOff(ConfigKey.MEMBERS_FILE, PlaneSettings.DEFAULT_MEMBERS_FILE);
+        Path file = toml.fileOrOff(ConfigKey.MEMBERS_FILE, PlaneSettings.usual().membersFile());
         return new PlaneSettings(
                 plane,
                 known ? CoordinatorAddress.parse(place, key) : null,
-                file == null ? toml.wrong(ConfigKey.MEMBERS_FILE, PlaneSettings.DEFAULT_MEMBERS_FILE) : file);
+                file == null ? toml.wrong(ConfigKey.MEMBERS_FILE, PlaneSettings.usual().membersFile()) : file);
     }
 
     private static boolean isCoordinator(String place, String key) {

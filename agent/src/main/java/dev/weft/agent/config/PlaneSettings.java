@@ -3,6 +3,7 @@ package dev.weft.agent.config;
 import dev.weft.controlplane.coordinator.CoordinatorAddress;
 import dev.weft.controlplane.planes.PlaneChoice;
 import dev.weft.controlplane.planes.PlaneKind;
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -14,8 +15,12 @@ import org.jspecify.annotations.Nullable;
  * @param membersFile the file that a static plane reads
  */
 public record PlaneSettings(PlaneKind plane, @Nullable CoordinatorAddress coordinator, Path membersFile) {
-    public static final Path DEFAULT_MEMBERS_FILE = Path.of("/etc/weft/members");
-    public static final PlaneSettings DEFAULT = new PlaneSettings(PlaneKind.GOSSIP, null, DEFAULT_MEMBERS_FILE);
+    private static final Path DEFAULT_MEMBERS_FILE = Path.of("/etc/weft/members");
+    
+/** Those of a file that names no plane. */
+public static PlaneSettings usual() {
+return new PlaneSettings(PlaneKind.GOSSIP, null, Surroundings.current().file(DEFAULT_MEMBERS_FILE));
+}
 
     /**
      * A plane with its parameters from the settings.

@@ -29,7 +29,7 @@ public final class InvitedPlane {
         PlaneChoice choice = choice(token);
         NetworkId network = Enrolment.join(stateFolder, token);
         if (choice != null) {
-            StoredPlaneChoice.of(choice, PlaneSettings.DEFAULT, 0, null).write(stateFolder);
+            StoredPlaneChoice.of(choice, PlaneSettings.usual(), 0, null).write(stateFolder);
         }
         return network;
     }

@@ -52,7 +52,7 @@ class AgentConfigReaderTest {
             false,
             NatSettings.DEFAULT,
             null,
-            PlaneSettings.DEFAULT,
+            PlaneSettings.usual(),
             HookSettings.NONE,
             OwnRules.NONE,
             LogFormat.LOGFMT,
@@ -207,7 +207,7 @@ class AgentConfigReaderTest {
                 .as("its 'relay = false' stays a refusal")
                 .isEqualTo(new NatSettings(false, true, true));
         assertThat(AgentConfigReader.read(OfferOfVersion01.file("every-setting.toml"), "myhost"))
-                .isEqualTo(everySetting(null, PlaneSettings.DEFAULT, HookSettings.NONE));
+                .isEqualTo(everySetting(null, PlaneSettings.usual(), HookSettings.NONE));
     }
 
     @Test

@@ -66,7 +66,7 @@ class InvitedPlaneTest {
         int port = freePort();
         NodePlane node = NodePlane.open(state, NodePlaneConfig.of(new InetSocketAddress(HERE, port)));
         PlaneKeeper keeper =
-                new PlaneKeeper(node, PlaneSettings.DEFAULT, state, Underlay.SYSTEM, InstantSource.system());
+                new PlaneKeeper(node, PlaneSettings.usual(), state, Underlay.SYSTEM, InstantSource.system());
         running.add(keeper);
         keeper.planes().onChange(kind -> {
             keeper.planes().announce(facts(name, node, port, keeper));
@@ -173,7 +173,7 @@ class InvitedPlaneTest {
         var joined = InvitedPlane.join(
                 state, token.with(new NamedCoordinator("hub:1", key)).toText());
         assertThat(joined).isEqualTo(token.invite().network());
-        assertThat(StoredPlaneChoice.read(state, PlaneSettings.DEFAULT).choice())
+        assertThat(StoredPlaneChoice.read(state, PlaneSettings.usual()).choice())
                 .isEqualTo(PlaneChoice.ofCoordinator(CoordinatorAddress.parse("hub:1", key)));
         PlaneSettings settings = new PlaneSettings(PlaneKind.STATIC, null, Path.of("/media/members"));
         assertThat(StoredPlaneChoice.read(state, settings).choice()).isEqualTo(settings.choice(PlaneKind.STATIC));

@@ -50,7 +50,7 @@ class StoredPlaneChoiceTest {
     void choiceOfAReleasedVersionStillHolds(String version) throws IOException {
         StoredStates.copy(version, "weft", state);
         CoordinatorAddress chosen =
-                StoredPlaneChoice.read(state, PlaneSettings.DEFAULT).choice().coordinator();
+                StoredPlaneChoice.read(state, PlaneSettings.usual()).choice().coordinator();
         assertThat(chosen).isNotNull();
         assertThat(chosen.place()).isEqualTo("198.18.0.1:51825");
         assertThat(StoredStates.folder(version).resolve("answers.json"))
@@ -60,12 +60,12 @@ class StoredPlaneChoiceTest {
 
     @Test
     void lastChoiceSurvivesARestartUntilTheSettingsChange() {
-        assertThat(StoredPlaneChoice.read(state, PlaneSettings.DEFAULT).choice())
+        assertThat(StoredPlaneChoice.read(state, PlaneSettings.usual()).choice())
                 .isEqualTo(PlaneChoice.GOSSIP);
         PlaneOrder order = PlaneOrder.of(COORDINATOR, 7);
-        StoredPlaneChoice note = StoredPlaneChoice.of(COORDINATOR, PlaneSettings.DEFAULT, 7, order);
+        StoredPlaneChoice note = StoredPlaneChoice.of(COORDINATOR, PlaneSettings.usual(), 7, order);
         note.write(state);
-        assertThat(StoredPlaneChoice.read(state, PlaneSettings.DEFAULT)).isEqualTo(note);
+        assertThat(StoredPlaneChoice.read(state, PlaneSettings.usual())).isEqualTo(note);
         assertThat(note.choice()).isEqualTo(COORDINATOR);
 
         PlaneSettings changed = new PlaneSettings(PlaneKind.STATIC, null, Path.of("/media/members"));
@@ -93,7 +93,7 @@ class StoredPlaneChoiceTest {
 
     @Test
     void truncatedFileIsRefused() throws IOException {
-        StoredPlaneChoice.of(COORDINATOR, PlaneSettings.DEFAULT, 7, PlaneOrder.of(COORDINATOR, 7))
+        StoredPlaneChoice.of(COORDINATOR, PlaneSettings.usual(), 7, PlaneOrder.of(COORDINATOR, 7))
                 .write(state);
         byte[] whole = Files.readAllBytes(state.resolve("plane.properties"));
         for (int length = 0; length < whole.length; length++) {
@@ -105,7 +105,7 @@ class StoredPlaneChoiceTest {
         Path file = state.resolve("plane.properties");
         SecretFiles.write(file, content);
         assertThatExceptionOfType(StoreException.class)
-                .isThrownBy(() -> StoredPlaneChoice.read(state, PlaneSettings.DEFAULT))
+                .isThrownBy(() -> StoredPlaneChoice.read(state, PlaneSettings.usual()))
                 .withMessageContainingAll(file + " is damaged", "delete it");
         assertThat(file).hasBinaryContent(content);
     }
@@ -120,7 +120,7 @@ class StoredPlaneChoiceTest {
                 followedMillis=7
                 """;
         SecretFiles.write(state.resolve("plane.properties"), text.getBytes(StandardCharsets.UTF_8));
-        assertThat(StoredPlaneChoice.read(state, PlaneSettings.DEFAULT).choice())
+        assertThat(StoredPlaneChoice.read(state, PlaneSettings.usual()).choice())
                 .isEqualTo(PlaneChoice.ofFile(Path.of("/media/members")));
     }
 
@@ -134,7 +134,7 @@ class StoredPlaneChoiceTest {
                         Samples.snapshot(members.toArray(Member[]::new)).view())
                 .orElseThrow();
         assertThat(latest.atMillis()).isEqualTo(6);
-        assertThat(latest.choice(PlaneSettings.DEFAULT)).isEqualTo(COORDINATOR);
+        assertThat(latest.choice(PlaneSettings.usual())).isEqualTo(COORDINATOR);
         assertThat(PlaneOrder.latest(Samples.snapshot(members.get(2)).view())).isEmpty();
         assertThat(PlaneOrder.of(Map.of("allUse", "gossip", "allUseSince", "soon")))
                 .isEmpty();
