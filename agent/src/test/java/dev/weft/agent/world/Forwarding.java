@@ -54,12 +54,12 @@ final class Forwarding {
         }
         Datagram next = datagram.withTtl(datagram.ttl() - 1);
         if (hop.device().startsWith("wg")) {
-            hop.out().test(next);
+            hop.out().send(next);
         } else if (isMasqueraded(datagram.to().address())) {
             Flow flow = new Flow(datagram.from(), datagram.to());
             int port = outerPorts.computeIfAbsent(flow, same -> FIRST_PORT + count++ % PORTS);
             flows.put(port, flow);
-            hop.out().test(next.between(new Endpoint(hop.source(), port), datagram.to()));
+            hop.out().send(next.between(new Endpoint(hop.source(), port), datagram.to()));
         }
     }
 
@@ -81,7 +81,7 @@ final class Forwarding {
             return false;
         }
         kernel.hop(Kernel.Way.ANY, flow.from.address(), null)
-                .ifPresent(hop -> hop.out().test(datagram.between(flow.to, flow.from)));
+                .ifPresent(hop -> hop.out().send(datagram.between(flow.to, flow.from)));
         return true;
     }
 }

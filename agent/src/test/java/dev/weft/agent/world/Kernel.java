@@ -57,8 +57,13 @@ final class Kernel extends FakeKernel {
 
     private record Tunnel(String name, WireGuardModel wireguard, List<IpPrefix> addresses) {}
 
-    /** The way out for one destination. Its test sends a packet, and returns false where the sender gets an error. */
-    record Hop(String device, InetAddress source, Predicate<Datagram> out) {}
+    /** Sends a packet, and returns false where the sender gets an error. */
+interface Outlet {
+boolean send(Datagram datagram);
+}
+
+/** The way out for one destination. */
+record Hop(String device, InetAddress source, Outlet out) {}
 
     final World world;
     final Ports ports;
@@ -379,7 +384,7 @@ final class Kernel extends FakeKernel {
                         && (source instanceof Inet4Address) == (to.address() instanceof Inet4Address)
                 ? source
                 : hop.source;
-        return hop.out.test(new Datagram(new Endpoint(from, port), to, bytes, payload));
+        return hop.out.send(new Datagram(new Endpoint(from, port), to, bytes, payload));
     }
 
     void receiveFromTunnel(WireGuardModel wireguard, Datagram datagram) {

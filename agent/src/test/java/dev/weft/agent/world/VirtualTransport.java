@@ -89,7 +89,7 @@ final class VirtualTransport implements Transport {
 
     private static final class Acceptor extends AbstractConnector {
         private final ListeningChannel listening;
-        private final Runnable onConnection = () -> getExecutor().execute(this::acceptAll);
+        
 
         Acceptor(Server server, HttpConnectionFactory http, ListeningChannel listening) {
             super(server, null, new NoTimers(), null, 0, http);
@@ -100,9 +100,13 @@ final class VirtualTransport implements Transport {
         protected void doStart() throws Exception {
             super.doStart();
             listening.configureBlocking(false);
-            listening.bell().listeners.add(onConnection);
-            onConnection.run();
-        }
+            listening.bell().listeners.add(this::acceptSoon);
+acceptSoon();
+}
+
+private void acceptSoon() {
+getExecutor().execute(this::acceptAll);
+}
 
         private void acceptAll() {
             try {

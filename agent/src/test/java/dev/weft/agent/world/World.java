@@ -176,7 +176,7 @@ public final class World implements AutoCloseable {
     }
 
     long lagMillis() {
-        return 1 + random.nextInt(MAX_LAG_MILLIS);
+        return 1L + random.nextInt(MAX_LAG_MILLIS);
     }
 
     /** Runs an action later. It must not let the world run. */

@@ -27,6 +27,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -104,15 +105,13 @@ class CoordinatorGuardTest {
     }
 
     @Test
-    void aPartThatHasFailedShowsInTheHealthAndTheMetrics() throws InterruptedException {
+    void aPartThatHasFailedShowsInTheHealthAndTheMetrics() throws Exception {
         Moment now = new Moment(0, 0);
         assertThat(coordinator.ask("GET", "/healthz", "", new byte[0], now).getKey())
                 .isEqualTo(200);
-        Thread thread = new Thread(() -> {
-            throw new IllegalStateException("planted");
-        });
-        coordinator.loops.open("reports").start(thread);
-        thread.join(20_000);
+        coordinator.loops.open("reports").start("test", () -> {
+throw new IllegalStateException("planted");
+}).get(20, TimeUnit.SECONDS);
 
         assertThat(coordinator.ask("GET", "/healthz", "", new byte[0], now).getKey())
                 .isEqualTo(503);
