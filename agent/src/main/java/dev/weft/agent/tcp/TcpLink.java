@@ -4,6 +4,7 @@ import dev.weft.agent.path.TcpEndpoints;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.invite.TcpUrl;
+import dev.weft.controlplane.nodeplane.TcpAddresses;
 import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.underlay.Underlay;
 import java.io.BufferedInputStream;
@@ -83,7 +84,7 @@ final class TcpLink implements OutgoingConnection {
                             Surroundings.current().join(controlKey),
                             new BufferedInputStream(secure.getInputStream()),
                             secure.getOutputStream());
-            try (Bridge bridge = Bridge.open(TcpEndpoints.OUTGOING, setup.ports())) {
+            try (Bridge bridge = Bridge.open(TcpAddresses.OUTGOING, setup.ports())) {
                 carrying = bridge;
                 endpoints = bridge.endpoints(member);
                 setup.listener().run();

@@ -1,8 +1,8 @@
 package dev.weft.agent.tcp;
 
 import dev.weft.agent.os.Clock;
-import dev.weft.agent.path.TcpEndpoints;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.nodeplane.TcpAddresses;
 import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Loops;
 import java.io.BufferedInputStream;
@@ -143,7 +143,7 @@ final class TcpListener implements Closeable {
                     handshake.accept(new BufferedInputStream(secure.getInputStream()), secure.getOutputStream());
             connection.node = client.node();
             admit(connection);
-            try (Bridge bridge = Bridge.open(TcpEndpoints.INCOMING, ports)) {
+            try (Bridge bridge = Bridge.open(TcpAddresses.INCOMING, ports)) {
                 connection.bridge = bridge;
                 bridge.carry(client.socket(), socket, () -> connection.isAdmitted || admit(connection));
             }

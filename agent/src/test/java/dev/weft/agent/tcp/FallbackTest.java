@@ -13,6 +13,7 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.invite.TcpUrl;
+import dev.weft.controlplane.nodeplane.TcpAddresses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class FallbackTest {
     private static final TcpUrl URL = TcpUrl.parse("mesh.test");
     private static final Endpoint UDP = Endpoint.parse("198.18.0.2:51820");
-    private static final Endpoint TCP = new Endpoint(TcpEndpoints.OUTGOING, 40_000);
+    private static final Endpoint TCP = new Endpoint(TcpAddresses.OUTGOING, 40_000);
 
     private final List<FakeLink> links = new ArrayList<>();
     private final SortedMap<NodeId, Endpoint> sessions = new TreeMap<>();

@@ -14,6 +14,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.identity.SelfSignedTls;
 import dev.weft.controlplane.invite.TcpUrl;
+import dev.weft.controlplane.nodeplane.TcpAddresses;
 import dev.weft.controlplane.underlay.Underlay;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -293,7 +294,7 @@ class TcpListenerTest {
         random.nextBytes(bytes);
         own.send(new DatagramPacket(bytes, length, to.toSocketAddress()));
         DatagramPacket arrived = receive(far);
-        assertThat(arrived.getAddress()).isEqualTo(TcpEndpoints.INCOMING);
+        assertThat(arrived.getAddress()).isEqualTo(TcpAddresses.INCOMING);
         far.send(arrived);
         DatagramPacket back = receive(own);
         assertThat(back.getSocketAddress()).isEqualTo(to.toSocketAddress());

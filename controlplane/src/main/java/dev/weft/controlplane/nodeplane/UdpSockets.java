@@ -8,7 +8,6 @@ import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.udp.AddressSockets;
 import java.io.IOException;
 import java.net.BindException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.PortUnreachableException;
 import java.net.StandardSocketOptions;
@@ -181,7 +180,8 @@ final class UdpSockets implements AutoCloseable {
                 own.heard();
             }
         } catch (PortUnreachableException e) {
-            if (!isEndOfTcp(own.address)) {
+            // When a connection over TCP has ended, it is this host that refuses, which says nothing about the member.
+if (!TcpAddresses.contain(own.address)) {
                 refused.add(own.probe());
             }
         } catch (IOException e) {
@@ -190,13 +190,7 @@ final class UdpSockets implements AutoCloseable {
         }
     }
 
-    /**
-     * A member that is reached over TCP has an address in 127.84.67.0/24, at a socket of this machine. When the
-     * connection has ended, it is this host that refuses, which says nothing about the member.
-     */
-    private static boolean isEndOfTcp(InetAddress address) {
-        return address.getHostAddress().startsWith("127.84.67.");
-    }
+    
 
     /** The kernel may return an error, for example when an interface disappears; later datagrams may still arrive. */
     private void drainUnconnected(AddressSockets.@Nullable Bound bound, Receiver receiver, long now)
