@@ -127,6 +127,71 @@ class InventoryTest {
     }
 
     @Test
+    void anInventoryWithoutAnyMemberPrunesNobody() throws IOException {
+        for (String hosts : List.of("", "'hosts': [], ", "'hosts': [{}], ", "'hosts': [{'name': 'pc', 'id': 'x'}], ")) {
+            assertThat(refusal(ROUTER, "network", "{" + hosts + "'prune': true}"))
+                    .contains("none of its hosts is a member");
+        }
+        assertThat(statusesOf(SERVER)).containsExactly("alive");
+
+        match(ROUTER, "network", "{'hosts': [" + host(ROUTER, "") + "], 'prune': true}");
+        assertThat(statusesOf(SERVER)).containsExactly("revoked");
+    }
+
+    @Test
+    void rulesHaveTheLimitOfTheOtherCommands() throws IOException {
+        String rules = "deny server to router\n" + ("#" + "x".repeat(98) + "\n").repeat(500);
+        assertThat(network.attempt(ROUTER, "rules check " + network.file(rules)).err())
+                .contains("more than 49152 bytes");
+
+        assertThat(refusal(ROUTER, "network", both(", 'admin': true", "", ", 'rules': " + Json.text(rules))))
+                .contains("more than 49152 bytes");
+        assertThat(network.reaches(SERVER, ROUTER, PORT)).isTrue();
+    }
+
+    @Test
+    void inputIsBoundedBeforeItIsBuilt() throws IOException {
+        assertThat(refusal(ROUTER, "network", "{'hosts': [" + "{},".repeat(20_000) + "{}]}"))
+                .contains("/hosts has more than 20000 entries");
+        String host = "{'withdrawn': [" + "'',".repeat(19_999) + "'']}";
+        assertThat(refusal(ROUTER, "network", "{'hosts': [" + (host + ",").repeat(20) + "{}]}"))
+                .contains("more than 400000 values");
+        assertThat(refusal(SERVER, "host", "{'exit': '" + "x".repeat(65_537) + "'}"))
+                .contains("/exit has more than 65536 characters");
+    }
+
+    @Test
+    void aNullInAListIsNamed() throws IOException {
+        assertThat(refusal(ROUTER, "network", "{'hosts': [null]}")).contains("/hosts/0 is null");
+        assertThat(refusal(ROUTER, "network", "{'dns': {'a.internal': [null]}}"))
+                .contains("/dns/a.internal/0 is null");
+        assertThat(refusal(SERVER, "host", "{'routes': [null]}")).contains("/routes/0 is null");
+    }
+
+    @Test
+    void aBadRouteStopsTheSettingsToo() throws IOException {
+        assertThat(refusal(SERVER, "host", "{'settings': {'name': 'server', 'mtu': 1300}, 'routes': [{'range': '1'}]}"))
+                .contains("'1' is not an address");
+        assertThat(settings).doesNotExist();
+    }
+
+    @Test
+    void aDryRunFindsAnExitInAnyCase() throws IOException {
+        String hosts = "{'hosts': [" + host(ROUTER, ", 'exit': 'SERVER'") + ", " + host(SERVER, ", 'offersExit': true");
+
+        assertThat(run(ROUTER, "network --dry-run", hosts + "]}").get("differences"))
+                .isEmpty();
+    }
+
+    @Test
+    void noMemberIsSingledOutForAHostThatIsNotKnown() throws IOException {
+        network.add("laptop", ROUTER, "");
+
+        assertThat(refusal(ROUTER, "network", "{'hosts': [{'name': '192', 'absent': true, 'unasked': true}]}"))
+                .contains("laptop, server");
+    }
+
+    @Test
     void whatIsNotMentionedStaysUntilItIsPruned() throws IOException {
         String offers = ", 'offersExit': true, 'routes': [{'range': '" + LAN + "'}]";
         match(SERVER, "host", host(SERVER, offers));

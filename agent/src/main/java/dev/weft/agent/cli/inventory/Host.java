@@ -49,6 +49,14 @@ record Host(
                 .toList();
     }
 
+    void requireValidRoutes() {
+        for (Route route : routes) {
+            if (!route.equals(Route.EXIT)) {
+                Stream.of(route.range(), route.as()).filter(Objects::nonNull).forEach(Ranges::parse);
+            }
+        }
+    }
+
     boolean statesName() {
         return settings != null && settings.get("name") != null;
     }

@@ -41,6 +41,13 @@ final class HostCommand extends MatchCommand<Host> {
     }
 
     @Override
+    void requireValid(Host wanted) {
+        if (!wanted.absent()) {
+            wanted.requireValidRoutes();
+        }
+    }
+
+    @Override
     void match(Host wanted) {
         if (wanted.absent()) {
             report.attempt("leaving", this::leave);

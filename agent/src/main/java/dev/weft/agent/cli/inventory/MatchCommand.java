@@ -1,6 +1,5 @@
 package dev.weft.agent.cli.inventory;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.weft.agent.cli.command.DecidingCommand;
 import dev.weft.agent.cli.text.DurationConverter;
 import dev.weft.agent.http.client.Call;
@@ -10,8 +9,6 @@ import dev.weft.agent.rules.RulesCheckJson;
 import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.program.command.CliException;
 import dev.weft.program.command.ExitCode;
-import dev.weft.program.json.Json;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -23,7 +20,6 @@ import picocli.CommandLine.Option;
  * the report, with the exit code 1: the role takes 2 for a version that lacks these commands.
  */
 abstract class MatchCommand<T> extends DecidingCommand {
-    static final int MAX_INPUT_BYTES = 8 << 20;
     private static final Duration PAUSE = Duration.ofMillis(500);
 
     @Option(
@@ -40,6 +36,9 @@ abstract class MatchCommand<T> extends DecidingCommand {
         this.type = type;
     }
 
+    /** Runs before anything is changed. */
+    void requireValid(T wanted) {}
+
     /** Is called again while something is pending. */
     abstract void match(T wanted);
 
@@ -48,7 +47,11 @@ abstract class MatchCommand<T> extends DecidingCommand {
 
     @Override
     protected final void run() {
-        report.attempt("the inventory", () -> repeat(read()));
+        report.attempt("the inventory", () -> {
+            T wanted = Input.read(weft().input(), type);
+            requireValid(wanted);
+            repeat(wanted);
+        });
         report.attempt("this machine", this::conclude);
         if (json) {
             printJson(report.json());
@@ -57,20 +60,6 @@ abstract class MatchCommand<T> extends DecidingCommand {
         }
         if (!report.differences.isEmpty()) {
             endWith(ExitCode.FAILED);
-        }
-    }
-
-    private T read() {
-        try {
-            byte[] text = weft().input().readNBytes(MAX_INPUT_BYTES + 1);
-            if (text.length > MAX_INPUT_BYTES) {
-                throw new CliException("it has more than " + MAX_INPUT_BYTES + " bytes");
-            }
-            return Optional.ofNullable(Json.read(text, type)).orElseThrow(() -> new CliException("it is no object"));
-        } catch (JsonProcessingException e) {
-            throw new CliException("it is not as this version expects: " + e.getOriginalMessage(), e);
-        } catch (IOException e) {
-            throw new CliException("cannot read standard input: " + e.getMessage(), e);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.weft.agent.cli.inventory;
 
+import dev.weft.agent.cli.rules.RulesInput;
 import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.client.RefusedException;
 import dev.weft.agent.http.json.MemberJson;
@@ -8,6 +9,7 @@ import dev.weft.agent.rules.EnforcementJson;
 import dev.weft.agent.rules.RulesRequestJson;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.program.command.CliException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import picocli.CommandLine.Command;
 
@@ -25,6 +27,21 @@ final class NetworkCommand extends MatchCommand<Network> {
 
     NetworkCommand() {
         super(Network.class);
+    }
+
+    @Override
+    void requireValid(Network wanted) {
+        wanted.hosts().stream().filter(host -> !host.absent()).forEach(Host::requireValidRoutes);
+        String rules = wanted.rules();
+        if (rules != null && rules.getBytes(StandardCharsets.UTF_8).length > RulesInput.MAX_BYTES) {
+            throw new CliException(
+                    "the rules have more than " + RulesInput.MAX_BYTES + " bytes; use tags to shorten them");
+        } else if (rules != null && rules.isBlank()) {
+            throw new CliException("the rules are empty, which would remove all rules. If you mean that, write:"
+                    + " allow all to all");
+        } else if (wanted.prune()) {
+            new NetworkMembers(this, wanted, new Members(ask(Api.members()))).requireAnyListed();
+        }
     }
 
     @Override
@@ -100,7 +117,7 @@ final class NetworkCommand extends MatchCommand<Network> {
             return;
         }
         Host listed = wanted.hosts().stream()
-                .filter(other -> other.name().equals(exit) && !other.unasked())
+                .filter(other -> other.name().equalsIgnoreCase(exit) && !other.unasked())
                 .findFirst()
                 .orElse(null);
         if (listed != null && !listed.absent() && Boolean.TRUE.equals(listed.offersExit())) {
@@ -124,9 +141,6 @@ final class NetworkCommand extends MatchCommand<Network> {
                     .anyMatch(signed -> signed.network() && !signed.text().isBlank())) {
                 report.unlisted.add("the network's rules");
             }
-        } else if (text.isBlank()) {
-            throw new CliException(
-                    "the file is empty, which would remove all rules. If you mean that, write: allow all to all");
         } else if (!members.isSelfOwner()) {
             // An admin would sign them too, as rules that bind only the hosts which it has invited.
             throw new CliException("only an owner can sign the network's rules. Name one as weft_founder");

@@ -9,6 +9,7 @@ import dev.weft.controlplane.Role;
 import dev.weft.program.command.CliException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Compares the members and their roles with the hosts of an inventory. */
 record NetworkMembers(MatchCommand<?> command, Network wanted, Members members) {
@@ -25,6 +26,19 @@ record NetworkMembers(MatchCommand<?> command, Network wanted, Members members) 
         }
     }
 
+    /** An inventory that has lost its hosts, or is of another network, would prune everybody. */
+    void requireAnyListed() {
+        if (!strangers().isEmpty() && members.current().noneMatch(this::isListed)) {
+            throw new CliException("none of its hosts is a member, so pruning would revoke all members but this"
+                    + " machine. If you mean that, list this machine among the hosts");
+        }
+    }
+
+    private boolean isListed(MemberJson member) {
+        return isClaimed(member)
+                || wanted.hosts().stream().anyMatch(host -> host.name().equals(member.name()));
+    }
+
     private Report report() {
         return command.report;
     }
@@ -36,9 +50,7 @@ record NetworkMembers(MatchCommand<?> command, Network wanted, Members members) 
     /** No inventory lists ephemeral members. */
     private List<MemberJson> strangers() {
         return members.others()
-                .filter(member -> !isClaimed(member) && member.ephemeralSeconds() == null)
-                .filter(member ->
-                        wanted.hosts().stream().noneMatch(host -> host.name().equals(member.name())))
+                .filter(member -> !isListed(member) && member.ephemeralSeconds() == null)
                 .toList();
     }
 
@@ -63,8 +75,9 @@ record NetworkMembers(MatchCommand<?> command, Network wanted, Members members) 
                 && members.everCalled(host.name()).findAny().isEmpty()
                 && !strangers().isEmpty()
                 && !wanted.prune()) {
-            throw new CliException("it does not answer, and no member has its name. If it is "
-                    + strangers().get(0).name() + " or another, give it that name in weft_host_settings");
+            throw new CliException("it does not answer, and no member has its name. If it is one of these, give"
+                    + " it that name in weft_host_settings: "
+                    + strangers().stream().map(MemberJson::name).sorted().collect(Collectors.joining(", ")));
         }
         members.called(host.name())
                 .filter(member -> !isClaimed(member) && !member.self())

@@ -12,9 +12,9 @@ import picocli.CommandLine.Parameters;
 
 /** The rules file argument of a command. */
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
-final class RulesInput {
+public final class RulesInput {
     /** The agent accepts requests of up to 64 KiB, and each line ending needs an escape. */
-    static final int MAX_BYTES = 48 * 1024;
+    public static final int MAX_BYTES = 48 * 1024;
 
     private static final String STANDARD_INPUT = "-";
 
