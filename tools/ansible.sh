@@ -4,7 +4,7 @@
 source "$root/tools/base.sh"
 source "$root/tools/versions.sh"
 
-ansible_parts=(routes rules names settings systems collection chat packages members owners walk)
+ansible_parts=(values tunnels routes rules names settings systems collection chat packages older members owners links walk)
 
 # Debian has no micromamba. Its own Ansible is the oldest that the role supports.
 require_newest_ansible() {
@@ -24,12 +24,12 @@ roll_out() { # the log's name, the folder of Ansible's programs, the package, se
     work=$(mktemp -d "$scratch/XXXXXX")
     step "Rolling out to booted containers, with $2/ansible-playbook" "$1" "the failed checks stand above, all in $logs/$1.log" \
         as_root env "PATH=$2:$PATH" unshare --net --mount --pid --fork --kill-child --mount-proc timeout $((5400 + 600 * $5)) \
-        ansible/test/check "$root/$base" "$3" "$root/target/version-0.6" "$work" "${@:4}"
+        ansible/test/check "$root/$base" "$3" "$root/target" "$work" "${@:4}"
     tail -n 1 "$logs/$1.log"
 }
 
 ansible() { # a package to test with instead of a new one, --seed N, --steps N, parts…
-    local base package='' seed=$RANDOM steps=3 parts=() tail_lines=60
+    local base package='' seed=$RANDOM steps=4 parts=() tail_lines=60
     while (($# > 0)); do
         case $1 in
             --seed | --steps)
@@ -50,14 +50,14 @@ ansible() { # a package to test with instead of a new one, --seed N, --steps N, 
     require_programs ansible-playbook:ansible-core ansible-lint:ansible-lint ssh:openssh-client dpkg-scanpackages:dpkg-dev git:git
     step "Checking the role's style" ansible-lint "the lines above name what to change" \
         env --chdir=ansible ansible-lint --offline --nocolor
+    step "Testing the role's scripts" ansible-scripts "the failed tests stand above" python3 ansible/test/scripts.py
     if [[ -z $package ]]; then
         tool package
         package=$(printf '%s\n' "$root"/target/packages/weft_*_all.deb)
     fi
-    if [[ " ${parts[*]} " == *" packages "* ]]; then
-        require_build_tools
-        WEFT_TEST_STRICT=true build_version 0.6
-    fi
+    require_build_tools
+    WEFT_TEST_STRICT=true build_version 0.6
+    WEFT_TEST_STRICT=true build_version 0.7
     scratch=$(mktemp -d)
     trap 'as_root rm -rf "$scratch"; give_back' EXIT
     roll_out ansible "$(dirname "$(command -v ansible-playbook)")" "$package" "$seed" "$steps" "${parts[@]}"

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # What the parts of the check share: machines, an inventory, runs of the playbook, and questions to the machines.
-# shellcheck disable=SC2154 # here, base, package and work are set by the script that reads this
+# shellcheck disable=SC2154 # here, base, built, package and work are set by the script that reads this
 
 # shellcheck source=/dev/null
 source "$here/../../tools/machines.sh"
@@ -21,9 +21,11 @@ check() { # text, command…
 
 # ---- the machines --------------------------------------------------------------------------------
 
-install_machine() { # name, number, the suite of a fresh system or nothing: as a provider hands it over, with an SSH key and sudo
+install_machine() { # name, number, the suite of a fresh system or nothing, its host name: as a provider hands it over
     local disk=$machines/$1/root
     make_machine "$1" "${3:-}"
+    echo "${4:-$1}" >"$disk/etc/hostname"
+    echo "127.0.1.1 ${4:-$1}" >>"$disk/etc/hosts"
     chroot "$disk" useradd --create-home --shell /bin/bash admin
     echo 'admin ALL=(ALL) NOPASSWD: ALL' >"$disk/etc/sudoers.d/admin"
     install -D -m 600 "$work/key.pub" "$disk/home/admin/.ssh/authorized_keys"
@@ -32,12 +34,42 @@ install_machine() { # name, number, the suite of a fresh system or nothing: as a
     switch_on "$1" "$2"
 }
 
-reinstall() { # name
+reinstall() { # name, another host name
     switch_off "$1" SIGKILL
     scrap_machine "$1"
-    install_machine "$1" "${1#node}"
+    install_machine "$1" "${1#node}" '' "${2:-}"
     await_machine "$1"
 }
+
+close_port() { # name: WireGuard's, while the agent's stays open
+    inside "$1" nft 'add table inet closed; add chain inet closed in { type filter hook input priority -10; };
+        add rule inet closed in udp dport 51820 drop'
+}
+open_port() { inside "$1" nft delete table inet closed; }
+
+# Older packages are made from the present one: with another number, and with the programs of that version.
+repack() { # version, a command that is given the package's tree
+    local tree=$work/tree
+    rm -rf "$tree"
+    dpkg-deb --raw-extract "$package" "$tree"
+    rm -f "$tree/DEBIAN/md5sums"
+    sed -i "s/^Version: .*/Version: $1/" "$tree/DEBIAN/control"
+    "${@:2}" "$tree"
+    dpkg-deb -Znone --root-owner-group --build "$tree" "$work/weft_$1_all.deb" >/dev/null
+}
+take_programs() { # version, a package's tree
+    local file
+    rm "$2/usr/lib/weft/weft-lab.jar"
+    for file in "$built/version-$1"/agent/{target/weft.jar,src/main/dist/{,systemd/}*}; do
+        [[ ! -f $file ]] || find "$2/usr/"{bin,lib} -type f -name "${file##*/}" -exec cp "$file" {} \;
+    done
+}
+declare -A package_of=([present]=$package)
+for version in 0.6 0.7; do
+    repack "$version.0" take_programs "$version"
+    package_of[$version]=$work/weft_$version.0_all.deb
+done
+version_at() { inside "$1" dpkg-query --show --showformat='${Version}' weft; }
 
 mkdir "$work/host_vars" "$work/group_vars"
 vars_of() { # a host or the group weft, its further variables as YAML
@@ -68,17 +100,17 @@ export HOME=$work ANSIBLE_CONFIG=$here/../ansible.cfg ANSIBLE_NOCOLOR=1 ANSIBLE_
 playbook=$here/../weft.yml
 : >"$work/plays"
 play() { # options: what Ansible says at its most talkative is kept for the search for secrets
-    ansible-playbook -vvv -i "$work/hosts.yml" "$playbook" "$@" >"$work/play" 2>&1 </dev/null
+    ANSIBLE_CALLBACK_RESULT_FORMAT=json ansible-playbook -vvv -i "$work/hosts.yml" "$playbook" "$@" >"$work/play" 2>&1 </dev/null
     local code=$?
     cat "$work/play" >>"$work/plays"
-    grep -E '^(fatal|changed|failed): |^node[0-9] +: |^\[?ERROR' "$work/play" | cut -c 1-400
+    grep -E '^(fatal|changed|failed): |^[^ ]+ +: ok=|^\[?ERROR' "$work/play" | cut -c 1-400
     told
     return "$code"
 }
 told() { # the messages of the last run, without what its commands printed
     sed -nE '/^    "msg": \[$/,/^    \]/p; /^    "msg": ".+"/p' "$work/play" | grep -vE '^    ("msg": \[|\],?$)|All assertions passed|arg spec'
 }
-has_changed() { grep -qE '^node[0-9] .* changed=[1-9]' "$work/play"; }
+has_changed() { grep -qE '^[^ ]+ +: ok=.* changed=[1-9]' "$work/play"; }
 changes_nothing() { play "$@" && ! has_changed; } # options
 says() { # what it says, options
     play "${@:2}" && told | grep -F "$1"
@@ -86,6 +118,7 @@ says() { # what it says, options
 refuses() { # what it says, options
     ! play "${@:2}" && told | grep -F "$1"
 }
+refuses_at_once() { refuses "$@" && ! has_changed; } # what it says, options
 
 cut_off() { # what the run says when it is killed
     : >"$work/play" # the search below may begin before the run has emptied it

@@ -1,8 +1,9 @@
 # shellcheck shell=bash
 # The parts of the check. Each but the first begins and ends with node1, node2 and node3 as the inventory of lib.sh has them.
-# shellcheck disable=SC2154 # here, package, older and work are set by the script that reads this
+# shellcheck disable=SC2154 # here, package, package_of and work are set by the script that reads this
 
 part_first() {
+    echo 'deny node3 to node2' >"$work/office.rules"
     tells_what_would_happen() {
         play --check -e "weft_rules_file=$work/office.rules" && grep -F 'node1 would found network office' "$work/play" \
             && [[ $(told | grep -c 'would join with an invite from node1') == 2 ]] && ! inside node1 test -e /usr/bin/weft
@@ -192,35 +193,139 @@ part_owners() {
     check "so that one owner is left" within 10 is node1 owners
 }
 
-# Older ones are made from the present package: with a lower number, and with the programs of version 0.6.
 part_packages() {
-    local file
-    repack() { # version
-        sed -i "s/^Version: .*/Version: $1/" "$work/tree/DEBIAN/control"
-        dpkg-deb -Znone --root-owner-group --build "$work/tree" "$work/weft_$1_all.deb" >/dev/null
-    }
-    version_at() { inside "$1" dpkg-query --show --showformat='${Version}' weft; }
-    dpkg-deb --raw-extract "$package" "$work/tree"
-    rm -f "$work/tree/DEBIAN/md5sums"
-    repack 0.6.9
-    check "an older package can be installed again" play --limit node3 -e "weft_package=$work/weft_0.6.9_all.deb"
-    check "so the host has that" is 0.6.9 version_at node3
-
-    rm "$work/tree/usr/lib/weft/weft-lab.jar"
-    for file in "$older"/agent/{target/weft.jar,src/main/dist/{,systemd/}*}; do
-        [[ ! -f $file ]] || find "$work/tree/usr/"{bin,lib} -type f -name "${file##*/}" -exec cp "$file" {} \;
-    done
-    repack 0.6.0
-    check "so can version 0.6" play --limit node3 -e "weft_package=$work/weft_0.6.0_all.deb"
-    check "whose agent reaches the others" within 20 ping_each_other node1 node3
-    check "settings for it are refused, with the reason" refuses 'has a Weft before version 0.7' \
-        --limit node3 -e "weft_package=$work/weft_0.6.0_all.deb" -e '{"weft_settings": {"mtu": 1300}}'
-
-    : >"$work/tree/usr/lib/weft/weft.jar"
-    repack 99
+    break_jar() { : >"$1/usr/lib/weft/weft.jar"; }
+    check "an older package can be installed again" play --limit node3 -e "weft_package=${package_of[0.7]}"
+    check "so the host has that" is 0.7.0 version_at node3
+    repack 99 break_jar
     check "an upgrade after which the agent does not start fails" eval "! play --limit node2,node3 -e weft_package=$work/weft_99_all.deb"
-    check "and has stopped at the first host" is 0.6.0 version_at node3
+    check "and has stopped at the first host" is 0.7.0 version_at node3
     check "the next run mends that one, and upgrades the other" play
+}
+
+# The inventory has what the role of version 0.6 knew, and every host has that version.
+part_older() {
+    local address stays=(-e "weft_package=${package_of[0.6]}")
+    local decisions="weft_domain: home.internal, weft_aliases: {photos: node2}, weft_dns: {office.internal: [198.18.0.1]},
+        weft_rules_file: $work/older.rules"
+    check "all hosts go back to version 0.6" play "${stays[@]}"
+    inside node3 sh -c 'printf "%s\n" "# Written by Ansible, from weft_settings and weft_host_settings." "metered = true" \
+        "[rules]" "deny = [\"node2\"]" >/etc/weft/weft.toml'
+    inside node2 ip address replace 192.168.7.1/24 dev host0
+    echo 'deny node3 to node1' >"$work/older.rules"
+    vars_of weft "{$decisions}"
+    vars_of node2 '{weft_routes: [192.168.7.0/24], weft_offers_exit: true}'
+    vars_of node3 '{weft_exit: node2, weft_host_settings: {endpoints: ["198.18.0.13:51820"], mtu: 1300}}'
+    check "--check tells what would change on them" says 'apply the rules' --check "${stays[@]}"
+    check "and has signed nothing" reaches node3 node1
+    check "a run sets settings, routes, an exit, names and rules" play "${stays[@]}"
+    check "the settings are in force" within 10 is 1300 mtu_of node3
+    check "the one that the inventory has lost is gone" inside node3 sh -c '! grep metered /etc/weft/weft.toml'
+    check "the host's own rule has stayed" is_shut_out node2 node3
+    check "the route carries packets" within 20 inside node1 ping -q -c 1 -W 1 192.168.7.1
+    check "the exit is used" is node2 json_at node3 'a["exit"]["name"]' exit
+    check "the alias answers in the domain" within 20 inside node1 ping -q -c 1 -W 1 photos.home.internal
+    check "the rules shut node3 out" within 10 is_shut_out node3 node1
+    check "another run changes nothing" changes_nothing "${stays[@]}"
+    echo 'allow all to all' >"$work/older.rules"
+    check "a guard refuses a gain" refuses 'somebody would gain access' --limit node1 "${stays[@]}" -e weft_rules_if_nobody_gains=true
+    check "what that version cannot do is refused" refuses_at_once 'weft_prune needs Weft 0.7' "${stays[@]}" -e weft_prune=true
+
+    address=$(address_of node3)
+    vars_of weft "{weft_domain: none, weft_aliases: {photos: ''}, weft_dns: {office.internal: []}, weft_rules_file: $work/older.rules}"
+    vars_of node3 '{weft_host_settings: {mtu: 1300}}'
+    reinstall node3
+    check "a reinstalled host is replaced" play --limit node3 "${stays[@]}" -e weft_replace=true
+    check "it has its address again" is "$address" address_of node3
+    check "and the changed rules let it in" within 10 reaches node3 node1
+    vars_of node2 '{weft_offers_exit: false}'
+    check "--check of the upgrade passes" play --check -e weft_prune=true
+    vars_of node3
+    check "and so does the upgrade" play -e weft_prune=true
+    inside node2 ip address delete 192.168.7.1/24 dev host0
+    vars_of weft
+    vars_of node2
+}
+
+part_tunnels() {
+    close_port node3
+    check "with WireGuard's port closed, no packet arrives" eval '! reaches node1 node3'
+    check "although the host is alive" sees node1 node3 alive
+    check "the run fails, and names the hosts" refuses 'node3 cannot reach node1'
+    check "and the cause" eval 'told | grep -F "a firewall may block that UDP port"'
+    open_port node3
+    check "with the port open again, it passes" play -e weft_wait=2m
+    check "and packets arrive at once" ping_each_other node1 node2 node3
+}
+
+# The inventory calls node2 by a name that is not its own, and node3 by its address.
+part_links() {
+    local address third=198.18.0.13
+    cp "$work/hosts.yml" "$work/plain.yml"
+    sed -i "s/^    node2:/    web.example.org:/; s/^    node3:/    $third:/" "$work/hosts.yml"
+    check "an alias can name a host as the inventory does" play -e '{"weft_aliases": {"photos": "web.example.org"}}'
+    check "and leads to it" within 10 eval 'reaches node1 photos | grep -F "($(address_of node2))"'
+    lists_no_member() { play "$@" && ! told | grep -F 'the member'; }
+    check "--limit lists no other host as unmentioned" lists_no_member --limit node1 -e '{"weft_aliases": {"photos": ""}}'
+
+    address=$(address_of node3)
+    reinstall node3 debian
+    check "a host that is back as debian does not join beside its former self" refuses_at_once 'beside the member node3' --limit "$third"
+    check "with weft_replace it takes that one's place" play --limit "$third" -e weft_replace=true
+    check "and answers at its address" inside node1 ping -q -c 1 -W 2 "$address"
+
+    local removal=(--limit "$third" -e weft_state=absent)
+    printf 'allow all to all\nexpect node1 reaches node3 port 22\n' >"$work/links.rules"
+    check "--check refuses a removal that the rules forbid" refuses 'names node3' --check "${removal[@]}" -e "weft_rules_file=$work/links.rules"
+    check "so does the run" refuses_at_once 'names node3' "${removal[@]}" -e "weft_rules_file=$work/links.rules"
+    check "and the host is still there" reaches node1 node3
+
+    reinstall node3 debian
+    reinstall node2 debian
+    inside node1 cp /etc/weft/weft.ansible /root/note
+    inside node1 rm /etc/weft/weft.ansible
+    check "without a note of who a wiped host was, the run asks" refuses_at_once 'Set its weft_member' "${removal[@]}"
+    inside node1 cp /root/note /etc/weft/weft.ansible
+    check "with it, the right member is revoked" says 'revoke node3' "${removal[@]}"
+    check "and no other" eval 'sees node1 node2 dead || sees node1 node2 "dead revoked"'
+    check "so is the one that weft_member names" eval 'inside node1 rm /etc/weft/weft.ansible &&
+        says "revoke node2" --limit web.example.org -e "weft_state=absent weft_member=node2"'
+    check "two hosts called debian are refused before either joins" refuses_at_once 'would have the same name, debian'
+
+    mv "$work/plain.yml" "$work/hosts.yml"
+    reinstall node2
+    reinstall node3
+    check "under their own names they join" play
+}
+
+part_values() {
+    plainly() { ansible-playbook -i "$work/hosts.yml" "$playbook" "$@" </dev/null 2>&1; }
+    is_short() { plainly >"$work/plain" && wc -l "$work/plain" && (($(wc -l <"$work/plain") <= 70)); }
+    check "an idle run prints at most 70 lines" is_short
+    check "a successful invite has not stood under a failure's heading" \
+        eval '! grep -A 30 -F "TASK [weft : Stop without an invite]" "$work/plays" | grep -E "\"msg\": \"invite "'
+    vars_of node1 '{weft_settings: {mtu: 1300}}'
+    vars_of node3 '{weft_routes: [192.168.7.1/24], weft_exit: nobody}'
+    has_a_line_each() { ! plainly >"$work/plain" && (($(grep -cE "^ +- .?weft_(routes|exit) of node3" "$work/plain") == 2)); }
+    check "each bad value gets a line of its own" has_a_line_each
+    vars_of node3 '{weft_settings: {mtuu: 1300}}'
+    check "a bad setting of the last host stops the first" refuses_at_once mtuu
+    check "which is as it was" is 0 inside node1 weft config get mtu
+    vars_of node1
+    vars_of node2 '{weft_offers_exit: true, weft_routes: 192.168.7.0/24}'
+    vars_of node3 '{weft_exit: NODE2}'
+    check "--check takes an exit in capitals, and one route without a list" play --check
+    check "so does the run" play
+    check "which approves both" is 'node2:192.168.7.0/24 node2:exit' approved
+    vars_of node2
+    vars_of node3 '{weft_exit: no}'
+    check "weft_exit: no gives the exit up" says 'use no exit' -e weft_prune=true
+    vars_of node3
+
+    is_refused_within_the_heap() { # a Python expression of the input
+        python3 -c 'import sys; print(eval(sys.argv[1]))' "$1" | inside node1 weft inventory network --dry-run 2>&1 | grep -F 'has more than'
+    }
+    check "8 MB of hosts do not exhaust the heap" is_refused_within_the_heap "'{\"hosts\":[' + '{},' * 2700000 + '{}]}'"
 }
 
 part_chat() {

@@ -6,6 +6,7 @@ weft_network: weft
 weft_range: 10.86.0.0/16
 weft_invite_valid: 10m
 weft_replace: false
+weft_member: ""
 weft_prune: false
 weft_at_once: 1
 weft_wait: 60s

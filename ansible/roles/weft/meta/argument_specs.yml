@@ -14,8 +14,8 @@ argument_specs:
         choices: [present, absent]
         default: present
         description: >-
-          Whether the host is to be a member. An absent one leaves, and keeps the package. If it is off or was wiped, the dead member
-          of its name is revoked.
+          Whether the host is to be a member. An absent one leaves, and keeps the package. If it is off or was wiped, the member
+          that it was is revoked.
       weft_group:
         type: str
         default: weft
@@ -51,7 +51,7 @@ argument_specs:
       weft_wait:
         type: str
         default: 60s
-        description: How long the run waits for a host to be seen alive or dead, or to confirm the decisions.
+        description: How long the run waits for a host to be seen alive or dead, to confirm the decisions, or to answer through its tunnel.
       weft_invite_valid:
         type: str
         default: 10m
@@ -60,8 +60,14 @@ argument_specs:
         type: bool
         default: false
         description: >-
-          Whether a host that was reinstalled or revoked takes the place of the member with its name: its addresses and its place in
-          the rules. Where weft_founder is an admin, that member is only revoked, and the host does not join unless it can be.
+          Whether a host that was reinstalled or revoked takes the place of the member that it was: its name, addresses and
+          place in the rules. Where weft_founder is an admin, that member is only revoked, and the host does not join unless it can be.
+      weft_member:
+        type: str
+        default: ""
+        description: >-
+          The member that a wiped or silent host was, by its name or id, or none. It counts only where the role has no note of that,
+          and then the run asks for it.
       weft_recovery_file:
         type: str
         description: >-
@@ -128,7 +134,7 @@ argument_specs:
       weft_exit:
         type: str
         default: ""
-        description: The member that this host uses as its exit, or none. If it is empty, the host's choice is left alone.
+        description: The member or host that this host uses as its exit, or none. If it is empty, the host's choice is left alone.
       weft_domain:
         type: str
         default: ""
@@ -138,7 +144,7 @@ argument_specs:
       weft_aliases:
         type: dict
         default: {}
-        description: Maps each alias to the name of a member, or to an empty value to remove it. Other aliases are left alone.
+        description: Maps each alias to a member or a host, or to an empty value to remove it. Other aliases are left alone.
       weft_dns:
         type: dict
         default: {}

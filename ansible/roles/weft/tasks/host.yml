@@ -1,19 +1,31 @@
 ---
-# Before anything is changed on any host, since the stray one may be the founder.
-- name: Stop when the host is in another network
-  ansible.builtin.assert:
-    that: not (weft_me.inNetwork and weft_me.networkId | default('') and weft_founder_me.inNetwork | default(false))
-      or weft_me.networkId == weft_founder_me.networkId | default(weft_me.networkId)
-    fail_msg: >-
-      {{ inventory_hostname }} is in another network than {{ weft_founder }}. Take the stray one out of its network, with
-      --limit HOST -e weft_state=absent, and run again.
-    quiet: true
-  any_errors_fatal: true
-  when: weft_state == 'present'
+- name: Ask what differs on this host
+  ansible.builtin.command:
+    argv: "{{ weft_inventory + ['host', '--json', '--dry-run'] }}"
+    stdin: "{{ weft_host_now | to_json }}"
+  register: weft_answer
+  changed_when: false
+  check_mode: false
+  failed_when: false
+  when: weft_is_installed
 
-- name: Fetch Weft
-  ansible.builtin.include_tasks: "{{ 'tarball.yml' if weft_tarball else 'package.yml' }}"
-  when: weft_state == 'present'
+- name: Fetch the packages
+  ansible.builtin.import_tasks: package.yml
+  when: weft_state == 'present' and not weft_tarball
+
+- name: Fetch the tarball
+  ansible.builtin.include_tasks: tarball.yml
+  when: weft_state == 'present' and weft_tarball | length > 0
+
+# Before the first host is changed. A new version may know more.
+- name: Stop when a host refuses a value
+  ansible.builtin.debug:
+    msg: "{{ weft_refused }}"
+  failed_when: true
+  any_errors_fatal: true
+  when: weft_refused | length > 0 and not weft_is_outdated
+  vars:
+    weft_refused: "{{ weft_host_report.differences | default([]) | select('match', 'the (settings|inventory):') | list }}"
 
 # Ansible runs the includes of different items one after the other. A host whose agent does not run has nothing to lose.
 - name: Keep the inventory's order
@@ -27,33 +39,4 @@
       loop: "{{ [ansible_play_batch.index(inventory_hostname) // weft_at_once | int + 1 if weft_me.agentRunning | default(false) else 0] }}"
       loop_control:
         loop_var: weft_turn
-      when: weft_is_outdated or weft_me.changed | default(true) or weft_me.differences | length > 0
-
-- name: Stop when its Weft cannot do what the inventory says
-  ansible.builtin.assert:
-    that: not (weft_all_settings or weft_routes or weft_exit or weft_offers_exit is defined or weft_prune | bool)
-    fail_msg: >-
-      {{ inventory_hostname }} has a Weft before version 0.7, which can neither change nor compare settings, routes and exits
-      for this role. They are as they were. Upgrade it, or use the role of its version.
-    quiet: true
-  when: weft_state == 'present' and weft_is_older and not (ansible_check_mode and weft_is_outdated)
-
-- name: Found the network
-  ansible.builtin.include_tasks: found.yml
-  when: weft_state == 'present' and not weft_me.inNetwork and inventory_hostname == weft_founder
-
-- name: Join the network
-  ansible.builtin.include_tasks: join.yml
-  when: weft_state == 'present' and weft_needs_invite and inventory_hostname != weft_founder
-
-- name: Do what only a member can
-  ansible.builtin.include_tasks: match.yml
-  when: weft_state == 'present' and weft_needs_invite and not ansible_check_mode
-
-- name: Fetch the recovery phrase
-  ansible.builtin.include_tasks: phrase.yml
-  when: weft_state == 'present' and inventory_hostname == weft_founder and weft_recovery_file | length > 0
-
-- name: Set up the chat
-  ansible.builtin.import_tasks: chat.yml
-  when: weft_state == 'present' and weft_chat is defined
+      when: weft_is_outdated or weft_host_report.changed | default(true) or weft_host_report.differences | length > 0

@@ -1,29 +1,20 @@
 ---
 - name: Stop when the host was revoked
-  ansible.builtin.assert:
-    that: weft_me.standing | default('') != 'revoked' or weft_replace | bool
-    fail_msg: "{{ inventory_hostname }} was revoked. To let it join again with new keys, run with weft_replace=true."
-    quiet: true
-
-- name: Stop when the founder is too old to replace a member
-  ansible.builtin.assert:
-    that: not weft_replace | bool
-    fail_msg: "{{ weft_founder }} has a Weft before version 0.7, with which this role cannot replace a member. Upgrade it."
-    quiet: true
-  when: weft_founder_is_older
+  ansible.builtin.debug:
+    msg: "{{ inventory_hostname }} was revoked. To let it join again with new keys, run with weft_replace=true."
+  failed_when: true
+  when: weft_me.standing | default('') == 'revoked' and not weft_replace | bool
 
 # The token is in no argument, log, fact or file: it goes from one command's output to the next one's input, and the second
 # task's result takes its place in the variable.
 - name: Get an invite
-  when: not ansible_check_mode or (weft_founder_me.inNetwork | default(true) and not weft_founder_is_older)
+  when: not ansible_check_mode or weft_plan.founder.inNetwork | default(true)
   vars:
     weft_invite: "{{ weft_joined.stdout | default('{}', true) | from_json }}"
   block:
     - name: Ask the founder for an invite
       ansible.builtin.command:
-        argv: >-
-          {{ weft_argv + (['invite'] + (['--admin'] if weft_host.admin else []) if weft_founder_is_older
-          else ['inventory', 'invite', '--wait', weft_wait] + weft_dry_run) + ['--json', '--valid', weft_invite_valid] }}
+        argv: "{{ weft_founder_inventory + ['invite', '--json', '--valid', weft_invite_valid] + weft_waiting + weft_dry_run }}"
         stdin: "{{ weft_host | to_json }}"
       delegate_to: "{{ weft_founder }}"
       register: weft_joined
@@ -35,12 +26,23 @@
       throttle: 10 # each is a Java process on one host
 
     - name: Stop without an invite
-      ansible.builtin.assert:
-        that: weft_joined.rc | default(1) == 0
-        fail_msg: >-
+      ansible.builtin.debug:
+        msg: >-
           {{ weft_founder }} gave no invite:
           {{ weft_invite.differences | default([]) | join('; ') or weft_joined.stderr | default(weft_joined.msg, true) }}
-        success_msg: "{{ (weft_invite.changes | default(['invite']) + weft_invite.warnings | default([])) | join('; ') }}"
+      failed_when: true
+      when: weft_joined.rc | default(1) != 0
+
+    - name: Tell of the invite
+      ansible.builtin.debug:
+        msg: "{{ weft_invite.changes + weft_invite.warnings }}"
+
+- name: Make an older Weft forget an invite that no member accepts any more
+  ansible.builtin.command:
+    argv: "{{ weft_inventory + ['forget'] }}"
+    stdin: "{{ {} | to_json }}"
+  changed_when: true
+  when: weft_is_older and weft_me.standing == 'joining' and not ansible_check_mode
 
 - name: Join
   ansible.builtin.command:
@@ -55,11 +57,10 @@
     ansible_pipelining: true # else the task and its input would be a file on the host for a moment
 
 - name: Stop when it could not join
-  ansible.builtin.assert:
-    that: weft_joined.rc == 0
-    fail_msg: "{{ weft_joined.stderr | default('weft join failed', true) }}"
-    quiet: true
-  when: not ansible_check_mode
+  ansible.builtin.debug:
+    msg: "{{ weft_joined.stderr_lines | default('weft join failed', true) }}"
+  failed_when: true
+  when: not ansible_check_mode and weft_joined.rc != 0
 
 - name: Say that the host would join
   ansible.builtin.debug:

@@ -2,36 +2,50 @@
 # The host that runs this may be one that is off, so nothing here connects to it.
 - name: Compare the network with the inventory
   vars:
-    weft_outcomes: >-
-      {{ dict(ansible_play_hosts_all | zip(ansible_play_hosts_all | map('extract', hostvars, 'weft_outcome') | map('default', {}))
-      | selectattr('1')) }}
-    weft_hosts: "{{ weft_outcomes.values() | map(attribute='host') | list }}"
     weft_report: "{{ weft_compared.stdout | default('{}', true) | from_json }}"
     weft_summary: "{{ lookup('ansible.builtin.template', 'summary.j2') | from_yaml }}"
+    weft_absent: "{{ weft_plan.hosts.values() | selectattr('absent', 'defined') | list }}"
   block:
+    # It is the role's own memory, and changes nothing that runs.
+    - name: Note which member each host is
+      ansible.builtin.command:
+        argv:
+          - sh
+          - -c
+          - mkdir -p /etc/weft && umask 077 && cat >"$0.new" && sync "$0.new" && mv "$0.new" "$0"
+          - /etc/weft/{{ weft_instance }}.ansible
+        stdin: "{{ weft_plan.note | to_json }}"
+      delegate_to: "{{ item }}"
+      loop: "{{ weft_plan.keepers }}"
+      changed_when: false
+      when: not ansible_check_mode
+
     - name: Match the members, roles, approvals, names and rules
       ansible.builtin.command:
         argv: >-
-          {{ weft_argv + ['inventory', 'network', '--json', '--wait', weft_wait] + weft_dry_run
+          {{ weft_founder_inventory + ['network', '--json'] + weft_waiting + weft_dry_run
           + (['--override'] if weft_rules_override | bool else []) }}
-        stdin: "{{ lookup('ansible.builtin.template', 'network.j2') | from_yaml | to_json }}"
+        # An older founder cannot foretell what it will prune after its upgrade.
+        stdin: >-
+          {{ weft_plan.network | combine({'prune': false}
+          if weft_founder_is_older and hostvars[weft_founder].weft_would_get | default({}) is changed else {}) | to_json }}
       delegate_to: "{{ weft_founder }}"
       register: weft_compared
       changed_when: weft_report.changed | default(false)
       check_mode: false
       failed_when: false
       ignore_unreachable: true
-      when:
-        - not weft_founder_is_older
-        # There is no network yet, or none any more.
-        - weft_founder_me.inNetwork | default(true) or not (ansible_check_mode or weft_hosts | map(attribute='absent') is all)
+      # There is no network yet, or none any more.
+      when: weft_plan.founder.inNetwork | default(true) or not (ansible_check_mode or weft_absent | length == weft_plan.hosts | length)
 
     - name: Finish the hosts that have waited for that
       ansible.builtin.command:
-        argv: "{{ weft_outcomes[item].argv + ['inventory', 'host', '--json', '--wait', weft_wait] + weft_dry_run }}"
-        stdin: "{{ weft_outcomes[item].host | to_json }}"
+        argv: >-
+          {{ (weft_older_inventory if (hostvars[item].weft_identity.stdout | from_json).isOlder is defined else weft_present_inventory)
+          + ['host', '--json'] + weft_waiting + weft_dry_run }}
+        stdin: "{{ weft_plan.hosts[item] | to_json }}"
       delegate_to: "{{ item }}"
-      loop: "{{ weft_outcomes | dict2items | selectattr('value.is_unfinished') | map(attribute='key') | list }}"
+      loop: "{{ weft_plan.unfinished }}"
       register: weft_late
       changed_when: (weft_late.stdout | default('{}', true) | from_json).changed | default(false)
       check_mode: false
@@ -39,8 +53,7 @@
       when:
         - weft_report.differences | default([]) | length == 0
         # In a check, the others have neither been approved nor left.
-        - not ansible_check_mode
-          or (weft_outcomes[item].host.absent and weft_hosts | selectattr('absent') | list | length < groups[weft_group] | length)
+        - not ansible_check_mode or ('absent' in weft_plan.hosts[item] and weft_absent | length < groups[weft_group] | length)
 
     - name: Tell what changes in the network
       ansible.builtin.debug:
@@ -53,7 +66,7 @@
       when: weft_summary.unlisted is truthy
 
     - name: Stop when the network differs from the inventory
-      ansible.builtin.assert:
-        that: not weft_summary.differences
-        fail_msg: "{{ weft_summary.differences or '' }}"
-        quiet: true
+      ansible.builtin.debug:
+        msg: "{{ weft_summary.differences }}"
+      failed_when: true
+      when: weft_summary.differences is truthy

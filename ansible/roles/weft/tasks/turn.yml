@@ -6,9 +6,14 @@
       ansible.builtin.import_tasks: install.yml
       when: weft_is_outdated and not ansible_check_mode
 
+    - name: Ask the new Weft who this host is
+      ansible.builtin.include_tasks: ask.yml
+      when: weft_is_outdated and not ansible_check_mode
+
     - name: Say that Weft would be installed
       ansible.builtin.debug:
         msg: "{{ inventory_hostname }} would get {{ weft_tarball or weft_packages | join(' and ') }}."
+      register: weft_would_get
       changed_when: true
       when: weft_is_outdated and ansible_check_mode
 

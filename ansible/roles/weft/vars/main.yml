@@ -1,25 +1,30 @@
 ---
 weft_argv: [weft, --instance, "{{ weft_instance }}"]
 weft_dry_run: "{{ ['--dry-run'] if ansible_check_mode else [] }}"
+weft_waiting: [--wait, "{{ weft_plan.waitSeconds }}s"]
 weft_ask: [sh, -c, "{{ lookup('ansible.builtin.file', 'ask') }}", ask, "{{ weft_instance }}"]
+# Where there is no python3 on the path, the shell's parent is the Python that Ansible has found.
+weft_python: [sh, -c, 'exec "$(command -v python3 || readlink /proc/$PPID/exe)" -I -c "$@"', python]
+
+# weft inventory, or what stands in for it before version 0.7.
+weft_present_inventory: "{{ weft_argv + ['inventory'] }}"
+weft_older_inventory: "{{ weft_python + [lookup('ansible.builtin.file', 'older.py'), weft_instance] }}"
+weft_inventory: "{{ weft_older_inventory if weft_is_older else weft_present_inventory }}"
+weft_founder_inventory: "{{ weft_older_inventory if weft_founder_is_older else weft_present_inventory }}"
 
 # What the hosts have last reported.
-weft_me: "{{ weft_answer.stdout | default('{}', true) | from_json }}"
-weft_founder_me: >-
-  {{ hostvars[ansible_play_batch | first].weft_founder_answer.stdout | default(hostvars[weft_founder].weft_answer.stdout)
-  | default('{}', true) | from_json }}
+weft_host_report: "{{ weft_answer.stdout | default('{}', true) | from_json }}"
+weft_me: "{{ weft_identity.stdout | default('{}', true) | from_json | combine(weft_host_report) }}"
 weft_is_installed: "{{ weft_me.isInstalled | default(true) }}"
 weft_is_older: "{{ weft_me.isOlder | default(false) }}"
-weft_founder_is_older: "{{ weft_founder_me.isOlder | default(false) }}"
-weft_name: >-
-  {{ weft_all_settings.name | default(weft_me.name) | default(weft_me.nodeName, true) | default(weft_me.hostName, true)
-  | default(inventory_hostname_short) | string | lower }}
+weft_founder_is_older: >-
+  {{ (hostvars[weft_founder].weft_identity.stdout | default(weft_plan.asked) | default('{}', true) | from_json).isOlder | default(false) }}
 weft_needs_invite: "{{ not weft_me.inNetwork or weft_me.standing | default('') in ['joining', 'revoked'] }}"
 
-weft_all_settings: "{{ weft_settings | combine(weft_host_settings) }}"
-weft_host: "{{ lookup('ansible.builtin.template', 'host.j2') | from_yaml }}"
+weft_plan: "{{ weft_planned.stdout | default('{}', true) | from_json }}"
+weft_host: "{{ weft_plan.hosts[inventory_hostname] }}"
 # The founder has to stay until it has done its part for the others.
-weft_leaves_last: "{{ weft_state == 'absent' and inventory_hostname == weft_founder }}"
+weft_host_now: "{{ {} if weft_state == 'absent' and inventory_hostname == weft_founder else weft_host }}"
 
 # Each package with its file on the controller, if it comes from one.
 weft_packages: "{{ {'weft': weft_package} | combine({'weft-chat': weft_chat_package} if weft_chat | default(false) | bool else {}) }}"
