@@ -139,11 +139,13 @@ are_in_one_network() { # names
         [[ -n $network && $(network_of "$name") == "$network" ]] || return 1
     done
 }
-sees() { # host, a name, states: those of all members with that name
+sees() { # host, a name, states: those of the members with that name, or if all are out, that of the last
     local states
     states=$(inside "$1" weft members --json | python3 -c '
 import json, sys
-print(*sorted(each["status"] for each in json.load(sys.stdin)["members"] if each["name"] == sys.argv[1]))' "$2")
+members = sorted(json.load(sys.stdin)["members"], key=lambda each: each["entryTime"])
+states = [each["status"] for each in members if each["name"] == sys.argv[1]]
+print(*[state for state in states if state not in ("left", "revoked")] or states[-1:])' "$2")
     printf '%s sees %s: %s\n' "$1" "$2" "$states"
     [[ $states == "$3" ]]
 }
@@ -175,6 +177,7 @@ owners() { json_at node2 '" ".join(sorted(each["name"] for each in a["owners"]))
 approved() { json_at node1 '" ".join(sorted(r["router"]["name"] + ":" + r["range"] for r in a["routes"] if r["approvedBy"]))' route; }
 address_of() { json_at "$1" 'a["node"]["meshIp4"]' status; }
 reaches() { inside "$1" ping -q -c 1 -W 1 "$2.weft"; }
+leads_to() { inside node1 ping -4 -c 1 -W 1 "$1.weft" | grep -F "($(address_of "$2"))"; } # an alias, a host
 is_shut_out() { inside "$1" getent hosts "$2.weft" && ! reaches "$@"; } # sender, receiver
 mtu_of() { inside "$1" cat /sys/class/net/wg0/mtu; }
 

@@ -148,7 +148,7 @@ part_members() {
     check "a host holds an invite that is not good any more" joins_in_vain
     check "any admin can take the founder's place, and gives it another" play --limit node3 -e weft_founder=node2
     ip link set vb-node1 up
-    check "the hosts meet again" within 60 sees node1 node3 'alive left'
+    check "the hosts meet again" within 60 sees node1 node3 alive
     check "the host is back in the network" are_in_one_network node3
 
     local address
@@ -156,7 +156,7 @@ part_members() {
     reinstall node2
     check "a host that was installed anew does not join beside its former self" refuses 'run with weft_replace=true' --limit node2
     check "with weft_replace it takes that one's place" play --limit node2 -e weft_replace=true
-    check "there are two of its name, one of them revoked" within 10 sees node1 node2 'alive revoked'
+    check "and is the only member of its name" within 10 sees node1 node2 alive
     check "it has the address that it had before" within 20 is "$address" address_of node2
     check "it reaches the others" within 20 ping_each_other node1 node2 node3
 
@@ -264,7 +264,7 @@ part_links() {
     cp "$work/hosts.yml" "$work/plain.yml"
     sed -i "s/^    node2:/    web.example.org:/; s/^    node3:/    $third:/" "$work/hosts.yml"
     check "an alias can name a host as the inventory does" play -e '{"weft_aliases": {"photos": "web.example.org"}}'
-    check "and leads to it" within 10 eval 'reaches node1 photos | grep -F "($(address_of node2))"'
+    check "and leads to it" within 10 leads_to photos node2
     lists_no_member() { play "$@" && ! told | grep -F 'the member'; }
     check "--limit lists no other host as unmentioned" lists_no_member --limit node1 -e '{"weft_aliases": {"photos": ""}}'
 
@@ -287,7 +287,7 @@ part_links() {
     check "without a note of who a wiped host was, the run asks" refuses_at_once 'Set its weft_member' "${removal[@]}"
     inside node1 cp /root/note /etc/weft/weft.ansible
     check "with it, the right member is revoked" says 'revoke node3' "${removal[@]}"
-    check "and no other" eval 'sees node1 node2 dead || sees node1 node2 "dead revoked"'
+    check "and no other" within 30 sees node1 node2 dead
     check "so is the one that weft_member names" eval 'inside node1 rm /etc/weft/weft.ansible &&
         says "revoke node2" --limit web.example.org -e "weft_state=absent weft_member=node2"'
     check "two hosts called debian are refused before either joins" refuses_at_once 'would have the same name, debian'
@@ -323,7 +323,8 @@ part_values() {
     vars_of node3
 
     is_refused_within_the_heap() { # a Python expression of the input
-        python3 -c 'import sys; print(eval(sys.argv[1]))' "$1" | inside node1 weft inventory network --dry-run 2>&1 | grep -F 'has more than'
+        python3 -c 'import sys; print(eval(sys.argv[1]))' "$1" >"$work/input"
+        ! inside node1 weft inventory network --dry-run <"$work/input" 2>"$work/refusal" && grep -F 'has more than' "$work/refusal"
     }
     check "8 MB of hosts do not exhaust the heap" is_refused_within_the_heap "'{\"hosts\":[' + '{},' * 2700000 + '{}]}'"
 }

@@ -94,7 +94,7 @@ matches_by_packets() {
             ! inside node1 ping -q -c 1 -W 1 "192.168.${host#node}.1" || return 1
         fi
     done
-    [[ -z $alias ]] || reaches node1 photos | grep -F "($(address_of "$alias"))"
+    [[ -z $alias ]] || leads_to photos "$alias"
 }
 
 changes_told() { told | grep -oE '"(set|offer|approve|withdraw|give|remove|apply|revoke|leave) [^"]*' | sort -u || true; }
