@@ -174,7 +174,10 @@ public final class AgentConfigReader {
         return new PlaneSettings(
                 plane,
                 known ? CoordinatorAddress.parse(place, key) : null,
-                file == null ? toml.wrong(ConfigKey.MEMBERS_FILE, PlaneSettings.usual().membersFile()) : file);
+                file == null
+                        ? toml.wrong(
+                                ConfigKey.MEMBERS_FILE, PlaneSettings.usual().membersFile())
+                        : file);
     }
 
     private static boolean isCoordinator(String place, String key) {

@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
  */
 public record PlaneSettings(PlaneKind plane, @Nullable CoordinatorAddress coordinator, Path membersFile) {
     private static final Path DEFAULT_MEMBERS_FILE = Path.of("/etc/weft/members");
-    
-/** Those of a file that names no plane. */
-public static PlaneSettings usual() {
-return new PlaneSettings(PlaneKind.GOSSIP, null, Surroundings.current().file(DEFAULT_MEMBERS_FILE));
-}
+
+    /** Those of a file that names no plane. */
+    public static PlaneSettings usual() {
+        return new PlaneSettings(PlaneKind.GOSSIP, null, Surroundings.current().file(DEFAULT_MEMBERS_FILE));
+    }
 
     /**
      * A plane with its parameters from the settings.

@@ -9,7 +9,6 @@ import dev.weft.controlplane.nodeplane.TcpAddresses;
  * an endpoint shows by itself that it leads over TCP, even to the next run of the agent.
  */
 public record TcpEndpoints(NodeId member, Endpoint wireguard, Endpoint control) {
-    
 
     /** Whether the endpoint leads into a connection that this machine made. */
     public static boolean isOutgoing(Endpoint endpoint) {

@@ -58,12 +58,12 @@ final class Kernel extends FakeKernel {
     private record Tunnel(String name, WireGuardModel wireguard, List<IpPrefix> addresses) {}
 
     /** Sends a packet, and returns false where the sender gets an error. */
-interface Outlet {
-boolean send(Datagram datagram);
-}
+    interface Outlet {
+        boolean send(Datagram datagram);
+    }
 
-/** The way out for one destination. */
-record Hop(String device, InetAddress source, Outlet out) {}
+    /** The way out for one destination. */
+    record Hop(String device, InetAddress source, Outlet out) {}
 
     final World world;
     final Ports ports;

@@ -89,7 +89,6 @@ final class VirtualTransport implements Transport {
 
     private static final class Acceptor extends AbstractConnector {
         private final ListeningChannel listening;
-        
 
         Acceptor(Server server, HttpConnectionFactory http, ListeningChannel listening) {
             super(server, null, new NoTimers(), null, 0, http);
@@ -101,12 +100,12 @@ final class VirtualTransport implements Transport {
             super.doStart();
             listening.configureBlocking(false);
             listening.bell().listeners.add(this::acceptSoon);
-acceptSoon();
-}
+            acceptSoon();
+        }
 
-private void acceptSoon() {
-getExecutor().execute(this::acceptAll);
-}
+        private void acceptSoon() {
+            getExecutor().execute(this::acceptAll);
+        }
 
         private void acceptAll() {
             try {

@@ -181,7 +181,7 @@ final class UdpSockets implements AutoCloseable {
             }
         } catch (PortUnreachableException e) {
             // When a connection over TCP has ended, it is this host that refuses, which says nothing about the member.
-if (!TcpAddresses.contain(own.address)) {
+            if (!TcpAddresses.contain(own.address)) {
                 refused.add(own.probe());
             }
         } catch (IOException e) {
@@ -189,8 +189,6 @@ if (!TcpAddresses.contain(own.address)) {
             // can forge). That says nothing about the process, so the protocol treats it as a lost datagram.
         }
     }
-
-    
 
     /** The kernel may return an error, for example when an interface disappears; later datagrams may still arrive. */
     private void drainUnconnected(AddressSockets.@Nullable Bound bound, Receiver receiver, long now)

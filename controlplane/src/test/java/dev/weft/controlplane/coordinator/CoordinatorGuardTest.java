@@ -109,9 +109,13 @@ class CoordinatorGuardTest {
         Moment now = new Moment(0, 0);
         assertThat(coordinator.ask("GET", "/healthz", "", new byte[0], now).getKey())
                 .isEqualTo(200);
-        coordinator.loops.open("reports").start("test", () -> {
-throw new IllegalStateException("planted");
-}).get(20, TimeUnit.SECONDS);
+        coordinator
+                .loops
+                .open("reports")
+                .start("test", () -> {
+                    throw new IllegalStateException("planted");
+                })
+                .get(20, TimeUnit.SECONDS);
 
         assertThat(coordinator.ask("GET", "/healthz", "", new byte[0], now).getKey())
                 .isEqualTo(503);
