@@ -103,6 +103,11 @@ final class Life implements AutoCloseable {
         paths.judgeToTheEnd();
     }
 
+    /** The same for each run of a seed. */
+    long fingerprint() {
+        return stage.world.fingerprint();
+    }
+
     @Override
     public void close() {
         stage.close();

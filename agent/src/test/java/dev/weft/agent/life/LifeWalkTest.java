@@ -76,8 +76,8 @@ class LifeWalkTest {
             } finally {
                 life.walker.knownFaults.forEach(fault -> walksWithFault.merge(fault, 1, Integer::sum));
                 System.out.printf(
-                        "seed %d: %d statements were judged; known faults: %s%n",
-                        seed, life.story.falsehoods.statements(), life.walker.knownFaults);
+                        "seed %d: %d statements were judged; packets %08x; known faults: %s%n",
+                        seed, life.story.falsehoods.statements(), life.fingerprint(), life.walker.knownFaults);
             }
         } finally {
             Folders.delete(own);
