@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The judges of truth on real agents, whose sockets, signals and hooks no simulator runs. */
 @Tag("lab")
+@LongForm
 class TruthLabTest {
     private static final int SIZE = 5;
     private static final String DEAD = "node5 is dead";
