@@ -117,12 +117,6 @@ public final class Reconciler implements AutoCloseable {
      * @throws MachineException if the interface cannot be made or has another owner, or the mesh range is in use
      */
     public void start() {
-        begin();
-        thread = Surroundings.current().start("reconciler", this::loop);
-    }
-
-    /** Starts without the thread, for a caller that takes each {@link #turn} itself. */
-    public void begin() {
         watch = machine.watch(this::changed);
         Snapshot snapshot = latest();
         if (snapshot != null && !Derivation.isUnknown(snapshot)) {
@@ -132,6 +126,7 @@ public final class Reconciler implements AutoCloseable {
                 throw failure;
             }
         }
+        thread = Surroundings.current().start("reconciler", this::loop);
     }
 
     /** Sets the listener for network changes outside the mesh interface; it must not block. */
@@ -359,8 +354,8 @@ public final class Reconciler implements AutoCloseable {
         }
     }
 
-    /** Does what is due, and returns when more is. The thread calls it, or else a simulator. */
-    public long turn() {
+    /** Does what is due, and returns when more is. */
+    long turn() {
         synchronized (reconcilePass) {
             Wake wake = takeWake();
             Snapshot snapshot = latest();
