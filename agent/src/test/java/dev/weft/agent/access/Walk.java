@@ -371,8 +371,9 @@ public final class Walk {
                         || (!access.isPortOf(device.label) && isInTouch(device)));
     }
 
+    /** A cut names no guests, so one that takes the server away parts it from them too. */
     private boolean isInTouch(Device device) {
-        return device.isGuest() || hearsay.areConnected(device.label, SERVER);
+        return hearsay.areConnected(device.label, SERVER);
     }
 
     private boolean isLapsing(Decision trial, Instant from) {

@@ -31,7 +31,10 @@ enum KnownFault {
      */
     OUTAGE_NEVER_ENDS,
 
-    /** Activity is sorted by the authors' clocks, so a row from the future stays the last on healthy machines. */
+    /**
+     * Activity is sorted by the authors' clocks, so a row from the future stays the last on healthy machines. So does a
+     * coordinator's report, on the machine whose clock has dated it.
+     */
     HISTORY_FALSIFIED_BY_A_CLOCK_AHEAD,
 
     /** The entries of a machine whose clock is behind keep the time of an earlier one, and so come too early. */
@@ -62,7 +65,8 @@ enum KnownFault {
             case HISTORY_FALSIFIED_BY_A_CLOCK_AHEAD ->
                 List.of(ActivityJudge.RETURN, ActivityJudge.ABSENCE).contains(said.rule())
                         && time > said.millis()
-                        && truth.soFar(then -> then.has(said.author(), Condition.AHEAD));
+                        && truth.soFar(then ->
+                                then.has(said.author(), Condition.AHEAD) || then.has(said.speaker(), Condition.AHEAD));
             case HISTORY_FALSIFIED_BY_A_CLOCK_BEHIND ->
                 said.rule().equals(ActivityJudge.RETURN)
                         && truth.ever(

@@ -130,7 +130,7 @@ final class ScreenJudge {
                 screens.membersText());
         judge.require(
                 hasLine(screens.statusText(), tunnel.path("summary").asText() + " .*" + name)
-                        && (isUp(tunnel) || !hasLine(screens.statusText(), "connected .*" + name)),
+                        && (isUp(tunnel) || !hasLine(screens.statusText(), "connected .*(?<!through )" + name)),
                 "weft status agrees with the list",
                 member,
                 tunnel,
