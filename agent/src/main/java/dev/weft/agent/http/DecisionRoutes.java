@@ -79,7 +79,12 @@ record DecisionRoutes(AgentNode agent, Decisions decisions, Console console, Rou
         add(
                 POST,
                 "/guests/{name}/renew",
-                asked -> routing.guests().renew(asked.name(), asked.body(GuestsJson.Request.class), asked.second()));
+                asked -> routing.guests()
+                        .renew(
+                                asked.name(),
+                                asked.body(GuestsJson.Request.class),
+                                asked.second(),
+                                console.originOf(asked.context())));
         add(DELETE, "/guests/{name}", asked -> routing.guests().remove(asked.name(), asked.second()));
         add(POST, "/names", new NameRoutes(agent)::add);
         add(DELETE, "/names/{name}", new NameRoutes(agent)::remove);

@@ -89,6 +89,17 @@ class RegainedAccessTest {
     }
 
     @Test
+    void phoneCannotLockItselfOutByItsOwnRenewal() {
+        network.connect("phone", "anna", "guest add phone --via server");
+
+        Printed renewal = network.connect(
+                "new-phone", "anna", "guest renew phone", line -> network.attemptFrom("phone", "anna", line));
+
+        assertThat(renewal.err()).contains("renew it from another device");
+        assertThat(network.machines().lookUp("phone", SERVER, "anna.weft")).contains(network.address("anna"));
+    }
+
+    @Test
     void ownerThatHasLeftNoLongerRules() {
         PacketCases.ownerThatHasLeftSignsFromItsBackup(network);
     }

@@ -2,6 +2,7 @@ package dev.weft.agent.http.routing;
 
 import dev.weft.agent.decision.Decision;
 import dev.weft.agent.decision.GuestSetup;
+import dev.weft.agent.decision.Origins;
 import dev.weft.agent.diagnosis.GuestFindings;
 import dev.weft.agent.http.json.GatewaysJson;
 import dev.weft.agent.http.json.GuestJson;
@@ -13,6 +14,7 @@ import dev.weft.agent.routing.GatewayChoice;
 import dev.weft.agent.routing.Inbound;
 import dev.weft.agent.rules.RulesControl;
 import dev.weft.controlplane.ControlPlane;
+import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.GuestContact;
 import dev.weft.controlplane.Snapshot;
@@ -159,9 +161,14 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine, Ru
         return configuring(plan, plan.added(request.name(), terms(request)), null, request);
     }
 
-    public Decision renew(String name, GuestsJson.Request request, long second) {
+    /** @param asker the device in whose session the request came; null for a user of this machine */
+    public Decision renew(String name, GuestsJson.Request request, long second, Origins.@Nullable Device asker) {
         GuestPlan plan = plan(second);
         Guest before = plan.find(name).value();
+        if (asker != null && asker.id().equals(before.id().toString())) {
+            throw new ControlPlaneException("a new key would end the tunnel of " + before.name()
+                    + " before its new configuration could arrive: renew it from another device");
+        }
         return configuring(plan, plan.renewed(before, terms(request)), before, request);
     }
 
