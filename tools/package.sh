@@ -7,6 +7,13 @@ source "$root/tools/manual.sh"
 
 packages=target/packages
 
+times_of_changes() { # reads paths; the time of a deletion is that of the folder which is left
+    local path
+    while IFS= read -rd '' path; do
+        until stat -c %Y -- "$path" 2>/dev/null; do path=$(dirname -- "$path"); done
+    done
+}
+
 # One that grows with each commit: 0.3.0~git20261219181500.04f476e2. A clone asks git; an archive has the commit's time and
 # hash written into packaging/version. What is changed since then adds its own time. Where the poms name a release, "+git"
 # sorts after it, and ./run release sets plain_version to get that name itself.
@@ -19,7 +26,7 @@ package_version() { # prints: version, seconds since 1970
         printf '[safe]\n\tdirectory = *\n' >"$logs/gitconfig" # root may build in somebody's clone
         export GIT_CONFIG_GLOBAL=$root/$logs/gitconfig
         read -r seconds hash < <(git log -1 --format='%ct %H')
-        changed=$(git status --porcelain | cut -c 4- | tr '\n' '\0' | xargs -0r stat -c %Y 2>/dev/null | sort -n | tail -n 1)
+        changed=$(git status --porcelain --no-renames -z | cut -zc 4- | times_of_changes | sort -n | tail -n 1)
     elif [[ $seconds == *Format* ]]; then # copied without git's help
         changed=$(find . -name target -prune -o -type f -printf '%Ts\n' | sort -n | tail -n 1)
         seconds=$changed hash=unknown
