@@ -42,8 +42,8 @@ reinstall() { # name, another host name
 }
 
 close_port() { # name: WireGuard's, while the agent's stays open
-    inside "$1" nft 'add table inet closed; add chain inet closed in { type filter hook input priority -10; };
-        add rule inet closed in udp dport 51820 drop'
+    inside "$1" nft 'add table inet closed; add chain inet closed input { type filter hook input priority -10; };
+        add rule inet closed input udp dport 51820 drop'
 }
 open_port() { inside "$1" nft delete table inet closed; }
 
