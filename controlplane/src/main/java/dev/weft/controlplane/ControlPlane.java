@@ -56,6 +56,13 @@ public interface ControlPlane extends AutoCloseable {
     }
 
     /**
+     * Names the source of this node's own report for {@link #surveyTunnels}. It has no effect before the start.
+     *
+     * @param verdicts is called on a thread of its own, and only when somebody asks
+     */
+    default void reportTunnels(Supplier<TunnelReport> verdicts) {}
+
+    /**
      * Names the source from which this node answers the owners' questions about its guests. It has no effect before the
      * start.
      *

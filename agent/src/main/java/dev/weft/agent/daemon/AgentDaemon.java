@@ -176,6 +176,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         parts.planes().onChange(announcement::announcePlane);
         parts.starter().accept(announcement.currentFacts());
         controlPlane().reportGuests(routing()::guestContacts);
+        controlPlane().reportTunnels(() -> links(controlPlane().snapshot()).report());
         parts.reconciler().onUnderlayChange(() -> {
             checkAddressesSoon();
             parts.hints().networkChanged();

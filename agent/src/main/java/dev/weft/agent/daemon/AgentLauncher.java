@@ -88,6 +88,7 @@ import org.slf4j.LoggerFactory;
  * weft-nodeplane           the protocol's core, its store and its UDP port; tells the listeners of each snapshot
  * weft-answers             completes the futures of the core's commands
  * weft-planning            rehearses a decision on a copy of the ledger
+ * weft-tunnel-report       judges the links when somebody asks for the map of tunnels
  * weft-signatures          verifies a newcomer's entries on the spare processors
  * weft-planes              the accounts' timers and file; reads a static plane's file
  * weft-coordinator-client  the core of a coordinator's client, and its datagrams

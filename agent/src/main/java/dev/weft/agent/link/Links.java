@@ -4,11 +4,14 @@ import dev.weft.agent.path.TunnelState;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.TunnelProbe;
+import dev.weft.controlplane.TunnelReport;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * All evidence on this machine's links at one moment, from which alone the verdicts follow.
@@ -36,5 +39,22 @@ public record Links(
                 .filter(member -> !member.id().equals(snapshot.self()))
                 .map(this::to)
                 .toList();
+    }
+
+    /** The verdicts in the four states that members tell each other. */
+    public TunnelReport report() {
+        SortedMap<NodeId, TunnelReport.State> states = new TreeMap<>();
+        SortedMap<NodeId, NodeId> relays = new TreeMap<>();
+        for (Link link : all()) {
+            Member relay = link.relay();
+            if (link.state() == Link.State.RELAYED && relay != null) {
+                relays.put(link.member().id(), relay.id());
+            } else if (link.state() == Link.State.UP) {
+                states.put(link.member().id(), TunnelReport.State.UP);
+            } else if (link.state() == Link.State.DOWN) {
+                states.put(link.member().id(), TunnelReport.State.DOWN);
+            }
+        }
+        return new TunnelReport(TunnelReport.State.UNKNOWN, states, relays);
     }
 }

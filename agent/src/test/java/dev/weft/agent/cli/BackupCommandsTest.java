@@ -3,19 +3,30 @@ package dev.weft.agent.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.os.ProcessRunner;
+import dev.weft.agent.testing.Folders;
 import dev.weft.agent.testing.Samples;
+import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.feed.StoreFile;
+import dev.weft.controlplane.identity.BouncyCastleCrypto;
+import dev.weft.controlplane.identity.IdentityKeys;
+import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.identity.SecretFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.sqlite.SQLiteConfig;
 
 /** {@code weft backup} and {@code weft restore}. */
 class BackupCommandsTest {
@@ -89,6 +100,50 @@ class BackupCommandsTest {
         Files.writeString(archive, "a letter");
         assertRefused("is not a backup");
         assertThat(identity(successor)).isEqualTo(own);
+    }
+
+    @Test
+    void anAlteredEntryWithAFittingHashIsRefused() throws Exception {
+        try (Connection ledger = StoreFile.connect(original.resolve("state/ledger.db"), new SQLiteConfig());
+                Statement query = ledger.createStatement();
+                PreparedStatement insert = ledger.prepareStatement("INSERT INTO entry VALUES (?, 2, ?, ?)")) {
+            Entry first =
+                    Entry.decode(query.executeQuery("SELECT wire FROM entry").getBytes(1), Entry.MAX_WIRE_BYTES);
+            PrivateKey32 wrongKey = IdentityKeys.load(original.resolve("state")).control();
+            Entry altered = Entry.sign(
+                    new BouncyCastleCrypto(),
+                    wrongKey,
+                    first.authorKey(),
+                    2,
+                    first.hash(),
+                    first.time() + 1,
+                    Entry.MAX_KIND,
+                    new byte[1]);
+            insert.setBytes(1, altered.author().toBytes());
+            insert.setLong(2, altered.shortHash());
+            insert.setBytes(3, altered.wire());
+            insert.execute();
+        }
+        tar();
+        assertRefused("/2 has a false signature");
+        assertThat(successor.resolve("state")).doesNotExist();
+    }
+
+    /** No file system takes the long name, so any attempt to unpack it shows. */
+    @Test
+    void onlyAStateFolderIsEverUnpacked() throws IOException {
+        Files.writeString(original.resolve("photo"), "of a holiday");
+        String longName = "--transform=s/photo/" + "x".repeat(300) + "/";
+        tar(longName, "photo");
+        assertRefused("is not a backup: no folder in it has network.json and ledger.db");
+
+        Folders.replace(original.resolve("state"), original.resolve("-ann's [old] state"));
+        tar(longName, "photo", "--", "state", "-ann's [old] state");
+        assertRefused("holds the state of 2 networks");
+
+        tar(longName, "photo", "--", "-ann's [old] state");
+        CommandRun.print(successor, "restore", archive.toString());
+        assertThat(identity(successor)).isEqualTo(identity(original));
     }
 
     @Test
@@ -168,15 +223,11 @@ class BackupCommandsTest {
     }
 
     private void tar() {
-        ProcessRunner.local()
-                .run(List.of(
-                        "tar",
-                        "--create",
-                        "--gzip",
-                        "--file",
-                        archive.toString(),
-                        "--directory",
-                        original.toString(),
-                        "state"));
+        tar("state");
+    }
+
+    private void tar(String... members) {
+        Stream<String> command = Stream.of("tar", "-czf", archive.toString(), "--directory", original.toString());
+        ProcessRunner.local().run(Stream.concat(command, Stream.of(members)).toList());
     }
 }

@@ -126,9 +126,11 @@ public final class Entry {
 
     /** Whether the author has signed this entry. For an entry that a store has loaded, this is already known. */
     public boolean hasValidSignature(Crypto crypto) {
-        if (isStored || isVerified) {
-            return true;
-        }
+        return isStored || isVerified || verify(crypto);
+    }
+
+    /** The same without any trust in a store, which may have come from elsewhere. */
+    public boolean verify(Crypto crypto) {
         byte[] payload = Arrays.copyOfRange(wire, payloadEnd() - payloadLength, payloadEnd());
         byte[] signature = Arrays.copyOfRange(wire, wire.length - Crypto.SIGNATURE_BYTES, wire.length);
         return crypto.verify(authorKey, signedBytes(payload), signature);

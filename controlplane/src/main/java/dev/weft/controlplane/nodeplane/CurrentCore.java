@@ -1,14 +1,24 @@
 package dev.weft.controlplane.nodeplane;
 
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.feed.StoreException;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.nodeplane.core.NodeCore;
 import dev.weft.controlplane.time.Moment;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A node's core. One that has signed what cannot be stored gives way to a {@link NodeCore#successor}. */
 final class CurrentCore implements Supplier<NodeCore> {
+    private static final Logger LOG = LoggerFactory.getLogger(CurrentCore.class);
+
     private final Supplier<Ledger> stored;
     private volatile NodeCore core;
+
+    /** Null once the store is known to hold all of the first sync. */
+    private @Nullable Runnable endJoining;
 
     /** @param stored loads the ledger from the store */
     CurrentCore(NodeCore first, Supplier<Ledger> stored) {
@@ -21,7 +31,34 @@ final class CurrentCore implements Supplier<NodeCore> {
         return core;
     }
 
+    /**
+     * A part of the ledger may have rules that were replaced long ago, so a core that is made from it is no member.
+     *
+     * @param whenStored tells later starts that the store is whole
+     */
+    void awaitFirstSync(Runnable whenStored) {
+        endJoining = whenStored;
+        core.awaitFirstSync();
+    }
+
+    /** Call it when the store holds all that the core does. The step that ends a first sync is written through. */
+    void allIsStored() {
+        Runnable end = endJoining;
+        if (end != null && core.standing() == Snapshot.Standing.MEMBER) {
+            endJoining = null;
+            try {
+                end.run();
+            } catch (StoreException e) {
+                // That only makes the next start wait for a member again.
+                LOG.atWarn().addKeyValue("reason", e.getMessage()).log("store.troubled");
+            }
+        }
+    }
+
     void replace(String storeFailure, Supplier<Moment> time) {
+        if (endJoining != null) {
+            core.awaitFirstSync();
+        }
         core = core.successor(stored.get(), storeFailure, time.get());
     }
 }

@@ -289,6 +289,9 @@ final class EventLoop {
     /** Returns the store's problem on every call, but logs it only once. */
     private String maintainStore() {
         backlog.retry(SystemTime.now().millis());
+        if (backlog.failure().isEmpty()) {
+            core.allIsStored();
+        }
         guard.survives("store", () -> core.get().setStoreFailure(backlog.failure(), SystemTime.now()));
         String problem = backlog.failure().isEmpty()
                 ? store.maintain()
@@ -328,6 +331,8 @@ final class EventLoop {
             return false;
         } else if (!backlog.failure().isEmpty()) {
             core.get().setStoreFailure(backlog.failure(), SystemTime.now());
+        } else {
+            core.allIsStored();
         }
         for (Step.Send send : step.sends()) {
             try {

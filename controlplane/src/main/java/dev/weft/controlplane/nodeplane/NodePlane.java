@@ -44,6 +44,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -70,6 +71,7 @@ public final class NodePlane implements ControlPlane, MemberCaller {
     private final CoreGovernance governance;
     private volatile Set<NodeId> awareOfLeave = Set.of();
     private final Publisher publisher;
+    private volatile @Nullable TunnelVerdicts tunnelVerdicts;
     private @Nullable EventLoop loop;
     private boolean closed;
 
@@ -85,19 +87,11 @@ public final class NodePlane implements ControlPlane, MemberCaller {
         this.wireguardPublicKey = wireguardPublicKey;
         this.core = core;
         this.governance = new CoreGovernance(core, this::submit, () -> awareOfLeave);
-        boolean isJoining = folder.isJoining();
-        if (isJoining) {
-            core.get().awaitFirstSync();
+        if (folder.isJoining()) {
+            core.awaitFirstSync(() -> folder.setJoining(false));
         }
         this.publisher = new Publisher(core);
         publisher.subscribe((snapshot, events) -> governance.signDue());
-        if (isJoining) {
-            publisher.subscribe((snapshot, events) -> {
-                if (snapshot.standing() == Snapshot.Standing.MEMBER && folder.isJoining()) {
-                    folder.setJoining(false);
-                }
-            });
-        }
     }
 
     /**
@@ -183,10 +177,23 @@ public final class NodePlane implements ControlPlane, MemberCaller {
 
     /** The ledger as it was loaded, for those who only look at a state folder. */
     public synchronized LedgerCopy storedLedger() {
+        requireUnstarted();
+        return core.get().ledger().copy();
+    }
+
+    private void requireUnstarted() {
         if (loop != null) {
             throw new IllegalStateException("the ledger of a running node belongs to its loop");
         }
-        return core.get().ledger().copy();
+    }
+
+    /** Verifies every stored signature, which {@link #open} does not, and returns an entry with a false one. */
+    public synchronized Optional<Entry> forgedEntry() {
+        requireUnstarted();
+        Crypto crypto = new BouncyCastleCrypto();
+        return store.load().stream()
+                .filter(entry -> !StoredEntries.isGenuine(entry, crypto))
+                .findFirst();
     }
 
     /** The folder that this node has locked. */
@@ -440,7 +447,25 @@ public final class NodePlane implements ControlPlane, MemberCaller {
 
     @Override
     public CompletableFuture<Map<NodeId, TunnelReport>> surveyTunnels() {
-        return submit(now -> core.get().reachability().survey(core.get().self(), now));
+        TunnelVerdicts own = tunnelVerdicts;
+        CompletableFuture<?> judged = own == null ? CompletableFuture.completedFuture(null) : own.fetch();
+        return judged.thenCompose(unused ->
+                submit(now -> core.get().reachability().survey(core.get().self(), now)));
+    }
+
+    @Override
+    public void reportTunnels(Supplier<TunnelReport> verdicts) {
+        TunnelVerdicts own = new TunnelVerdicts(
+                verdicts,
+                report -> submit(now -> {
+                    core.get().reachability().survey().judged(report, now.millis());
+                    return report;
+                }));
+        submit(now -> {
+            tunnelVerdicts = own;
+            core.get().reachability().survey().answerFrom(own::fetch);
+            return own;
+        });
     }
 
     @Override

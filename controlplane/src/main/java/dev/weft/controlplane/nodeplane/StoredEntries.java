@@ -1,6 +1,8 @@
 package dev.weft.controlplane.nodeplane;
 
 import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.identity.Crypto;
+import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.Replay;
@@ -35,6 +37,18 @@ public final class StoredEntries {
         Replay.fill(ledger, entries).forEach((entry, verdict) -> left.add(new Misfit(entry, verdict)));
         boolean unused = ledger.takeProofs().isEmpty();
         return misfit(left);
+    }
+
+    /** Verifies the signatures that {@link #fill} takes on trust: the author's, and those inside an admission. */
+    static boolean isGenuine(Entry entry, Crypto crypto) {
+        if (!entry.verify(crypto)) {
+            return false;
+        } else if (EventCodec.decode(entry) instanceof Admission admission) {
+            Invite invite = admission.invite();
+            byte[] proven = invite.admissionBytes(entry.authorKey(), admission.controlKey(), admission.wireguardKey());
+            return invite.hasValidSignature(crypto) && crypto.verify(invite.inviteKey(), proven, admission.proof());
+        }
+        return true;
     }
 
     private static Optional<Misfit> misfit(List<Misfit> left) {

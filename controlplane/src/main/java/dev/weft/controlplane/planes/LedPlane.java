@@ -168,6 +168,11 @@ abstract class LedPlane implements ControlPlane {
     }
 
     @Override
+    public final void reportTunnels(Supplier<TunnelReport> verdicts) {
+        node.reportTunnels(verdicts);
+    }
+
+    @Override
     public final void reportGuests(Supplier<Map<PublicKey32, GuestContact>> contacts) {
         node.reportGuests(contacts);
     }

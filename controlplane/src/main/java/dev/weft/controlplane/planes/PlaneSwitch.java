@@ -283,6 +283,11 @@ public final class PlaneSwitch implements ControlPlane {
     }
 
     @Override
+    public void reportTunnels(Supplier<TunnelReport> verdicts) {
+        node.reportTunnels(verdicts);
+    }
+
+    @Override
     public void reportGuests(Supplier<Map<PublicKey32, GuestContact>> contacts) {
         node.reportGuests(contacts);
     }

@@ -84,6 +84,16 @@ class EnrolmentTest {
     }
 
     @Test
+    void anAdmissionIsGenuineOnlyWithTheInvitesKey() {
+        InviteToken token = token(Instant.now().plusSeconds(3_600));
+        InviteToken guessed = new InviteToken(token.invite(), PrivateKey32.random(random), token.contacts());
+        IdentityKeys keys = IdentityKeys.random(random);
+        assertThat(List.of(token, guessed))
+                .map(each -> StoredEntries.isGenuine(Enrolment.FirstEntry.admission(CRYPTO, keys, each, 1), CRYPTO))
+                .containsExactly(true, false);
+    }
+
+    @Test
     void everyFileIsForTheOwnerOnly() throws IOException {
         Enrolment.found(state, "home", Ipv4Range.DEFAULT);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(state)))

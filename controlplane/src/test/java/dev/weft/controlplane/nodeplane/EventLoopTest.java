@@ -2,9 +2,11 @@ package dev.weft.controlplane.nodeplane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.LocalFacts;
+import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.FeedStore;
@@ -118,6 +120,21 @@ class EventLoopTest {
                 List.of(),
                 List.of()));
         return new Running(loop, core, publisher);
+    }
+
+    @Test
+    void aFirstSyncWhoseLastStepIsDiscardedBeginsAgain() {
+        Running running = start(() -> new StoreException("the disk is full."));
+        await(() -> running.publisher.status().storeTrouble().contains("signs nothing"));
+        running.close();
+        CurrentCore core = running.core;
+        core.awaitFirstSync(() -> fail("the store was called whole"));
+        core.get().holdsAllOf(null);
+        assertThat(core.get().standing()).isEqualTo(Snapshot.Standing.MEMBER);
+
+        core.replace("the disk is full.", SystemTime::now);
+        core.allIsStored();
+        assertThat(core.get().standing()).isEqualTo(Snapshot.Standing.JOINING);
     }
 
     @Test

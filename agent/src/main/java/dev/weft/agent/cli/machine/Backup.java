@@ -24,6 +24,8 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -33,6 +35,7 @@ import java.util.stream.Stream;
 final class Backup implements AutoCloseable {
     private static final String STATE = "weft";
     private static final String SETTINGS = "weft.toml";
+    private static final String NETWORK = "network.json";
     static final String LEDGER = "ledger.db";
 
     /** What belongs to a running agent. A session of the console that was ended since must not come back. */
@@ -185,7 +188,7 @@ final class Backup implements AutoCloseable {
     /** Also takes an archive of the state folder alone, under any name. */
     void read(Path archive) throws IOException {
         try {
-            tar(archive, Stream.of("--extract", "--no-same-owner"));
+            tar(archive, Stream.concat(Stream.of("--extract", "--no-same-owner", "--"), wanted(archive)));
         } catch (CommandException e) {
             requireRoom();
             throw new CliException(
@@ -193,17 +196,37 @@ final class Backup implements AutoCloseable {
         }
         makePrivate();
         try (Stream<Path> files = Files.walk(folder)) {
-            List<Path> states = files.filter(each -> !each.equals(folder) && Setup.exists(each))
-                    .toList();
-            if (states.size() != 1) {
-                throw new CliException(archive + " holds the state of " + states.size()
-                        + " networks, and a backup has one, so nothing was changed");
-            }
-            state = states.get(0);
+            // The listing has escapes in its names, so it cannot say where the folder is now.
+            state = files.filter(each -> Setup.exists(each) && Files.exists(each.resolve(LEDGER)))
+                    .findFirst()
+                    .orElseThrow(() -> withoutState(archive));
         }
         for (String name : LEFT_OUT) {
             Files.deleteIfExists(state.resolve(name));
         }
+    }
+
+    /** The state folder and the settings. A wrong archive may be larger than the disk, so only its names are read. */
+    private Stream<String> wanted(Path archive) {
+        Set<String> names = tar(archive, Stream.of("--list")).lines().collect(Collectors.toSet());
+        List<String> states = names.stream()
+                .filter(name -> name.endsWith("/" + NETWORK))
+                .map(name -> name.substring(0, name.lastIndexOf('/')))
+                .filter(parent -> !parent.matches("[./]*") && names.contains(parent + "/" + LEDGER))
+                .toList();
+        if (states.isEmpty()) {
+            throw withoutState(archive);
+        } else if (states.size() > 1) {
+            throw new CliException(archive + " holds the state of " + states.size()
+                    + " networks, and a backup has one, so nothing was changed");
+        }
+        return Stream.concat(
+                states.stream(), Stream.of(SETTINGS, "./" + SETTINGS).filter(names::contains));
+    }
+
+    private static CliException withoutState(Path archive) {
+        return new CliException(archive + " is not a backup: no folder in it has " + NETWORK + " and " + LEDGER
+                + ". Nothing was changed. Name a file that 'weft backup' wrote");
     }
 
     private void makePrivate() throws IOException {
@@ -221,8 +244,8 @@ final class Backup implements AutoCloseable {
     }
 
     /** @param archive an absolute path, since tar takes "host:file" for another machine's */
-    private void tar(Path archive, Stream<String> arguments) {
-        ProcessRunner.local()
+    private String tar(Path archive, Stream<String> arguments) {
+        return ProcessRunner.local()
                 .withTimeLimit(TAR_WITHIN_MILLIS)
                 .run(Stream.concat(
                                 Stream.of("tar", "--file", archive.toString(), "--directory", folder.toString()),

@@ -157,7 +157,7 @@ public final class RestoreCommand extends WeftCommand {
                     : e;
         }
         backup.requireRoom();
-        StoredState saved = StoredState.of(backup);
+        StoredState saved = StoredState.ofArchive(backup);
         BackupCommand.Page page = BackupCommand.Page.of(archive, saved.snapshot(), config);
         preview.add("restores", saved.title() + ", as of " + made);
         RestoredState state = new RestoredState(backup, saved, paths(), preview);

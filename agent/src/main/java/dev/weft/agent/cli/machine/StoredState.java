@@ -8,22 +8,40 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.NodePlaneConfig;
 import dev.weft.controlplane.rules.MemberNames;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 
 /** What a state folder holds. */
 record StoredState(Snapshot snapshot, LedgerCopy ledger) {
-    /** Checks the keys and every entry. */
+    /** Checks the keys and every entry's hash, which is enough for what this machine has stored itself. */
     static StoredState of(Backup backup) {
-        try (NodePlane plane = NodePlane.open(
-                backup.paths().stateFolder(),
-                NodePlaneConfig.of(new InetSocketAddress(NodePlaneConfig.DEFAULT_PORT)))) {
+        try (NodePlane plane = open(backup)) {
             return new StoredState(plane.snapshot(), plane.storedLedger());
         }
+    }
+
+    /** Also checks every signature, since an archive comes from outside. */
+    static StoredState ofArchive(Backup backup) throws IOException {
+        try (NodePlane plane = open(backup)) {
+            Optional<Entry> forged = plane.forgedEntry();
+            if (forged.isPresent()) {
+                throw new IOException("its entry " + forged.get().ref().shortText()
+                        + " has a false signature, so somebody has altered it, and may have its keys. Replace that"
+                        + " member: run 'weft invite --replace NODE' on an owner");
+            }
+            return new StoredState(plane.snapshot(), plane.storedLedger());
+        }
+    }
+
+    private static NodePlane open(Backup backup) {
+        return NodePlane.open(
+                backup.paths().stateFolder(), NodePlaneConfig.of(new InetSocketAddress(NodePlaneConfig.DEFAULT_PORT)));
     }
 
     View view() {

@@ -233,7 +233,7 @@ public final class NodeCore {
                 probes,
                 new Firewalls(self, activeRole, ledger, tunnels, probes, transmitter),
                 new DirectCalls(ledger, tunnels, probes, transmitter, random),
-                new TunnelSurvey(members, tunnels, relays, probes, transmitter),
+                new TunnelSurvey(members, tunnels, relays, transmitter),
                 new GuestSurvey(self, ledger, transmitter),
                 outbox);
         this.credentials = new Credentials(clock, directory, members, transmitter);
@@ -350,6 +350,7 @@ public final class NodeCore {
         }
         next.start(announcedKey.given().orElseThrow(), at);
         next.lan.follow(lan);
+        next.reachability().survey().follow(reachability().survey());
         next.reachability().guests().follow(reachability().guests());
         if (path != null) {
             next.see(path, at);

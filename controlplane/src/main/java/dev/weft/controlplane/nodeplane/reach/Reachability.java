@@ -114,6 +114,10 @@ public final class Reachability {
         return firewalls.closedPorts();
     }
 
+    public TunnelSurvey survey() {
+        return survey;
+    }
+
     /** See {@link TunnelSurvey#poll}. */
     public Map<NodeId, TunnelReport> survey(NodeId self, Moment at) {
         clock.set(at);

@@ -1,7 +1,5 @@
 package dev.weft.controlplane.nodeplane.reach;
 
-import dev.weft.controlplane.DataPath;
-import dev.weft.controlplane.TunnelProbe;
 import dev.weft.controlplane.TunnelReport;
 import dev.weft.controlplane.TunnelReport.State;
 import dev.weft.controlplane.collection.LruMap;
@@ -20,8 +18,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,14 +43,23 @@ public final class TunnelSurvey {
 
     static final int MAX_ANSWERS = 1_024;
 
+    /** How long the data plane's verdicts answer further requests, so that no peer can keep it busy. */
+    static final long FRESH_MILLIS = 1_000;
+
     private static final NodeId NOBODY = new NodeId(0, 0);
 
     private final LedgerMembership members;
     private final TunnelPaths tunnels;
     private final RelayChoice relays;
-    private final TunnelProbes probes;
     private final Transmitter transmitter;
     private final LruMap<NodeId, Answer> answers = new LruMap<>(MAX_ANSWERS);
+
+    /** The peers that get the next verdicts; at most {@link #MAX_ANSWERS}. */
+    private final Set<NodeId> waiting = new TreeSet<>();
+
+    private @Nullable Runnable askForVerdicts;
+    private @Nullable TunnelReport verdicts;
+    private long freshUntil = Long.MIN_VALUE;
 
     /** One member's last report, and the number of requests since. */
     private record Answer(
@@ -62,16 +71,10 @@ public final class TunnelSurvey {
         }
     }
 
-    public TunnelSurvey(
-            LedgerMembership members,
-            TunnelPaths tunnels,
-            RelayChoice relays,
-            TunnelProbes probes,
-            Transmitter transmitter) {
+    public TunnelSurvey(LedgerMembership members, TunnelPaths tunnels, RelayChoice relays, Transmitter transmitter) {
         this.members = members;
         this.tunnels = tunnels;
         this.relays = relays;
-        this.probes = probes;
         this.transmitter = transmitter;
     }
 
@@ -108,8 +111,37 @@ public final class TunnelSurvey {
         transmitter.send(peer, Packet.of(new TunnelsRequest(), List.of()), now);
     }
 
+    /** @param ask makes the data plane call {@link #judged} soon, and returns at once */
+    public void answerFrom(Runnable ask) {
+        askForVerdicts = ask;
+    }
+
+    /** Takes over the data plane of the core that this one replaces. */
+    public void follow(TunnelSurvey former) {
+        askForVerdicts = former.askForVerdicts;
+    }
+
+    /** Takes the data plane's verdicts, and passes them on to the peers that have asked. */
+    public void judged(TunnelReport report, long now) {
+        verdicts = report;
+        freshUntil = now + FRESH_MILLIS;
+        waiting.forEach(peer -> answer(peer, now));
+        waiting.clear();
+    }
+
     void requested(NodeId sender, long now) {
-        transmitter.send(sender, Packet.of(own(), List.of()), now);
+        if (askForVerdicts == null || now < freshUntil) {
+            answer(sender, now);
+            return;
+        }
+        if (waiting.size() < MAX_ANSWERS) {
+            waiting.add(sender);
+        }
+        askForVerdicts.run();
+    }
+
+    private void answer(NodeId peer, long now) {
+        transmitter.send(peer, Packet.of(own(), List.of()), now);
     }
 
     void answered(NodeId sender, Tunnels summary, long now) {
@@ -124,25 +156,14 @@ public final class TunnelSurvey {
         Map<State, Integer> counts = new EnumMap<>(State.class);
         SortedMap<NodeId, State> states = new TreeMap<>();
         SortedMap<NodeId, NodeId> relayed = new TreeMap<>();
-        DataPath path = tunnels.path();
-
+        TunnelReport report = verdicts == null ? quotedPath() : verdicts;
         for (NodeId peer : members.present()) {
-            NodeId relay = relays.chosen().get(peer);
-            boolean isSilent = probes.unanswered(peer) >= TunnelProbe.SILENT_PROBES;
-            // A session, and the choice of a relay, outlast a dead machine by minutes.
-            boolean isDead = path.dead().contains(peer);
-            boolean isUp = path.sessions().containsKey(peer) && !isDead;
-            if (relay != null
-                    && !isUp
-                    && !isDead
-                    && !isSilent
-                    && probes.roundTripMillis(peer).isPresent()) {
+            NodeId relay = report.relays().get(peer);
+            if (relay != null) {
                 relayed.put(peer, relay);
                 continue;
             }
-            // A relayed member is unreached even while its tunnel works.
-            boolean isDown = isSilent || (relay == null && path.unreached().contains(peer));
-            State state = isDown ? State.DOWN : isUp ? State.UP : State.UNKNOWN;
+            State state = report.others().getOrDefault(peer, report.usual());
             states.put(peer, state);
             counts.merge(state, 1, Integer::sum);
         }
@@ -159,6 +180,14 @@ public final class TunnelSurvey {
         relayed.forEach(
                 (peer, relay) -> group(groups, new Others(State.RELAYED, Tunnels.prefix(relay), List.of()), peer));
         return summary(usual, groups);
+    }
+
+    /** For a program whose data plane tells its paths, and gives no verdicts. */
+    private TunnelReport quotedPath() {
+        SortedMap<NodeId, State> states = new TreeMap<>();
+        tunnels.path().sessions().keySet().forEach(peer -> states.put(peer, State.UP));
+        tunnels.path().unreached().forEach(peer -> states.put(peer, State.DOWN));
+        return new TunnelReport(State.UNKNOWN, states, relays.chosen());
     }
 
     private static void group(Map<Others, List<Integer>> groups, Others category, NodeId peer) {

@@ -1,0 +1,29 @@
+package dev.weft.controlplane.nodeplane;
+
+import dev.weft.controlplane.TunnelReport;
+import dev.weft.controlplane.surroundings.Surroundings;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Brings the data plane's verdicts to the core, whose thread must not wait while the kernel is read. */
+final class TunnelVerdicts {
+    private final Supplier<TunnelReport> source;
+    private final Function<TunnelReport, CompletableFuture<TunnelReport>> toCore;
+    private final Executor thread = Surroundings.current().pool("weft-tunnel-report", 1);
+    private CompletableFuture<?> fetching = CompletableFuture.completedFuture(null);
+
+    TunnelVerdicts(Supplier<TunnelReport> source, Function<TunnelReport, CompletableFuture<TunnelReport>> toCore) {
+        this.source = source;
+        this.toCore = toCore;
+    }
+
+    /** Completes when the core has them. Callers share a reading that is under way, so nothing queues up. */
+    synchronized CompletableFuture<?> fetch() {
+        if (fetching.isDone()) {
+            fetching = CompletableFuture.supplyAsync(source, thread).thenComposeAsync(toCore, thread);
+        }
+        return fetching;
+    }
+}
