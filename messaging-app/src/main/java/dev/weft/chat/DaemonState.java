@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param failure sentences that say why the chat does not work, or keeps failing; empty when it works
  * @param isReadOnly whether it can neither send nor receive
  * @param since when each member's current status began
+ * @param planned each member's {@link AgentMember#planned}
  * @param counters event counts since the daemon started, by name
  */
 public record DaemonState(
@@ -32,6 +33,7 @@ public record DaemonState(
         String failure,
         boolean isReadOnly,
         Map<NodeId, Instant> since,
+        Map<NodeId, String> planned,
         Map<String, Long> counters) {
     static DaemonState of(
             @Nullable AgentView view,
@@ -42,8 +44,10 @@ public record DaemonState(
             Map<String, Long> counters) {
         AgentMember self = view == null ? null : view.self().orElse(null);
         Map<NodeId, Instant> since = new HashMap<>();
+        Map<NodeId, String> planned = new HashMap<>();
         if (view != null) {
             view.members().forEach(member -> since.put(member.id(), member.since()));
+            view.members().forEach(member -> planned.put(member.id(), member.planned()));
         }
         return new DaemonState(
                 network,
@@ -55,6 +59,7 @@ public record DaemonState(
                 failure,
                 connections == null,
                 since,
+                planned,
                 counters);
     }
 }

@@ -47,6 +47,7 @@ public final class FakeMesh implements AutoCloseable {
         final int number;
         final String name;
         private String status = "alive";
+        private String reason = "";
         private String service = "";
         private long incarnation = 5;
         private @Nullable FakeAgent agent;
@@ -92,6 +93,14 @@ public final class FakeMesh implements AutoCloseable {
                 incarnation++;
                 machines.forEach(each -> each.explain(this, why));
                 broadcast(this, newStatus.equals("dead") ? "member-dead" : "member-updated");
+            }
+        }
+
+        /** Reports it as dead, as an agent does after a notice with this word. */
+        public void isAbsentOnPurpose(String notice) {
+            synchronized (FakeMesh.this) {
+                reason = notice;
+                becomes("dead", "");
             }
         }
 
@@ -161,7 +170,7 @@ public final class FakeMesh implements AutoCloseable {
                             .formatted(
                                     id(), name, status, incarnation, address().getHostAddress())
                     + " \"since\": \"2026-01-01T00:00:00Z\", \"self\": " + equals(asker) + ", \"services\": [" + service
-                    + "]}";
+                    + "], \"reason\": \"" + reason + "\"}";
         }
 
         private String reset() {

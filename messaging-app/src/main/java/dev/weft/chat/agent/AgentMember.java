@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param self whether it is this machine
  * @param entry the entry that caused the status, {@code AUTHOR/SEQUENCE}; empty when the agent gave none
  * @param reason explains the status to the user; empty when the agent gave none
+ * @param planned {@code stopped} or {@code restarting} if it is absent after giving notice; otherwise empty
  */
 public record AgentMember(
         NodeId id,
@@ -32,7 +33,8 @@ public record AgentMember(
         List<Service> services,
         boolean self,
         String entry,
-        String reason) {
+        String reason,
+        String planned) {
     public AgentMember {
         addresses = List.copyOf(addresses);
         services = List.copyOf(services);
@@ -46,6 +48,7 @@ public record AgentMember(
     }
 
     AgentMember because(String newEntry, String newReason) {
-        return new AgentMember(id, name, status, incarnation, since, addresses, services, self, newEntry, newReason);
+        return new AgentMember(
+                id, name, status, incarnation, since, addresses, services, self, newEntry, newReason, planned);
     }
 }

@@ -45,10 +45,19 @@ final class MemberReader {
                     services(node.path("services")),
                     node.path("self").asBoolean(),
                     "",
-                    Reasons.shortened(node.path("detail").asText())));
+                    Reasons.shortened(node.path("detail").asText()),
+                    planned(node)));
         } catch (IllegalArgumentException | DateTimeException e) {
             return Optional.empty();
         }
+    }
+
+    private static String planned(JsonNode node) {
+        String reason = node.path("reason").asText();
+        return !node.path("status").asText().equals("alive")
+                        && List.of("stopped", "restarting").contains(reason)
+                ? reason
+                : "";
     }
 
     private static MemberStatus status(String word) {

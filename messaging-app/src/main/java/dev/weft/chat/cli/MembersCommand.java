@@ -24,6 +24,10 @@ final class MembersCommand extends ChatCommand {
     @Option(names = "--verbose", description = "Show the agent's status and the chat connection separately.")
     private boolean isVerbose;
 
+    private static String status(JsonNode member) {
+        return SafeText.line(member.path("planned").asText(member.path("status").asText()));
+    }
+
     private static String connection(JsonNode member) {
         return member.path("self").asBoolean()
                 ? "this one"
@@ -41,13 +45,13 @@ final class MembersCommand extends ChatCommand {
         for (JsonNode member : answer.path("members")) {
             names = Math.max(names, ItemLine.where(member).length());
         }
-        String columns = "%-" + names + (isVerbose ? "s %-8s %-12s" : "s %-14s %-19s") + " %-7s %s%s%n";
+        String columns = "%-" + names + (isVerbose ? "s %-10s %-12s" : "s %-14s %-19s") + " %-7s %s%s%n";
         out().printf(columns, "NAME", "STATUS", isVerbose ? "CHAT" : "LAST SEEN", "QUEUED", "UNREAD", "");
         for (JsonNode member : answer.path("members")) {
             out().printf(
                             columns,
                             SafeText.line(ItemLine.where(member)),
-                            isVerbose ? SafeText.line(member.path("status").asText()) : Member.state(member),
+                            isVerbose ? status(member) : Member.state(member),
                             isVerbose ? connection(member) : Member.lastSeen(member),
                             member.path("queued").asLong(),
                             member.path("unread").asLong(),

@@ -18,7 +18,8 @@ import java.util.Optional;
  *
  * @param key Ed25519
  * @param seal X25519
- * @param rooms the level of room support: 0 none, 1 adding members and leaving, 2 also removing members
+ * @param rooms the level of room support: 0 none, 1 adding members and leaving, 2 also removing members, 3 also
+ *     offering messages that are too old to be compared
  */
 public record Announcement(PublicKey32 key, PublicKey32 seal, int rooms) {
     /** Name of the service that carries it. */
@@ -26,7 +27,7 @@ public record Announcement(PublicKey32 key, PublicKey32 seal, int rooms) {
 
     private static final String PROTOCOL = "1";
     private static final String ROOMS = "rooms";
-    private static final int ROOMS_NOW = 2;
+    private static final int ROOMS_NOW = 3;
     private static final byte[] DOMAIN = "weft-chat-announcement-1\0".getBytes(StandardCharsets.US_ASCII);
 
     /** An announcement with this version's level of room support. */

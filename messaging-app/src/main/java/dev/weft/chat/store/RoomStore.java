@@ -2,6 +2,7 @@ package dev.weft.chat.store;
 
 import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.conversation.Ranges;
+import dev.weft.chat.conversation.Room;
 import dev.weft.chat.conversation.StoredDirect;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.List;
@@ -21,6 +22,9 @@ public interface RoomStore {
 
     /** The newest messages of a room, the newest first. */
     List<Place> newest(NodeId room, int limit);
+
+    /** An author's messages with these numbers that were written in this period, the highest number first. */
+    List<MessageId.Direct> within(NodeId room, NodeId author, Ranges.Range numbers, Room.Stay times, int limit);
 
     /** The messages of a room that a peer reports having stored. */
     Set<MessageId.Direct> storedBy(NodeId room, NodeId peer);

@@ -52,6 +52,10 @@ final class PeopleJson {
             if (since != null) {
                 json.put("since", since.toString());
             }
+            String planned = chat.surroundings().planned().getOrDefault(member.member(), "");
+            if (!planned.isEmpty()) {
+                json.put("planned", planned);
+            }
             json.put("chat", chatState(member));
             json.put("unread", member.chatId() == null ? 0L : unread.direct().getOrDefault(member.chatId(), 0L));
             json.put("queued", member.queued());

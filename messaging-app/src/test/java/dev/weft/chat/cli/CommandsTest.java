@@ -209,6 +209,16 @@ class CommandsTest extends CommandRunning {
     }
 
     @Test
+    void membersCommandTellsAPlannedStopFromAFailure() {
+        for (String notice : List.of("restarting", "stopped")) {
+            beta.machine.isAbsentOnPurpose(notice);
+            Await.until(notice, () -> run("members").output().contains(notice));
+            assertThat(done("members", "--verbose").output()).containsPattern("beta +" + notice);
+            assertThat(done("members", "--json").output()).contains("\"dead\"");
+        }
+    }
+
+    @Test
     void membersCommandFlagsAForkedMember() {
         try (FakeDaemon daemon = new FakeDaemon(0)) {
             daemon.members(Scene.members(true));

@@ -4,6 +4,7 @@ import dev.weft.chat.conversation.ConversationItem;
 import dev.weft.chat.conversation.Evidence;
 import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.conversation.Ranges;
+import dev.weft.chat.conversation.Room;
 import dev.weft.chat.conversation.StoredDirect;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.ArrayList;
@@ -58,6 +59,20 @@ record MemoryRooms(
                 .sorted(Comparator.comparing(StoredDirect::position).reversed())
                 .limit(limit)
                 .map(message -> new Place(message.id(), message.time()))
+                .toList();
+    }
+
+    @Override
+    public List<MessageId.Direct> within(NodeId room, NodeId author, Ranges.Range numbers, Room.Stay times, int limit) {
+        return messages()
+                .filter(message -> message.to().equals(room) && message.from().equals(author))
+                .filter(message -> numbers.first() <= message.number() && message.number() <= numbers.last())
+                .filter(message -> times.from() < message.time() && message.time() <= times.to())
+                .sorted(Comparator.comparing(StoredDirect::number)
+                        .thenComparing(StoredDirect::time)
+                        .reversed())
+                .limit(limit)
+                .map(StoredDirect::id)
                 .toList();
     }
 

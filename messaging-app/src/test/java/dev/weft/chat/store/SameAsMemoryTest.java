@@ -8,6 +8,8 @@ import dev.weft.chat.conversation.Evidence;
 import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.conversation.Position;
 import dev.weft.chat.conversation.Preferences;
+import dev.weft.chat.conversation.Ranges;
+import dev.weft.chat.conversation.Room;
 import dev.weft.chat.conversation.Scope;
 import dev.weft.chat.conversation.StoredDirect;
 import dev.weft.chat.store.sqlite.SqliteChatStore;
@@ -263,6 +265,16 @@ class SameAsMemoryTest {
         same(memory.newest(room, 5), disk.newest(room, 5), when);
         for (Samples.Author author : samples.authors) {
             assertThat(disk.storedBy(room, author.id)).as(when).isEqualTo(memory.storedBy(room, author.id));
+            for (RoomStore.Place place : memory.newest(room, 2)) {
+                Ranges.Range numbers = new Ranges.Range(2, 400);
+                for (Room.Stay times :
+                        List.of(new Room.Stay(0, place.time()), new Room.Stay(place.time(), Long.MAX_VALUE))) {
+                    same(
+                            memory.within(room, author.id, numbers, times, 3),
+                            disk.within(room, author.id, numbers, times, 3),
+                            when);
+                }
+            }
             for (long number : new long[] {0, 8, 40}) {
                 same(memory.message(room, author.id, number), disk.message(room, author.id, number), when);
             }

@@ -2,6 +2,7 @@ package dev.weft.chat.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weft.chat.browser.Browser;
 import java.io.IOException;
 import java.util.List;
@@ -120,6 +121,12 @@ class PageBrowserTest extends PageInBrowser {
         daemon.status(Scene.status(true));
         browser.awaitText("#reach", "2 offline machines will get it later.");
         browser.awaitText("#people [data-whose=id-gamma]", "Last seen ");
+        ObjectNode members = Scene.members(true);
+        members.findParents("name").stream()
+                .filter(member -> member.path("name").asText().equals("gamma"))
+                .forEach(gamma -> ((ObjectNode) gamma).put("planned", "stopped"));
+        daemon.members(members);
+        browser.awaitText("#people [data-whose=id-gamma]", "Stopped");
         browser.awaitText("#people", "cloned or restored from a backup");
         assertThat(browser.count(".banner")).isZero();
         daemon.status(Scene.status(true).put("warning", "A message to gamma was not delivered. It waited too long."));

@@ -62,7 +62,7 @@ final class Circle {
         /** How often the chat had to wait for a disk sync. */
         int syncs;
         /** The level of room support that the chat announces; 0 for versions without rooms. */
-        int rooms = 2;
+        int rooms = 3;
 
         /** The disk for its files, if any. */
         @Nullable

@@ -172,6 +172,33 @@ class RoomTest {
     }
 
     @Test
+    void chatThatWasOffForMoreMessagesThanAreComparedGetsThemAll() throws ChatRefusedException {
+        List.of(alpha, beta, delta).forEach(other -> circle.disconnect(gamma, other));
+        say(beta, "no later message refers to this one");
+        circle.disconnect(alpha, beta);
+        for (int number = 1; number <= 5_300; number++) {
+            say(alpha, "message " + number);
+        }
+
+        alpha.rooms = 2;
+        circle.rosters();
+        circle.join(gamma, alpha);
+        circle.pass(90_000);
+        assertThat(gamma.core.view().gaps()).singleElement().satisfies(gap -> {
+            assertThat(List.of(gap.first(), gap.last())).containsExactly(1L, 1_300L);
+            assertThat(gap.reason()).contains("update weft-chat on alpha");
+        });
+
+        alpha.rooms = 3;
+        gamma.restart();
+        circle.rosters();
+        circle.join(gamma, alpha);
+        circle.pass(30_000);
+        assertThat(texts(gamma)).hasSize(5_301).isEqualTo(texts(alpha));
+        assertThat(gamma.core.view().gaps()).isEmpty();
+    }
+
+    @Test
     void gapIsShownUntilTheMissingMessageArrives() throws ChatRefusedException {
         say(alpha, "one");
         List.of(alpha, beta, delta).forEach(other -> circle.disconnect(gamma, other));

@@ -17,7 +17,9 @@ public sealed interface RoomFrame {
         CHANGES(1),
         HAS(2),
         ASKED(3),
-        MESSAGES(4);
+        MESSAGES(4),
+        HOLDS(5),
+        OFFER(6);
 
         final int number;
 
@@ -95,6 +97,37 @@ public sealed interface RoomFrame {
         @Override
         public Kind kind() {
             return Kind.MESSAGES;
+        }
+    }
+
+    /**
+     * Asks what else there is.
+     *
+     * @param afterTime the sender wants nothing that was written up to this hybrid time
+     */
+    record Holds(NodeId room, long afterTime, List<Run> runs) implements RoomFrame {
+        public Holds {
+            runs = List.copyOf(runs);
+        }
+
+        @Override
+        public Kind kind() {
+            return Kind.HOLDS;
+        }
+    }
+
+    /** Consecutive numbers of one author's messages. */
+    record Run(NodeId author, long first, long last) {}
+
+    /** Answers {@link Holds} with some further messages, or with none if the sender has no more to give. */
+    record Offer(NodeId room, List<MessageId.Direct> ids) implements RoomFrame {
+        public Offer {
+            ids = List.copyOf(ids);
+        }
+
+        @Override
+        public Kind kind() {
+            return Kind.OFFER;
         }
     }
 }

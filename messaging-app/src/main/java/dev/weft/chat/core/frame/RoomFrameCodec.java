@@ -21,11 +21,19 @@ import java.util.Optional;
  * <tr><td>2</td><td>has</td><td>room, [id …]</td></tr>
  * <tr><td>3</td><td>asked</td><td>[id …]</td></tr>
  * <tr><td>4</td><td>messages</td><td>[message …]</td></tr>
+ * <tr><td>5</td><td>holds</td><td>room, hybrid time, [[author, first, last] …]</td></tr>
+ * <tr><td>6</td><td>offer</td><td>room, [id …]</td></tr>
  * </table>
  */
 public final class RoomFrameCodec {
     /** The most changes or messages in one frame. */
     public static final int MAX_WIRES = 16;
+
+    /** The most runs in one {@link RoomFrame.Holds}. */
+    public static final int MAX_RUNS = 2_000;
+
+    /** The most ids in one {@link RoomFrame.Offer}. */
+    public static final int MAX_OFFERED = 1_000;
 
     private RoomFrameCodec() {}
 
@@ -69,6 +77,21 @@ public final class RoomFrameCodec {
                                 .ids().stream().map(MessageId.Direct::toBytes).toList(),
                         writer.array(1));
             case MESSAGES -> write(((RoomFrame.Messages) frame).wires(), writer.array(1));
+            case HOLDS -> {
+                RoomFrame.Holds holds = (RoomFrame.Holds) frame;
+                writer.array(3).bytes(holds.room().toBytes()).number(holds.afterTime());
+                writer.array(holds.runs().size());
+                for (RoomFrame.Run run : holds.runs()) {
+                    writer.array(3).bytes(run.author().toBytes());
+                    writer.number(run.first()).number(run.last()).end();
+                }
+                writer.end();
+            }
+            case OFFER -> {
+                RoomFrame.Offer offer = (RoomFrame.Offer) frame;
+                writer.array(2).bytes(offer.room().toBytes());
+                write(offer.ids().stream().map(MessageId.Direct::toBytes).toList(), writer);
+            }
         }
         writer.end();
     }
@@ -83,7 +106,8 @@ public final class RoomFrameCodec {
         reader.array(
                 switch (kind) {
                     case STATE -> 4;
-                    case HAS -> 2;
+                    case HOLDS -> 3;
+                    case HAS, OFFER -> 2;
                     case CHANGES, ASKED, MESSAGES -> 1;
                 });
         RoomFrame frame = switch (kind) {
@@ -99,9 +123,24 @@ public final class RoomFrameCodec {
             case HAS -> new RoomFrame.Has(room(reader), ids(reader, ChatLimits.MAX_ROOM_MESSAGES_COMPARED));
             case ASKED -> new RoomFrame.Asked(ids(reader, MAX_WIRES));
             case MESSAGES -> new RoomFrame.Messages(read(reader, MAX_WIRES, 1, ChatLimits.MAX_DIRECT_BYTES));
+            case HOLDS -> new RoomFrame.Holds(room(reader), reader.number(0, Long.MAX_VALUE), runs(reader));
+            case OFFER -> new RoomFrame.Offer(room(reader), ids(reader, MAX_OFFERED));
         };
         reader.end();
         return frame;
+    }
+
+    private static List<RoomFrame.Run> runs(CborReader reader) throws MalformedException {
+        List<RoomFrame.Run> runs = new ArrayList<>();
+        for (int left = reader.array(0, MAX_RUNS); left > 0; left--) {
+            reader.array(3);
+            NodeId author = NodeId.fromBytes(reader.bytes(NodeId.BYTES));
+            long first = reader.number(1, Long.MAX_VALUE - 1);
+            runs.add(new RoomFrame.Run(author, first, reader.number(first, Long.MAX_VALUE - 1)));
+            reader.end();
+        }
+        reader.end();
+        return runs;
     }
 
     private static NodeId room(CborReader reader) throws MalformedException {

@@ -39,6 +39,7 @@ final class RoomExchange {
     private final RoomRegistry registry;
     private final RoomLog log;
     private final RoomPulls pulls;
+    private final RoomBackfill backfill;
     private final RoomTransport post;
 
     RoomExchange(
@@ -47,12 +48,14 @@ final class RoomExchange {
             RoomRegistry registry,
             RoomLog log,
             RoomPulls pulls,
+            RoomBackfill backfill,
             RoomTransport post) {
         this.context = context;
         this.connections = connections;
         this.registry = registry;
         this.log = log;
         this.pulls = pulls;
+        this.backfill = backfill;
         this.post = post;
     }
 
@@ -89,6 +92,12 @@ final class RoomExchange {
             case CHANGES -> changes(((RoomFrame.Changes) frame).wires());
             case HAS -> has(from, (RoomFrame.Has) frame, now);
             case ASKED -> asked(from, ((RoomFrame.Asked) frame).ids(), now);
+            case HOLDS -> holds(from, (RoomFrame.Holds) frame);
+            case OFFER -> {
+                RoomFrame.Offer offer = (RoomFrame.Offer) frame;
+                has(from, new RoomFrame.Has(offer.room(), offer.ids()), now);
+                backfill.offered(from, offer);
+            }
             case MESSAGES -> {
                 for (byte[] wire : ((RoomFrame.Messages) frame).wires()) {
                     message(from, wire, now);
@@ -110,6 +119,7 @@ final class RoomExchange {
         }
         Room room = registry.get(said.room()).orElse(null);
         if (room != null && areMembers(room, from.peer)) {
+            backfill.begin(from, room.id());
             List<MessageId.Direct> ids = common(room, from.peer);
             if (hash(ids) == said.messages()) {
                 mark(from, room.id(), ids, now);
@@ -139,6 +149,12 @@ final class RoomExchange {
     private static boolean isJustRemoved(Room room, NodeId peer) {
         Room.Event last = room.events().get(room.events().size() - 1);
         return last.kind() == Room.Kind.REMOVED && last.whom().contains(peer);
+    }
+
+    private void holds(Connection from, RoomFrame.Holds holds) {
+        registry.get(holds.room())
+                .filter(room -> areMembers(room, from.peer))
+                .ifPresent(room -> backfill.answer(from, room, holds));
     }
 
     private void has(Connection from, RoomFrame.Has has, Moment now) {

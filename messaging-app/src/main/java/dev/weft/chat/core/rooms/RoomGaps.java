@@ -1,10 +1,12 @@
 package dev.weft.chat.core.rooms;
 
+import dev.weft.chat.conversation.ChatLimits;
 import dev.weft.chat.conversation.Gap;
 import dev.weft.chat.conversation.Position;
 import dev.weft.chat.conversation.Ranges;
 import dev.weft.chat.conversation.Room;
 import dev.weft.chat.conversation.Scope;
+import dev.weft.chat.core.step.Connection;
 import dev.weft.chat.core.step.Connections;
 import dev.weft.chat.core.step.CoreContext;
 import dev.weft.chat.core.step.Peers;
@@ -25,6 +27,7 @@ final class RoomGaps {
     private final RoomRegistry book;
     private final RoomLog log;
     private final RoomPulls pulls;
+    private final RoomBackfill backfill;
 
     RoomGaps(
             CoreContext context,
@@ -32,13 +35,15 @@ final class RoomGaps {
             Connections connections,
             RoomRegistry book,
             RoomLog log,
-            RoomPulls pulls) {
+            RoomPulls pulls,
+            RoomBackfill backfill) {
         this.context = context;
         this.peers = peers;
         this.connections = connections;
         this.book = book;
         this.log = log;
         this.pulls = pulls;
+        this.backfill = backfill;
     }
 
     List<Gap> all(int maximum, Moment now) {
@@ -63,41 +68,58 @@ final class RoomGaps {
      */
     private void missing(Room room, NodeId author, long before, long next, List<Gap> gaps, Moment now) {
         RoomLog.Start start = log.start(room.id(), author, next).orElse(null);
-        if (start == null
-                || !room.isIn(context.self, start.timeBefore())
-                || HybridTime.wallMillis(start.timeBefore()) < now.wallMillis() - context.config.keptMillis()) {
+        if (start == null || !room.isIn(context.self, start.timeBefore()) || !isKept(start.timeBefore(), now)) {
             return;
         }
-        // It is unknown how many messages before the first stored one were meant for this chat; at least one was.
-        long first = before == 0 ? next - 1 : before + 1;
+        // Otherwise only the last message before the first stored one is known to have been meant for this chat.
+        boolean isCounted = before > 0
+                || room.stays().getOrDefault(author, List.of()).stream()
+                        .allMatch(
+                                stay -> room.lastStay(context.self).from() <= stay.from() && isKept(stay.from(), now));
+        long first = isCounted ? before + 1 : next - 1;
         Position position = new Position(start.time(), author, first);
-        gaps.add(gap(room, author, first, next - 1, position, now));
+        Outlook outlook = outlook(room, now);
+        String reason = outlook.reason + (isCounted || first == 1 ? "" : "; earlier ones may be missing too");
+        gaps.add(new Gap(Scope.with(room.id()), author, first, next - 1, outlook.state, reason, position));
     }
 
-    private Gap gap(Room room, NodeId author, long first, long last, Position position, Moment now) {
+    private boolean isKept(long time, Moment now) {
+        return HybridTime.wallMillis(time) >= now.wallMillis() - context.config.keptMillis();
+    }
+
+    private record Outlook(Gap.State state, String reason) {}
+
+    private Outlook outlook(Room room, Moment now) {
         List<String> away = new ArrayList<>();
         List<String> awaited = new ArrayList<>();
+        List<String> outdated = new ArrayList<>();
         for (NodeId member : room.members()) {
-            boolean isExpected = !member.equals(context.self)
-                    && peers.get(member).isPresent()
-                    && peers.goneBecause(member).isEmpty()
-                    && connections.to(member).isEmpty();
-            if (isExpected) {
+            if (member.equals(context.self)
+                    || peers.get(member).isEmpty()
+                    || !peers.goneBecause(member).isEmpty()) {
+                continue;
+            }
+            Connection connection = connections.to(member).orElse(null);
+            if (connection == null) {
                 (peers.disconnectedMillis(member, now) < UNREACHABLE_AFTER_MILLIS ? awaited : away)
                         .add(peers.nameOf(member));
+            } else if (backfill.awaits(connection, room.id())) {
+                awaited.add(peers.nameOf(member));
+            } else if (!peers.knowsBackfill(member) && log.count(room.id()) >= ChatLimits.MAX_ROOM_MESSAGES_COMPARED) {
+                outdated.add(peers.nameOf(member));
             }
         }
-        boolean isComing = pulls.isAskingFor(room.id());
-        Gap.State state = isComing || !awaited.isEmpty()
-                ? Gap.State.RECOVERING
-                : away.isEmpty() ? Gap.State.EXPIRED : Gap.State.UNAVAILABLE;
-        String reason = isComing
-                ? "others have them"
-                : !awaited.isEmpty()
-                        ? "waiting for " + String.join(", ", awaited)
-                        : away.isEmpty()
-                                ? "nobody in the room has them any more"
-                                : "offline: " + String.join(", ", away);
-        return new Gap(Scope.with(room.id()), author, first, last, state, reason, position);
+        if (pulls.isAskingFor(room.id())) {
+            return new Outlook(Gap.State.RECOVERING, "others have them");
+        } else if (!awaited.isEmpty()) {
+            return new Outlook(Gap.State.RECOVERING, "waiting for " + String.join(", ", awaited));
+        } else if (!outdated.isEmpty()) {
+            return new Outlook(
+                    Gap.State.UNAVAILABLE,
+                    "to ask for messages this old, update weft-chat on " + String.join(", ", outdated));
+        }
+        return away.isEmpty()
+                ? new Outlook(Gap.State.EXPIRED, "nobody in the room has them any more")
+                : new Outlook(Gap.State.UNAVAILABLE, "offline: " + String.join(", ", away));
     }
 }

@@ -60,6 +60,14 @@ final class RoomLog {
         return authors.computeIfAbsent(room, id -> new TreeMap<>());
     }
 
+    /** How many of a room's messages are held, or were. */
+    long count(NodeId room) {
+        return authors(room).values().stream()
+                .flatMap(author -> author.numbers.list().stream())
+                .mapToLong(Ranges.Range::size)
+                .sum();
+    }
+
     Author author(NodeId room, NodeId author) {
         return authors(room).computeIfAbsent(author, id -> new Author(new Ranges(), 0));
     }

@@ -34,6 +34,9 @@ final class RoomPulls {
     /** When each connection last delivered a message. */
     private final Map<Long, Long> deliveredAtMillis = new HashMap<>();
 
+    /** Rooms with a message that found no place among the wanted ones. */
+    private final Set<NodeId> crowdedOut = new LinkedHashSet<>();
+
     private static final class Wanted {
         final NodeId room;
         final Set<Long> holders = new LinkedHashSet<>();
@@ -57,6 +60,8 @@ final class RoomPulls {
             wanted.computeIfAbsent(id, missing -> new Wanted(room, now.millis() + GRACE_MILLIS))
                     .holders
                     .add(holder.id);
+        } else {
+            crowdedOut.add(room);
         }
     }
 
@@ -102,7 +107,8 @@ final class RoomPulls {
 
     /** Sends the requests that are due; returns the rooms with an advertised message that no peer delivered. */
     Set<NodeId> ask(Moment now) {
-        Set<NodeId> failed = new LinkedHashSet<>();
+        Set<NodeId> failed = new LinkedHashSet<>(crowdedOut);
+        crowdedOut.clear();
         if (nextWakeMillis() > now.millis()) {
             return failed;
         }

@@ -42,6 +42,7 @@ public final class Rooms {
     private final RoomLog log;
     private final RoomTransport post;
     private final RoomPulls pulls;
+    private final RoomBackfill backfill;
     private final RoomExchange exchange;
     private final RoomGaps gaps;
     private final RoomExpulsions expulsions;
@@ -59,8 +60,9 @@ public final class Rooms {
         this.log = new RoomLog(context);
         this.post = new RoomTransport(context, peers, connections, registry);
         this.pulls = new RoomPulls(context, connections, post::send);
-        this.exchange = new RoomExchange(context, connections, registry, log, pulls, post);
-        this.gaps = new RoomGaps(context, peers, connections, registry, log, pulls);
+        this.backfill = new RoomBackfill(context, peers, connections, log, pulls, post);
+        this.exchange = new RoomExchange(context, connections, registry, log, pulls, backfill, post);
+        this.gaps = new RoomGaps(context, peers, connections, registry, log, pulls, backfill);
         this.expulsions = new RoomExpulsions(context, peers, registry, log, exchange::changed);
     }
 
@@ -306,6 +308,7 @@ public final class Rooms {
     public void disconnected(Connection gone, Moment now) {
         greeted.remove(gone.id);
         pulls.disconnected(gone.id, now);
+        backfill.disconnected(gone.id);
     }
 
     private void touch(NodeId room, Moment now) {
@@ -326,6 +329,7 @@ public final class Rooms {
         }
         post.report(now);
         pulls.ask(now).forEach(room -> touch(room, now));
+        backfill.ask(now);
         if (now.millis() >= compareAtMillis) {
             compareAtMillis = Long.MAX_VALUE;
             touched.forEach(exchange::changed);

@@ -173,6 +173,11 @@ public final class Peers {
         return rooms.getOrDefault(chatId, 2) > 1;
     }
 
+    /** Whether the chat offers a room's messages beyond the newest that are compared. */
+    public boolean knowsBackfill(NodeId chatId) {
+        return rooms.getOrDefault(chatId, 0) > 2;
+    }
+
     public String nameOf(NodeId chatId) {
         return get(chatId).map(StoreWrite.PeerKnown::name).orElseGet(chatId::shortText);
     }

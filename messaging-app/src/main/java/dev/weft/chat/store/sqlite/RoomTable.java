@@ -3,6 +3,7 @@ package dev.weft.chat.store.sqlite;
 import dev.weft.chat.conversation.Evidence;
 import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.conversation.Ranges;
+import dev.weft.chat.conversation.Room;
 import dev.weft.chat.conversation.StoredDirect;
 import dev.weft.chat.store.RoomStore;
 import dev.weft.chat.store.StoreWrite;
@@ -85,6 +86,21 @@ final class RoomTable implements RoomStore {
                 "SELECT id, time FROM direct WHERE peer = ? AND number > 0 ORDER BY position DESC LIMIT ?",
                 row -> new Place(MessageId.Direct.fromBytes(row.getBytes("id")), row.getLong("time")),
                 room.toBytes(),
+                limit);
+    }
+
+    @Override
+    public List<MessageId.Direct> within(NodeId room, NodeId author, Ranges.Range numbers, Room.Stay times, int limit) {
+        return ask(
+                "SELECT id FROM direct WHERE to_chat = ? AND from_chat = ? AND number BETWEEN ? AND ? AND number > 0"
+                        + " AND time > ? AND time <= ? ORDER BY number DESC, time DESC LIMIT ?",
+                row -> MessageId.Direct.fromBytes(row.getBytes("id")),
+                room.toBytes(),
+                author.toBytes(),
+                numbers.first(),
+                numbers.last(),
+                times.from(),
+                times.to(),
                 limit);
     }
 

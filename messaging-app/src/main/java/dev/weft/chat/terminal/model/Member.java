@@ -157,6 +157,9 @@ public record Member(
 
     private static Standing standingOf(JsonNode json) {
         String chat = json.path("chat").asText();
+        if (json.has("planned")) {
+            return Standing.ABSENT;
+        }
         return switch (json.path("status").asText()) {
             case "left", "revoked" -> Standing.GONE;
             case "dead" -> Standing.ABSENT;
@@ -183,7 +186,7 @@ public record Member(
             case SELF -> "this machine";
             case THERE -> "online";
             case WITHOUT_CHAT -> "no chat";
-            case ABSENT -> "offline";
+            case ABSENT -> SafeText.line(json.path("planned").asText("offline"));
             case GONE -> gone(json);
             case DOUBTFUL -> json.path("chat").asText().equals("connecting") ? "connecting" : "not responding";
         };

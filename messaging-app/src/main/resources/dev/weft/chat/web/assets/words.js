@@ -163,6 +163,7 @@ function standing(member) {
   const when = member.since ? ` · ${momentOf(member.since)}` : '';
   if (member.status === 'left') return ['gone', `Left${when}`];
   if (member.status === 'revoked') return ['gone', `Removed${when}`];
+  if (member.planned) return member.planned === 'restarting' ? ['waiting', 'Restarting …'] : ['dead', `Stopped${when}`];
   if (member.status === 'dead') return ['dead', member.since ? `Last seen ${momentOf(member.since)}` : 'Offline'];
   if (member.status === 'suspect') return ['suspect', 'Not responding'];
   if (member.self) return ['alive', 'This machine'];

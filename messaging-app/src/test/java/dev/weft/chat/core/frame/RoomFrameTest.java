@@ -12,6 +12,7 @@ import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PrivateKey32;
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
@@ -42,6 +43,9 @@ class RoomFrameTest {
                 new RoomFrame.Changes(List.of(new byte[] {1, 2})),
                 new RoomFrame.Has(ROOM, List.of(ID)),
                 new RoomFrame.Asked(List.of(ID, ID)),
+                new RoomFrame.Holds(
+                        ROOM, 9, Collections.nCopies(RoomFrameCodec.MAX_RUNS, new RoomFrame.Run(ROOM, 3, 7))),
+                new RoomFrame.Offer(ROOM, List.of(ID)),
                 new RoomFrame.Messages(List.of(new byte[] {3}, new byte[] {4})));
     }
 
