@@ -165,6 +165,12 @@ public final class Agents {
         return client(node).get("/v1/plan", PlanJson.class);
     }
 
+    boolean mayInvite(LabState.Node node) {
+        return pollMembers(node).stream()
+                .flatMap(view -> view.members().stream())
+                .anyMatch(member -> member.self() && member.admin());
+    }
+
     /** Creates an invite and returns its token, which is secret. */
     public String invite(LabState.Node node, int uses) {
         return client(node)

@@ -115,7 +115,7 @@ public final class Lab {
                 throw new LabException("the agent of %s is already running".formatted(node.name()));
             }
             if (node.left()) {
-                throw new LabException("%s left the network for good; a new invite would make a new member of it"
+                throw new LabException("%1$s left the network for good; 'weft lab join %1$s' makes a new member of it"
                         .formatted(node.name()));
             }
             ProcessMark agent = agents.start(node);
@@ -200,7 +200,33 @@ public final class Lab {
             if (agent != null) {
                 agents.awaitEnd(node, agent);
             }
-            record(number, changed -> changed.withAgent(null).withLeft());
+            record(number, changed -> changed.withAgent(null).withLeft(true));
+        });
+    }
+
+    /** Lets a node that has left join with new keys, and waits until its agent answers. */
+    public void join(int number) {
+        String name = LabState.nameOf(number);
+        if (!node(number).left()) {
+            throw new LabException("%1$s has not left the network; 'weft lab leave %1$s' comes first".formatted(name));
+        }
+        LabState.Node inviter = state().nodes().stream()
+                .filter(agents::mayInvite)
+                .findFirst()
+                .orElseThrow(
+                        () -> new LabException(
+                                "no running node may invite; start the agent of an owner or an admin, or make a new lab if all have left"));
+        change(name + " joins with an invite of " + inviter.name(), () -> {
+            LabTool.Outcome joined = LabTool.attempt(
+                    inNode(number, List.of("weft", "join", "-", "--no-start")),
+                    agents.invite(inviter, 1),
+                    environment());
+            if (joined.exitCode() != 0) {
+                throw new LabException(
+                        "'weft join' in %s: %s".formatted(name, joined.errors().strip()));
+            }
+            record(number, node -> node.withLeft(false));
+            startAgents(List.of(number));
         });
     }
 

@@ -1,6 +1,7 @@
 package dev.weft.lab;
 
 import dev.weft.agent.http.json.MemberJson;
+import dev.weft.agent.http.json.MembersJson;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.agent.wireguard.WireGuardDump;
 import dev.weft.agent.wireguard.WireGuardState;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -27,12 +29,21 @@ public final class Mesh {
 
     /** A member as one node sees it. */
     Optional<MemberJson> member(int observer, int subject) {
-        String name = lab.node(subject).name();
-        return lab.agents()
-                .members(lab.node(observer))
-                .flatMap(view -> view.members().stream()
-                        .filter(member -> member.name().equals(name))
-                        .findFirst());
+        return Optional.ofNullable(membersByName(observer).get(lab.node(subject).name()));
+    }
+
+    /** The members that a node knows; none if it does not respond. */
+    public Map<String, MemberJson> membersByName(int observer) {
+        return lab.agents().members(lab.node(observer)).map(Mesh::byName).orElse(Map.of());
+    }
+
+    /** A node that has left and joined again is two members with one name, of which this keeps the later. */
+    private static Map<String, MemberJson> byName(MembersJson view) {
+        Map<String, MemberJson> members = new TreeMap<>();
+        for (MemberJson member : view.members()) {
+            members.merge(member.name(), member, (one, other) -> one.status().equals("left") ? other : one);
+        }
+        return members;
     }
 
     /**

@@ -103,7 +103,7 @@ class LabPageLabTest {
         assertThat(pastAt(3, split)).containsPattern("node2 +dead").containsPattern("node3 +alive");
 
         press("kill", 2);
-        browser.awaitText("#views", "agent stopped");
+        browser.awaitText("#views", "agent not running");
         browser.awaitText("#headline", "All nodes agree: node2 is dead");
         browser.awaitText("#story li.chapter:first-child", "declares node2 dead");
         browser.picture("lab-killed");
@@ -127,6 +127,29 @@ class LabPageLabTest {
         press("nat", 3);
         browser.awaitText("#story", "node3 has a public address");
         assertThat(browser.console()).filteredOn(line -> !line.contains("409")).isEmpty();
+    }
+
+    @Test
+    void aNodeStopsLeavesAndJoinsWithoutBeingCalledDead() throws IOException {
+        press("stop", 2);
+        browser.awaitText("#headline", "All nodes agree: node2 is stopped");
+        browser.awaitText("#story li.chapter:first-child", "confirms that the agent of node2 has stopped");
+        assertThat(browser.text("#views") + browser.text("#story li.chapter:first-child"))
+                .doesNotContain("dead");
+        browser.picture("lab-stopped");
+        press("start", 2);
+        browser.awaitText("#headline", "everyone is alive");
+
+        press("leave", 2);
+        browser.awaitText("#headline", "All nodes agree: node2 has left");
+        browser.awaitText("#views", "has left the network");
+        browser.picture("lab-left");
+        press("join", 2);
+        Await.until("its agent runs", () -> browser.count("#controls .leave:enabled") == 1);
+        browser.awaitText("#headline", "everyone is alive");
+        browser.awaitText("#story li.chapter:first-child", "node2 join");
+        assertThat(browser.count("#views .mark.alive")).isEqualTo(9);
+        browser.picture("lab-joined");
     }
 
     @Test
@@ -155,6 +178,7 @@ class LabPageLabTest {
             assertThat(wish(nonsense)).as(nonsense).isEqualTo(400);
         }
         assertThat(wish("{\"kind\":\"start\",\"nodes\":[1]}")).isEqualTo(409);
+        assertThat(wish("{\"kind\":\"join\",\"nodes\":[1]}")).isEqualTo(409);
         assertThat(lab.state().faults()).isEqualTo(Faults.NONE);
     }
 

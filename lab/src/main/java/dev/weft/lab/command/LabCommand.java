@@ -23,6 +23,7 @@ import picocli.CommandLine.Spec;
             StopVerb.class,
             StartVerb.class,
             LeaveVerb.class,
+            JoinVerb.class,
             PartitionVerb.class,
             LossVerb.class,
             DelayVerb.class,

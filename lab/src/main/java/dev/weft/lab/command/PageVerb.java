@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
         description = "Print the address of the lab's page; start the page first if it is not running.",
         footer = {
             "",
-            "The page shows what each node sees, has buttons that cut, heal, kill, start and slow down nodes, and tells",
+            "The page shows what each node sees, has buttons that let nodes fail, recover, leave and join, and tells",
             "what follows from that. The address contains a token: whoever has it can change the lab.",
             "",
             "Example:",

@@ -93,8 +93,8 @@ public record LabState(
             return new Node(number, host, mark, left, chat, uplink, routers);
         }
 
-        public Node withLeft() {
-            return new Node(number, host, agent, true, chat, uplink, routers);
+        public Node withLeft(boolean hasLeft) {
+            return new Node(number, host, agent, hasLeft, chat, uplink, routers);
         }
 
         public Node withChat(ProcessMark mark) {

@@ -10,8 +10,9 @@ import dev.weft.lab.Lab;
 import dev.weft.lab.network.LabState;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 
-/** From five bare machines to a network with a chat. */
+/** Scenarios in which machines become members: five bare ones, and one that has left. */
 final class Joining {
     private static final List<Integer> FOUNDER = List.of(1);
     private static final List<Integer> LATE = List.of(4, 5);
@@ -66,6 +67,31 @@ final class Joining {
                 () -> stage.mesh().allAlive(ALL));
         lab.startChats(ALL);
         stage.writeToPresent(1, 3);
+    }
+
+    static void leaveAndReturn(Stage stage) {
+        String before = idOfThird(stage);
+        stage.step(
+                "node3 leaves",
+                "leaves",
+                THIRD,
+                () -> stage.lab().leave(3),
+                () -> stage.mesh().allSee(Actions.OTHERS, 3, "left"));
+        stage.step(
+                "node3 joins with a new invite",
+                "joins",
+                THIRD,
+                () -> stage.lab().join(3),
+                () -> stage.mesh().allAlive(ALL));
+        stage.checkStayedAlive(Promise.LEAVING_IS_NO_FAILURE, ALL);
+        boolean isAnother = !idOfThird(stage).equals(before);
+        stage.found(Promise.RETURNS_AS_ANOTHER, "node3 has " + (isAnother ? "another id" : "its former id"), isAnother);
+        stage.writeToPresent(1, 3);
+    }
+
+    private static String idOfThird(Stage stage) {
+        return Objects.requireNonNull(stage.mesh().membersByName(1).get(LabState.nameOf(3)))
+                .id();
     }
 
     private static Path state(Lab lab, int node) {

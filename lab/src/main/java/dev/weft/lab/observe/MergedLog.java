@@ -23,6 +23,7 @@ final class MergedLog {
             Map.entry("coordinator.in-step", List.of()),
             Map.entry("refuted", List.of("accusation")),
             Map.entry("member-joined", List.of("member")),
+            Map.entry("member-left", List.of("member")),
             Map.entry("member-suspected", List.of("member")),
             Map.entry("member-dead", List.of("member", "reason")),
             Map.entry("member-recovered", List.of("member")),

@@ -51,6 +51,7 @@ public final class Observer {
         List<ScenarioReport> reports = new ArrayList<>();
         reports.add(observer.play(Scenario.JOIN));
         Scenario.FAILURES.forEach(scenario -> reports.add(observer.play(scenario)));
+        reports.add(observer.play(Scenario.LEAVE));
         observer.hasCoordinator = true;
         observer.startAnew();
         Scenario.UNDER_A_COORDINATOR.forEach(scenario -> reports.add(observer.play(scenario)));

@@ -6,6 +6,8 @@ enum Promise {
     ONE_VIEW("All machines come to the same view"),
     KILL_IS_NOTICED("within about a second when a process is killed"),
     SILENCE_IS_NOTICED("within about 3 s when a machine falls silent"),
+    LEAVING_IS_NO_FAILURE("A machine that leaves is not taken for dead"),
+    RETURNS_AS_ANOTHER("It can come back only as a new member"),
     TUNNELS_GO_ON("Tunnels go on while it is stopped, upgraded or has crashed"),
     WORDS_SURVIVE("What an agent has told others survives its crash"),
     HALVES_GO_ON("each half goes on; they join again by themselves"),

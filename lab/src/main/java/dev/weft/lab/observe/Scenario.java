@@ -24,7 +24,8 @@ record Scenario(String title, String text, Consumer<Stage> play) {
                     Crashes::kill),
             new Scenario(
                     "An agent is restarted",
-                    "The agent of node3 is stopped, as for an upgrade, and started again. Its chat runs on.",
+                    "The agent of node3 is stopped, as for an upgrade, and started again. Its chat runs on. Programs see it as `dead`"
+                            + " with the reason `stopped`, and people as [stopped](membership.md#planned-stops).",
                     Crashes::restart),
             new Scenario(
                     "The network splits and heals",
@@ -48,6 +49,12 @@ record Scenario(String title, String text, Consumer<Stage> play) {
                     "An agent is killed while it recovers",
                     "node3 was down and has much to catch up with. It is killed again as soon as its chat is connected.",
                     Crashes::killDuringRecovery));
+
+    /** Leaves a former member in every list, so it comes last in its lab. */
+    static final Scenario LEAVE = new Scenario(
+            "A machine leaves and joins again",
+            "node3 [leaves](membership.md#leaving) on purpose, and then joins with new keys. Its chat runs on.",
+            Joining::leaveAndReturn);
 
     static final List<Scenario> UNDER_A_COORDINATOR = List.of(
             new Scenario(

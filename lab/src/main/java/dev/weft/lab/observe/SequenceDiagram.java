@@ -57,7 +57,9 @@ final class SequenceDiagram {
         Map<String, TreeSet<String>> observers = new TreeMap<>();
         for (Change change : step.changes()) {
             observers
-                    .computeIfAbsent(change.subject() + " is " + change.status(), shown -> new TreeSet<>())
+                    .computeIfAbsent(
+                            change.subject() + (change.status().equals("left") ? " has " : " is ") + change.status(),
+                            shown -> new TreeSet<>())
                     .add(change.observer());
         }
         observers.forEach((shown, who) -> note(List.copyOf(who), shown));

@@ -254,7 +254,7 @@ final class Stage {
         SortedMap<String, Map<String, String>> views = new TreeMap<>();
         for (LabState.Node node : lab.state().nodes()) {
             Map<String, String> shown = new TreeMap<>();
-            members(node.number()).forEach(member -> shown.put(member.name(), member.status()));
+            mesh.membersByName(node.number()).forEach((name, member) -> shown.put(name, member.status()));
             if (!shown.isEmpty()) {
                 shown.remove(node.name());
                 views.put(node.name(), shown);

@@ -7,6 +7,7 @@ import dev.weft.lab.network.LabState;
 import dev.weft.lab.network.Uplink;
 import dev.weft.program.http.Problem;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,8 +33,16 @@ record LabAction(
         /** Kills the nodes' agents. */
         @JsonProperty("kill")
         KILL,
+        /** Ends the nodes' agents cleanly, so that they give notice. */
+        @JsonProperty("stop")
+        STOP,
         @JsonProperty("start")
         START,
+        @JsonProperty("leave")
+        LEAVE,
+        /** Makes new members of nodes that have left. */
+        @JsonProperty("join")
+        JOIN,
         /** Delays the nodes' incoming packets. */
         @JsonProperty("delay")
         DELAY,
@@ -57,8 +66,16 @@ record LabAction(
                 lab.changeFaults(faults -> faults.withGroups(List.of(some)));
             }
             case HEAL -> lab.changeFaults(faults -> Faults.NONE);
-            case KILL -> lab.end(running(lab, true), true);
-            case START -> lab.start(running(lab, false));
+            case KILL, STOP -> lab.end(running(lab), kind == Kind.KILL);
+            case START ->
+                lab.start(those(
+                        lab,
+                        node -> !lab.agents().runs(node) && !node.left(),
+                        "their agents are already running, or they have left"));
+            case LEAVE -> running(lab).forEach(lab::leave);
+            case JOIN ->
+                those(lab, LabState.Node::left, "only a node that has left can join")
+                        .forEach(lab::join);
             case NAT -> {
                 Uplink wanted = required(uplink, "uplink");
                 some(lab).forEach(node -> lab.connect(node, wanted));
@@ -96,13 +113,16 @@ record LabAction(
         return some;
     }
 
-    /** The target nodes whose agent is running, or stopped if {@code wanted} is false. The others need no change. */
-    private List<Integer> running(Lab lab, boolean wanted) {
-        List<Integer> found = some(lab).stream()
-                .filter(number -> lab.agents().runs(lab.node(number)) == wanted)
-                .toList();
+    private List<Integer> running(Lab lab) {
+        return those(lab, lab.agents()::runs, "their agents are not running");
+    }
+
+    /** The target nodes that the action fits. The others need no change. */
+    private List<Integer> those(Lab lab, Predicate<LabState.Node> fits, String ifNone) {
+        List<Integer> found =
+                some(lab).stream().filter(number -> fits.test(lab.node(number))).toList();
         if (found.isEmpty()) {
-            throw new Problem(409, wanted ? "their agents are not running" : "their agents are already running");
+            throw new Problem(409, ifNone);
         }
         return found;
     }

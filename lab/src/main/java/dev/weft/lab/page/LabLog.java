@@ -11,8 +11,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +28,7 @@ final class LabLog {
     private final LabFolder folder;
     private final Map<Path, GrowingLog> logs = new HashMap<>();
     private final Map<String, String> names = new HashMap<>();
+    private final Map<String, Set<String>> stoppedByObserver = new HashMap<>();
     private final ArrayDeque<Line> lines = new ArrayDeque<>();
     private long lastNumber;
 
@@ -74,7 +77,16 @@ final class LabLog {
     }
 
     private void add(Found found) {
-        LogSentence.of(found.fields(), names).ifPresent(sentence -> {
+        Set<String> stopped = stoppedByObserver.computeIfAbsent(found.node(), node -> new HashSet<>());
+        if (found.fields().getOrDefault("event", "").startsWith("member-")) {
+            String member = found.fields().getOrDefault("member", "");
+            if (LogSentence.isPlanned(found.fields())) {
+                stopped.add(member);
+            } else {
+                stopped.remove(member);
+            }
+        }
+        LogSentence.of(found.fields(), names, stopped).ifPresent(sentence -> {
             lastNumber++;
             lines.add(new Line(
                     lastNumber,

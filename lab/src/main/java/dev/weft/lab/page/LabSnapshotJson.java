@@ -45,6 +45,7 @@ record LabSnapshotJson(
     /**
      * One member as one node sees it.
      *
+     * @param shown the status as {@code weft members} words it, which tells a planned stop from a death
      * @param tunnel as in {@link TunnelJson}; null for the node itself
      * @param relay the member that relays its traffic; null if it is not relayed
      */
@@ -53,6 +54,7 @@ record LabSnapshotJson(
             String id,
             String name,
             String status,
+            String shown,
             @Nullable String tunnel,
             @Nullable String relay) {
         static SightJson of(MemberJson member) {
@@ -61,6 +63,7 @@ record LabSnapshotJson(
                     member.id(),
                     member.name(),
                     member.status(),
+                    member.statusText(),
                     tunnel == null ? null : tunnel.state(),
                     tunnel == null || tunnel.relay() == null
                             ? null

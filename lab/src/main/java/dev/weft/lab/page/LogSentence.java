@@ -3,6 +3,7 @@ package dev.weft.lab.page;
 import dev.weft.lab.LabActionLog;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,8 +17,9 @@ record LogSentence(String kind, String text, @Nullable String entry) {
      * Empty for lines that are not about members.
      *
      * @param names node names by short id
+     * @param stopped the short ids of the members that this node shows as absent on purpose
      */
-    static Optional<LogSentence> of(Map<String, String> fields, Map<String, String> names) {
+    static Optional<LogSentence> of(Map<String, String> fields, Map<String, String> names, Set<String> stopped) {
         Words words = new Words(fields, names);
         return Optional.ofNullable(
                 switch (words.of("event")) {
@@ -27,6 +29,7 @@ record LogSentence(String kind, String text, @Nullable String entry) {
                                 "good",
                                 "starts, and tells the others that it is alive",
                                 words.of("node") + "/" + words.of("incarnation"));
+                    case "stopped" -> words.said("plain", "shuts down cleanly", null);
                     case "suspicion.written" ->
                         words.said(
                                 "doubt",
@@ -37,7 +40,12 @@ record LogSentence(String kind, String text, @Nullable String entry) {
                                                 .formatted(words.name("target"), words.of("unansweredMillis")),
                                 words.of("entry"));
                     case "verdict.written" ->
-                        words.said("bad", "declares " + words.name("target") + " dead", words.of("entry"));
+                        stopped.contains(words.of("target"))
+                                ? words.said(
+                                        "plain",
+                                        "confirms that the agent of " + words.name("target") + " has stopped",
+                                        words.of("entry"))
+                                : words.said("bad", "declares " + words.name("target") + " dead", words.of("entry"));
                     case "outage.written" ->
                         words.of("lastedMillis").equals("0")
                                 ? words.said(
@@ -48,8 +56,8 @@ record LogSentence(String kind, String text, @Nullable String entry) {
                                 : words.said("good", "reaches members again that it had lost", words.of("entry"));
                     case "refuted" ->
                         words.said("good", "hears the accusation and refutes it: it is alive", fields.get("entry"));
-                    case "member-suspected" -> words.sees("doubt", "as suspect");
-                    case "member-dead" -> words.sees("bad", "as dead");
+                    case "member-suspected" -> words.seesAbsent("doubt", "suspect");
+                    case "member-dead" -> words.seesAbsent("bad", "dead");
                     case "member-recovered" -> words.sees("good", "alive again");
                     case "member-joined" -> words.sees("good", "join");
                     case "member-left" -> words.sees("plain", "leave");
@@ -66,6 +74,11 @@ record LogSentence(String kind, String text, @Nullable String entry) {
                 });
     }
 
+    /** Whether a line about a member says that it has given notice of its absence. */
+    static boolean isPlanned(Map<String, String> fields) {
+        return Set.of("stopped", "restarting").contains(fields.getOrDefault("reason", ""));
+    }
+
     private record Words(Map<String, String> fields, Map<String, String> names) {
         String of(String field) {
             return fields.getOrDefault(field, "");
@@ -77,6 +90,10 @@ record LogSentence(String kind, String text, @Nullable String entry) {
 
         LogSentence said(String kind, String text, @Nullable String entry) {
             return new LogSentence(kind, text, entry);
+        }
+
+        LogSentence seesAbsent(String kind, String status) {
+            return isPlanned(fields) ? sees("plain", "as " + of("reason")) : sees(kind, "as " + status);
         }
 
         LogSentence sees(String kind, String what) {

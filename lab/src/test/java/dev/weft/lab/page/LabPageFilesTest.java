@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -39,11 +40,13 @@ class LabPageFilesTest {
                                 "evidence", "silent",
                                 "unansweredMillis", "557",
                                 "entry", "s2eb7qx6/5"),
-                        names))
+                        names,
+                        Set.of()))
                 .contains(new LogSentence(
                         "doubt", "has had no answer from node3 for 557 ms, and suspects it", "s2eb7qx6/5"));
-        assertThat(LogSentence.of(Map.of("event", "member-dead", "member", "4emvnyzd"), names))
+        assertThat(LogSentence.of(Map.of("event", "member-dead", "member", "4emvnyzd"), names, Set.of()))
                 .contains(new LogSentence("bad", "sees node3 as dead", null));
-        assertThat(LogSentence.of(Map.of("event", "handshake.again"), names)).isEmpty();
+        assertThat(LogSentence.of(Map.of("event", "handshake.again"), names, Set.of()))
+                .isEmpty();
     }
 }

@@ -27,7 +27,10 @@ export class Controls {
     this.#buttons = [
       { kind: 'cut', title: () => 'Cut off', fits: (nodes, all) => some(nodes) && nodes.length < all.length },
       { kind: 'kill', title: () => 'Kill', fits: (nodes) => nodes.some(runs) },
+      { kind: 'stop', title: () => 'Stop', fits: (nodes) => nodes.some(runs) },
       { kind: 'start', title: () => 'Start', fits: (nodes) => nodes.some((node) => node.agent === 'ended') },
+      { kind: 'leave', title: () => 'Leave', fits: (nodes) => nodes.some(runs) },
+      { kind: 'join', title: () => 'Join', fits: (nodes) => nodes.some((node) => node.agent === 'left') },
       {
         kind: 'delay', fits: some, amount: (nodes) => (slower(nodes) ? 0 : DELAY_MILLIS),
         title: (nodes) => (some(nodes) && slower(nodes) ? 'Remove delay' : `Add ${DELAY_MILLIS} ms delay`),
@@ -50,7 +53,7 @@ export class Controls {
     this.#seen = seen;
     this.#chosen = seen.nodes.filter((node) => chosen.includes(node.number));
     const names = this.#chosen.map((node) => node.name).join(', ');
-    byId('controls').querySelector('.for').textContent = names === '' ? 'Select nodes, then choose a fault.' : `${names}:`;
+    byId('controls').querySelector('.for').textContent = names === '' ? 'Select nodes, then choose what happens to them.' : `${names}:`;
     for (const { element, title, fits } of this.#buttons) {
       element.textContent = title(this.#chosen);
       element.disabled = this.#busy || !fits(this.#chosen, seen.nodes, seen);

@@ -6,7 +6,7 @@ import * as words from './words.js';
 
 const AGENTS = {
   running: '',
-  ended: 'agent stopped',
+  ended: 'agent not running',
   silent: 'agent not responding',
   left: 'has left the network',
 };
@@ -82,19 +82,23 @@ function cell(node, member, usual) {
   if (!node.sees) return el('td', 'unseen', aside('not known'));
   if (!sight) return el('td', 'differs', 'unknown');
   const isSelf = sight.tunnel === undefined;
-  const differs = sight.status !== usual;
-  const link = isSelf ? 'this node' : sight.relay ? `relayed via ${sight.relay}` : `tunnel ${sight.tunnel}`;
+  const differs = sight.shown !== usual;
+  const link = isSelf ? 'this node' : sight.relay ? `relayed via ${sight.relay}`
+    : sight.tunnel === 'none' ? 'no tunnel' : `tunnel ${sight.tunnel}`;
   const shown = el('td', `${isSelf ? 'self' : ''} ${differs ? 'differs' : ''}`,
-    el('span', `mark ${sight.status}`, el('span', 'word', sight.status)),
+    el('span', `mark ${sight.shown}`, el('span', 'word', sight.shown)),
     el('span', `wire ${sight.tunnel ?? ''}`, el('span', 'word', link)), differs ? aside(', unlike most') : null);
-  shown.title = `${node.name} sees ${member.name}: ${sight.status}, ${link}`;
+  shown.title = `${node.name} sees ${member.name}: ${sight.shown}, ${link}`;
   return shown;
 }
 
-/** All that any node knows, in the order of their names. */
+/** All that any node knows, in the order of their names. One that has left for all of them gives way to its successor. */
 function membersOf(nodes) {
-  const all = new Map(nodes.flatMap((node) => node.sees ?? []).map((sight) => [sight.id, sight]));
-  return [...all.values()].sort(words.byName);
+  const sights = nodes.flatMap((node) => node.sees ?? []);
+  const present = sights.filter((sight) => sight.status !== 'left');
+  const names = new Set(present.map((sight) => sight.name));
+  const former = new Map(sights.filter((sight) => !names.has(sight.name)).map((sight) => [sight.name, sight]));
+  return [...new Map(present.map((sight) => [sight.id, sight])).values(), ...former.values()].sort(words.byName);
 }
 
 /** What most nodes say of a member; the node itself knows best when they are even. */
@@ -102,7 +106,7 @@ function usualStatus(nodes, id) {
   const counts = new Map();
   for (const node of nodes) {
     const sight = node.sees?.find((one) => one.id === id);
-    if (sight) counts.set(sight.status, (counts.get(sight.status) ?? 0) + (sight.tunnel === undefined ? 1.5 : 1));
+    if (sight) counts.set(sight.shown, (counts.get(sight.shown) ?? 0) + (sight.tunnel === undefined ? 1.5 : 1));
   }
   return [...counts].sort((a, b) => b[1] - a[1])[0]?.[0];
 }
@@ -116,22 +120,26 @@ function islands(seen) {
     .sort((a, b) => a[0].number - b[0].number);
 }
 
-function troubles(nodes) {
-  return nodes.find((node) => node.sees).sees.filter((sight) => sight.status !== 'alive').sort(words.byName)
-    .map((sight) => `${sight.name} is ${sight.status}`).join(', ');
+/**
+ * @param {{name: string, shown: string}[]} members as all nodes see them
+ * @returns {string}
+ */
+function agreement(members) {
+  return members.filter((sight) => sight.shown !== 'alive')
+    .map((sight) => `${sight.name} ${sight.shown === 'left' ? 'has' : 'is'} ${sight.shown}`).join(', ') || 'everyone is alive';
 }
 
 function headline(seen, members) {
   const pictures = new Map();
   for (const node of seen.nodes.filter((one) => one.sees)) {
-    const picture = members.map((member) => node.sees.find((one) => one.id === member.id)?.status).join();
+    const picture = members.map((member) => node.sees.find((one) => one.id === member.id)?.shown).join();
     pictures.set(picture, [...(pictures.get(picture) ?? []), node.name]);
   }
   const sides = [...pictures.values()].sort((a, b) => b.length - a.length);
   const wrong = [...pictures.keys()].some((picture) => /dead|suspect|^,|,,|,$/.test(picture));
   byId('verdict').className = `verdict ${sides.length > 1 ? 'bad' : wrong ? 'doubt' : 'fine'}`;
   say(byId('headline'), sides.length === 0 ? 'No agent is running'
-    : sides.length === 1 ? `All nodes agree: ${wrong ? troubles(seen.nodes) : 'everyone is alive'}`
+    : sides.length === 1 ? `All nodes agree: ${agreement(members)}`
       : `The nodes disagree: ${sides.length} different views`);
   say(byId('facts'), [sides.length > 1 && `In the minority: ${sides.slice(1).map((names) => names.join(', ')).join('; ')}`,
     seen.faults === '' ? 'No network faults.' : `${seen.faults}.`].filter(Boolean).join(' · '));
