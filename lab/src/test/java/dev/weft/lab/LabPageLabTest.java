@@ -147,7 +147,7 @@ class LabPageLabTest {
         press("join", 2);
         Await.until("its agent runs", () -> browser.count("#controls .leave:enabled") == 1);
         browser.awaitText("#headline", "everyone is alive");
-        browser.awaitText("#story li.chapter:first-child", "node2 join");
+        browser.awaitText("#story li.chapter:first-child", "node2 starts, and tells the others");
         assertThat(browser.count("#views .mark.alive")).isEqualTo(9);
         browser.picture("lab-joined");
     }

@@ -1,5 +1,6 @@
 package dev.weft.lab.observe;
 
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.lab.observe.Observation.LogLine;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,7 +40,10 @@ final class MergedLog {
         for (LogEntry entry : entries) {
             List<String> fields = FIELDS.get(entry.event());
             boolean isOfItself = entry.node().equals(names.get(entry.field("member")));
-            if (fields != null && !isOfItself) {
+            // A chat repeats its agent's news of a member, with the whole id.
+            boolean isRepeated = entry.field("member").length() > NodeId.SHORT_LENGTH
+                    && entry.event().startsWith("member-");
+            if (fields != null && !isOfItself && !isRepeated) {
                 lines.add(new LogLine(
                         Duration.between(begin, entry.at()).toMillis(), entry.node(), text(entry, fields, names)));
             }

@@ -28,7 +28,7 @@ final class LabLog {
     private final LabFolder folder;
     private final Map<Path, GrowingLog> logs = new HashMap<>();
     private final Map<String, String> names = new HashMap<>();
-    private final Map<String, Set<String>> stoppedByObserver = new HashMap<>();
+    private final Set<String> stopped = new HashSet<>();
     private final ArrayDeque<Line> lines = new ArrayDeque<>();
     private long lastNumber;
 
@@ -77,7 +77,6 @@ final class LabLog {
     }
 
     private void add(Found found) {
-        Set<String> stopped = stoppedByObserver.computeIfAbsent(found.node(), node -> new HashSet<>());
         if (found.fields().getOrDefault("event", "").startsWith("member-")) {
             String member = found.fields().getOrDefault("member", "");
             if (LogSentence.isPlanned(found.fields())) {

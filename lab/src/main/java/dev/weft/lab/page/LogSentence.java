@@ -17,7 +17,7 @@ record LogSentence(String kind, String text, @Nullable String entry) {
      * Empty for lines that are not about members.
      *
      * @param names node names by short id
-     * @param stopped the short ids of the members that this node shows as absent on purpose
+     * @param stopped the short ids of the members that were last seen as absent on purpose
      */
     static Optional<LogSentence> of(Map<String, String> fields, Map<String, String> names, Set<String> stopped) {
         Words words = new Words(fields, names);
@@ -59,7 +59,11 @@ record LogSentence(String kind, String text, @Nullable String entry) {
                     case "member-suspected" -> words.seesAbsent("doubt", "suspect");
                     case "member-dead" -> words.seesAbsent("bad", "dead");
                     case "member-recovered" -> words.sees("good", "alive again");
-                    case "member-joined" -> words.sees("good", "join");
+                    case "member-joined" ->
+                        // The others may hear of a newcomer before its own log tells which node it is.
+                        names.containsKey(words.of("member"))
+                                ? words.sees("good", "join")
+                                : words.said("good", "sees a new member join", null);
                     case "member-left" -> words.sees("plain", "leave");
                     case "member-revoked" -> words.sees("bad", "as revoked");
                     case "tunnel.silent" ->

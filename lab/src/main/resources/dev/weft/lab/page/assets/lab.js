@@ -37,6 +37,8 @@ async function act(kind, amount, uplink) {
     const answer = await session.request('POST', '/v1/deeds', { body: { kind, nodes, amount, uplink } });
     show(await answer.json());
     say(byId('refused'), '');
+    clearTimeout(timer);
+    look();
   } catch (error) {
     say(byId('refused'), error.message);
   }
