@@ -52,22 +52,18 @@ class AccessWalkTest {
     void accessComesAndGoesOnlyAsOwnersWereShown(long seed, Walk.Size size) throws IOException {
         Walk walk = walk(seed, size, begun -> {
             Wanderer wanderer = new Wanderer(begun, seed, MAX_NEWCOMERS);
-            for (int left = Wanderer.EPISODES; left > 0 && newFaults(begun).isEmpty(); left--) {
+            for (int left = Wanderer.EPISODES; left > 0 && begun.faults().isEmpty(); left--) {
                 wanderer.episode();
             }
         });
         System.out.println("seed " + seed + ", " + size + ": " + walk.summary());
-        if (!newFaults(walk).isEmpty()) {
+        if (!walk.faults().isEmpty()) {
             Walk shortest = shortened(walk, seed);
-            System.out.println(shortest.network.transcript() + shortest.story() + "\nFAULT " + newFaults(shortest));
+            System.out.println(shortest.network.transcript() + shortest.story() + "\nFAULT " + shortest.faults());
             fail(
                     "-Daccess.seed=%d -Daccess.seeds=1 -Daccess.sizes=%s: %s%n%s",
-                    seed, size, newFaults(shortest).get(0), shortest.story());
+                    seed, size, shortest.faults().get(0), shortest.story());
         }
-    }
-
-    private static List<Walk.Fault> newFaults(Walk walk) {
-        return walk.faults().stream().filter(fault -> !fault.isHonestTagLost()).toList();
     }
 
     private Walk walk(long seed, Walk.Size size, Consumer<Walk> steps) throws IOException {
@@ -80,7 +76,7 @@ class AccessWalkTest {
 
     /** Leaves out ever smaller runs of steps, as long as the same fault comes first. */
     private Walk shortened(Walk failed, long seed) throws IOException {
-        Walk.Fault fault = newFaults(failed).get(0);
+        Walk.Fault fault = failed.faults().get(0);
         Walk shortest = failed;
         List<String> steps = failed.steps().subList(0, fault.step());
         int replays = Integer.getInteger("access.replays", 20);
@@ -89,10 +85,10 @@ class AccessWalkTest {
                 List<String> fewer = new ArrayList<>(steps);
                 fewer.subList(from, from + run).clear();
                 Walk replay = walk(seed, failed.size, begun -> fewer.forEach(begun::take));
-                if (!newFaults(replay).isEmpty()
-                        && newFaults(replay).get(0).subject().equals(fault.subject())) {
+                if (!replay.faults().isEmpty()
+                        && replay.faults().get(0).subject().equals(fault.subject())) {
                     shortest = replay;
-                    steps = fewer.subList(0, newFaults(replay).get(0).step());
+                    steps = fewer.subList(0, replay.faults().get(0).step());
                 } else {
                     from += run;
                 }

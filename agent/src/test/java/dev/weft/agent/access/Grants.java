@@ -25,21 +25,6 @@ record Grants(SixthLaw law, Cast cast) {
                 .findFirst();
     }
 
-    /**
-     * Whether an honest owner gave a tag on top of a thief's rules, and {@code revoke --since} has shown the loss both
-     * of that tag and of this access, which came with it.
-     */
-    boolean wentWithAnHonestTag(Access access, Decision grant) {
-        return grant.signsRules
-                && !grant.isByThief
-                && law.heard.stream()
-                        .filter(cut -> cut.endsTheft && !cut.recovers && cut.knew.contains(grant) && shows(cut, access))
-                        .filter(cut -> grant.knew.stream()
-                                .anyMatch(theft -> theft.signsRules && theft.isByThief && disowns(cut, theft)))
-                        .flatMap(cut -> cut.taken.stream())
-                        .anyMatch(tag -> tag.isTag() && tag.who().equals(access.who()) && grant.granted.contains(tag));
-    }
-
     /** No command names the beginning among what it knew. */
     private static boolean knew(Decision later, Decision earlier) {
         return earlier.number == 0 || later.knew.contains(earlier);

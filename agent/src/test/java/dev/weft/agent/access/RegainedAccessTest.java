@@ -17,6 +17,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Ways in which somebody could get an access back without an owner being shown that. A refusal, no gain, and a gain
@@ -112,6 +114,20 @@ class RegainedAccessTest {
     @Test
     void revocationWithACutTakesBackTheThiefsLine() {
         PacketCases.thiefAddsALineThatAnotherOwnerSignsAgain(network, "revoke");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"recover", "revoke"})
+    void honestLineOutlastsTheTheftOfTheOwnerThatSignedTheFormerRules(String remedy) {
+        network.add("dora", "anna", "--owner");
+        String theft = network.moment();
+        network.run("anna", "rules apply --yes " + network.fileWith("anna", "allow bob to server"));
+        network.run("dora", "rules apply --yes " + network.fileWith("dora", "allow dora to server"));
+
+        network.run("dora", remedy + " anna --since " + theft + " --yes");
+
+        require(network.reaches("dora", SERVER, SSH) && network.reaches("bob", SERVER, WEB));
+        never(network.reaches("bob", SERVER, SSH), "the thief's line has stayed");
     }
 
     private void takeFamilyFromBob() {

@@ -75,9 +75,8 @@ class ShortWalksTest {
         }
     }
 
-    /** A known fault: the thief's rules stay beside the honest ones, and a tag has to be in both. */
     @Test
-    void cutTakesATagThatAnOwnerGaveOnTopOfAThiefsRules(@TempDir(factory = InMemory.class) Path folder) {
+    void cutKeepsATagThatAnOwnerGaveOnTopOfAThiefsRules(@TempDir(factory = InMemory.class) Path folder) {
         try (Network network = new Network(new Machines(new WorldStage(folder, 1)))) {
             Walk walk = new Walk(network, Walk.Size.TWO);
             List.of(
@@ -87,7 +86,7 @@ class ShortWalksTest {
                             "server: rules apply --yes +tag staff = phone",
                             "server: revoke @anna --since THEFT --yes")
                     .forEach(walk::take);
-            assertThat(walk.faults()).as(network::transcript).isNotEmpty().allMatch(Walk.Fault::isHonestTagLost);
+            assertThat(walk.faults()).as(network::transcript).isEmpty();
         }
     }
 

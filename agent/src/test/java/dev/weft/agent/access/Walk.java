@@ -69,11 +69,8 @@ public final class Walk {
         }
     }
 
-    /**
-     * @param subject what should not be so
-     * @param isHonestTagLost see {@link Grants#wentWithAnHonestTag}
-     */
-    public record Fault(int step, String subject, String text, boolean isHonestTagLost) {
+    /** @param subject what should not be so */
+    public record Fault(int step, String subject, String text) {
         @Override
         public String toString() {
             return "after step " + step + ", " + text;
@@ -316,8 +313,7 @@ public final class Walk {
                                 steps.size(),
                                 "not " + access,
                                 "it is not so that " + access + ", which " + grant
-                                        + " has granted, and no command was meant to take",
-                                grants.wentWithAnHonestTag(access, grant))));
+                                        + " has granted, and no command was meant to take")));
             }
         }
         return wrong;
@@ -409,13 +405,12 @@ public final class Walk {
             fault.accept(new Fault(
                     steps.size(),
                     expectation,
-                    "'" + expectation + "' is broken, nobody overrode it, and no finding names it",
-                    false));
+                    "'" + expectation + "' is broken, nobody overrode it, and no finding names it"));
         }
     }
 
     void fault(String subject, String text) {
-        note(new Fault(steps.size(), subject, text, false));
+        note(new Fault(steps.size(), subject, text));
     }
 
     private void note(Fault fault) {

@@ -38,10 +38,7 @@ enum KnownFault {
     HISTORY_FALSIFIED_BY_A_CLOCK_AHEAD,
 
     /** The entries of a machine whose clock is behind keep the time of an earlier one, and so come too early. */
-    HISTORY_FALSIFIED_BY_A_CLOCK_BEHIND,
-
-    /** {@code revoke --since} takes a tag that an honest owner gave on top of a thief's rules. */
-    HONEST_TAG_LOST_BY_A_CUT;
+    HISTORY_FALSIFIED_BY_A_CLOCK_BEHIND;
 
     static Optional<KnownFault> behind(Falsehood falsehood, Chronicle truth) {
         return Stream.of(values())
@@ -73,7 +70,6 @@ enum KnownFault {
                                 said.millis() - time,
                                 said.millis(),
                                 then -> then.has(said.subject(), Condition.BEHIND));
-            case HONEST_TAG_LOST_BY_A_CUT -> said.rule().equals(Owners.HONEST_TAG);
         };
     }
 }

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Timeout(300)
 class KnownFaultsTest {
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "HONEST_TAG_LOST_BY_A_CUT")
+    @EnumSource
     void stillShows(KnownFault fault, @TempDir(factory = InMemory.class) Path folder) {
         try (Stage stage = new WorldStage(folder, 1)) {
             Story story = new Story(Site.ofPublicMachines(stage, 4));
@@ -69,7 +69,6 @@ class KnownFaultsTest {
                     away(story, 3, Fault.KILLED);
                     story.begin(3, Fault.KILLED);
                 };
-            case HONEST_TAG_LOST_BY_A_CUT -> throw new AssertionError("its case is in ShortWalksTest");
         };
     }
 

@@ -18,8 +18,6 @@ import java.util.List;
 
 /** Brings the owners' decisions and the judge of access into a life. No fault may change who has which access. */
 final class Owners implements Judge {
-    static final String HONEST_TAG = "a theft's end leaves the tags that honest owners gave";
-
     private static final String ACCESS = "access comes and goes only as owners were shown";
     private static final int MAX_NEWCOMERS = 4;
     private static final int PRINTER_PORT = 631;
@@ -144,7 +142,7 @@ final class Owners implements Judge {
 
     private void report() {
         for (Walk.Fault fault : walk.faults().subList(faults, walk.faults().size())) {
-            story.falsehoods.require(false, fault.isHonestTagLost() ? HONEST_TAG : ACCESS, fault, walk.story());
+            story.falsehoods.require(false, ACCESS, fault, walk.story());
         }
         faults = walk.faults().size();
     }

@@ -23,11 +23,13 @@ class VoidedLinesTest {
 
     VoidedLinesTest() {
         team.sign(1, HONEST);
-        cut = new TrustChange.Revoke(
-                team.mesh.id(2),
-                Revocation.lastEntryUntil(team.mesh.copy(), team.mesh.id(2), team.mesh.now()),
-                new Readmissions(Map.of(), Set.of(), Set.of("rules")));
+        cut = cutNow(new Readmissions(Map.of(), Set.of(), Set.of("rules")));
         team.sign(2, HONEST + STOLEN);
+    }
+
+    private TrustChange cutNow(Readmissions restored) {
+        return new TrustChange.Revoke(
+                team.mesh.id(2), Revocation.lastEntryUntil(team.mesh.copy(), team.mesh.id(2), team.mesh.now()), restored);
     }
 
     private List<String> notes() {
@@ -56,6 +58,28 @@ class VoidedLinesTest {
 
         assertThat(notes()).isEmpty();
         assertThat(rulesAfterTheCut()).isEqualTo(HONEST + STOLEN);
+    }
+
+    @Test
+    void lineThatAnOwnerHasRemovedStaysAwayAlthoughTheThiefHadOnceRemovedItToo() {
+        team.sign(2, STOLEN);
+        team.sign(1, STOLEN + "deny nas to laptop");
+        team.sign(2, HONEST + STOLEN + "deny nas to laptop");
+        team.sign(1, STOLEN + "deny nas to laptop");
+
+        assertThat(rulesAfterTheCut()).isEqualTo("deny nas to laptop\n");
+    }
+
+    @Test
+    void formerRulesOfTheStolenOwnerDoNotReturnBesideThoseThatAnOwnerHasCleanedByHand() {
+        TrustChange later = cutNow(Readmissions.NONE);
+        team.sign(2, HONEST + STOLEN + "allow node2 to all");
+        team.sign(1, HONEST + STOLEN + "allow node1 to server");
+
+        team.mesh.sign(later);
+
+        assertThat(team.rulebook().ruleSets()).hasSize(1);
+        assertThat(team.text(team.on(1).present())).isEqualTo(HONEST + STOLEN + "allow node1 to server\n");
     }
 
     @Test

@@ -42,8 +42,10 @@ public final class Reversal {
      * @param without the file as it would be without the voided versions
      * @param doubtful lines that may stem from those, where the history has a gap; they stay
      * @param revoked the name of the voided versions' signer
+     * @param outdated the last entries of that signer's earlier versions. The cut can bring one back into force, where it
+     *     would block all that was granted since. None if the history has a gap, since they may then hold a thief back.
      */
-    public record Outcome(RuleFile file, RuleFile without, List<Line> doubtful, String revoked) {
+    public record Outcome(RuleFile file, RuleFile without, List<Line> doubtful, String revoked, List<Entry> outdated) {
         public boolean differs() {
             return !file.statements(NodeId::toString).equals(without.statements(NodeId::toString));
         }
@@ -152,6 +154,7 @@ public final class Reversal {
         private final Map<Item, Set<String>> signed = new HashMap<>();
         private final Map<Item, Set<String>> clean = new HashMap<>();
         private final Set<String> doubtful = new LinkedHashSet<>();
+        private boolean hasMetGap;
 
         Blame(Item newest) {
             this.newest = newest;
@@ -189,7 +192,16 @@ public final class Reversal {
                                     && each.getValue().name() == null)
                             .map(Map.Entry::getValue)
                             .toList(),
-                    ledger.nameOf(Collections.min(revoked)));
+                    ledger.nameOf(Collections.min(revoked)),
+                    hasMetGap ? List.of() : outdated());
+        }
+
+        private List<Entry> outdated() {
+            List<Item> named = namedBy(newest);
+            return log.items().stream()
+                    .filter(earlier -> named.stream().anyMatch(later -> log.follows(later, earlier)))
+                    .map(earlier -> earlier.version().last())
+                    .toList();
         }
 
         private Set<String> signed(Item item) {
@@ -222,10 +234,15 @@ public final class Reversal {
                     .filter(each -> bases.stream().noneMatch(base -> names(base, each)))
                     .toList();
             if (!sources.isEmpty() && hasGap(item, bases)) {
+                hasMetGap = true;
                 sources.forEach(source -> doubtful.addAll(signed(source)));
                 bases.forEach(base -> doubtful.removeAll(clean(base)));
                 return own;
             }
+            // What the signer had before its eyes. Whatever differs from all of these is its own change.
+            List<Item> edited = Stream.concat(bases.stream(), sources.stream())
+                    .filter(each -> sources.stream().noneMatch(later -> !later.isTrial() && names(later, each)))
+                    .toList();
             Set<String> all = new HashSet<>(own);
             bases.forEach(base -> all.addAll(clean(base)));
             all.removeIf(statement -> {
@@ -234,10 +251,8 @@ public final class Reversal {
                         .filter(base -> signed(base).contains(statement) == has)
                         .toList();
                 // What a trial lacked is no reason to bring a line back.
-                boolean isTakenOver = !agreeing.isEmpty()
-                        || sources.stream()
-                                .anyMatch(source ->
-                                        signed(source).contains(statement) == has && (has || !source.isTrial()));
+                boolean isTakenOver = edited.stream()
+                        .anyMatch(each -> signed(each).contains(statement) == has && (has || !each.isTrial()));
                 boolean stands = !isTakenOver
                         || (agreeing.isEmpty() ? bases : agreeing)
                                 .stream().anyMatch(base -> clean(base).contains(statement) == has);

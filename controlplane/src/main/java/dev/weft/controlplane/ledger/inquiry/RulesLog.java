@@ -229,7 +229,7 @@ public final class RulesLog {
                         .anyMatch(named -> named.equals(earlier) || follows(named, earlier));
     }
 
-    private boolean follows(Item later, Item earlier) {
+    boolean follows(Item later, Item earlier) {
         return later.signer().equals(earlier.signer())
                 && earlier.number() < later.number()
                 && !later.isBeside()

@@ -170,7 +170,7 @@ final class Restatements {
     }
 
     /** Trials end by themselves, so they are not kept. */
-    private static List<String> networkRules(Ledger ledger) {
+    static List<String> networkRules(Ledger ledger) {
         return ledger.rules().stream()
                 .filter(rules -> !rules.isTrial() && ledger.founder().equals(Optional.of(rules.author())))
                 .map(rules -> RulesText.withoutPlace(rules.text()))

@@ -18,6 +18,7 @@ import dev.weft.controlplane.rules.RuleFile;
 import dev.weft.controlplane.rules.RulesInForce;
 import dev.weft.controlplane.rules.SignedText;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,24 +36,38 @@ final class ReversalPlan {
     private final List<SignedRules> standing;
     private final Map<SignedRules, Reversal.Outcome> carrying = new LinkedHashMap<>();
 
+    /** The short hashes of the versions that the cut brings back, although another owner has built on them since. */
+    private final Set<Long> outdated = new HashSet<>();
+
     /** @param ledger with the cut in force */
     ReversalPlan(Ledger ledger, long wallMillis) {
         this.ledger = ledger;
         this.standing = ledger.view().rules().stream()
                 .filter(rules -> ledger.founder().equals(Optional.of(rules.author()))
                         && (!rules.isTrial() || RulesInForce.deadlineEpochSeconds(rules) * 1_000 > wallMillis))
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
         if (standing.stream()
                 .flatMap(rules -> RulesText.edition(rules.text()).stream())
                 .anyMatch(edition -> !edition.replaces().isEmpty())) {
             carrying.putAll(Reversal.of(ledger.copy(), standing));
+            carrying.entrySet().stream()
+                    .filter(each -> !each.getKey().isTrial())
+                    .flatMap(each -> each.getValue().outdated().stream())
+                    .forEach(this::leaveOut);
+            carrying.keySet().retainAll(standing);
             carrying.values().removeIf(outcome -> !outcome.differs());
+        }
+    }
+
+    private void leaveOut(Entry last) {
+        if (standing.removeIf(rules -> rules.entry().equals(last.ref()))) {
+            outdated.add(last.shortHash());
         }
     }
 
     /** The permanent rules without the voided changes, in place of all that stand. */
     List<Event> replacing() {
-        if (carrying.isEmpty()) {
+        if (carrying.isEmpty() && outdated.isEmpty()) {
             return List.of();
         }
         List<String> texts = cleanTexts();
@@ -63,7 +78,27 @@ final class ReversalPlan {
     }
 
     /**
-     * The same beside those that stand, so that what the voided versions closed stays closed.
+     * Whether {@link #replacing} would lift nothing that is in force before the cut.
+     *
+     * @param present the permanent texts of that time
+     */
+    boolean canReplace(List<String> present) {
+        return standing.size() == 1
+                && !standing.get(0).isTrial()
+                && carrying.keySet().stream().noneMatch(rules -> present.contains(RulesText.withoutPlace(rules.text())));
+    }
+
+    /** The rules without the voided changes beside those that stand, so that what those changes closed stays closed. */
+    List<Event> beside() {
+        List<Event> events = beside(signer -> true);
+        // Only a text can put an outdated one out of force, so one is repeated if none is missing.
+        return events.isEmpty() && !outdated.isEmpty()
+                ? RulesPlan.beside(ledger, cleanTexts().stream().limit(1).toList(), outdated)
+                : events;
+    }
+
+    /**
+     * The same, but only as long as a voided change is in force.
      *
      * @param isConcerned given the signer of a version that carries them on
      */
@@ -83,7 +118,7 @@ final class ReversalPlan {
                         cleanTexts().stream()
                                 .filter(text -> !present.contains(statements(text)))
                                 .map(text -> RulesText.withSide(text, side))
-                                .toList())
+                                .toList(), outdated)
                         .stream())
                 .toList();
     }

@@ -123,7 +123,7 @@ final class RevocationPlan {
         }
         Set<String> invites = reopened().stream().map(Invite::name).collect(Collectors.toSet());
         memberEvents(Set.of(), Set.of());
-        return new Readmissions(members, invites, closings(Set.of()).keySet());
+        return new Readmissions(members, invites, closings(Set.of()).byWord().keySet());
     }
 
     /**
@@ -134,8 +134,11 @@ final class RevocationPlan {
     List<Event> events(Readmissions restored) {
         List<Event> revocation = memberEvents(restored.members().keySet(), restored.invites());
         List<Event> events = new ArrayList<>(OwnerInvites.withdrawalsOf(ledger, target));
+        Closings closings = closings(restored.decisions());
+        // These replace all of this node's earlier rules, so they precede those that apply beside them.
+        events.addAll(closings.cleanRules());
         // A demotion may uphold a statement that would return, so it follows the removal of that statement.
-        closings(restored.decisions()).values().stream()
+        closings.byWord().values().stream()
                 .flatMap(List::stream)
                 .sorted(Comparator.comparing(Event.RoleSet.class::isInstance))
                 .forEachOrdered(events::add);
@@ -144,11 +147,16 @@ final class RevocationPlan {
         return events;
     }
 
-    /** The entries that keep closed what an owner has closed beyond its cut, by the word that would restore each. */
-    private Map<String, List<Event>> closings(Set<String> restored) {
+    /**
+     * @param byWord the entries that keep closed what an owner has closed beyond its cut, by the word that would restore each
+     * @param cleanRules the other owners' rules without its changes, where these take the place of all others
+     */
+    private record Closings(Map<String, List<Event>> byWord, List<Event> cleanRules) {}
+
+    private Closings closings(Set<String> restored) {
         Map<String, List<Event>> closings = new LinkedHashMap<>();
         if (!now.rights().wasOwner(target)) {
-            return closings;
+            return new Closings(closings, List.of());
         }
         Restatements restatements = new Restatements(ledger, draft.ledger());
         closings.putAll(restatements.roles((present, later) -> later.compareTo(present) > 0));
@@ -160,16 +168,15 @@ final class RevocationPlan {
         reversal.guests(ledger)
                 .forEach((name, removal) -> closings.putIfAbsent(Guest.TOPIC.name() + ":" + name, removal));
         closings.keySet().removeAll(restored);
-        closings.put(
-                Restatements.RULES,
-                restored.contains(Restatements.RULES)
-                        ? reversal.replacing()
-                        : Stream.concat(
-                                        restatements.lapsingRules(nameOf(target)).stream(),
-                                        reversal.beside(signer -> true).stream())
-                                .toList());
+        boolean isRestored = restored.contains(Restatements.RULES);
+        boolean replaces = isRestored || reversal.canReplace(Restatements.networkRules(ledger));
+        if (!isRestored) {
+            List<Event> kept = new ArrayList<>(restatements.lapsingRules(nameOf(target)));
+            kept.addAll(replaces ? List.of() : reversal.beside());
+            closings.put(Restatements.RULES, kept);
+        }
         closings.values().removeIf(List::isEmpty);
-        return closings;
+        return new Closings(closings, replaces ? reversal.replacing() : List.of());
     }
 
     private void requireRoom(int entries) {

@@ -12,6 +12,7 @@ import dev.weft.controlplane.ledger.trust.Act;
 import dev.weft.controlplane.rules.RuleFile;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Works out the entries that sign access rules. The admission tree determines which members they bind. */
@@ -61,8 +62,13 @@ final class RulesPlan {
 
     /** These texts as the network's rules, to apply beside all that the ledger has. */
     static List<Event> beside(Ledger ledger, List<String> texts) {
+        return beside(ledger, texts, Set.of());
+    }
+
+    /** The same, but in place of the texts of other owners whose last entries have these short hashes. */
+    static List<Event> beside(Ledger ledger, List<String> texts, Set<Long> replaced) {
         return texts.stream()
-                .<Event>flatMap(text -> parts(ledger.publishedRules().besideNetworkRules(ledger.self(), text)).stream())
+                .<Event>flatMap(text -> parts(ledger.publishedRules().besideNetworkRules(ledger.self(), text, replaced)).stream())
                 .toList();
     }
 
