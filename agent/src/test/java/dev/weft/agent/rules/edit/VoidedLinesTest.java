@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.TrustChange;
+import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.ledger.Revocation;
 import dev.weft.controlplane.ledger.RulesVersion;
 import dev.weft.controlplane.ledger.inquiry.Reversal;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,7 +31,9 @@ class VoidedLinesTest {
 
     private TrustChange cutNow(Readmissions restored) {
         return new TrustChange.Revoke(
-                team.mesh.id(2), Revocation.lastEntryUntil(team.mesh.copy(), team.mesh.id(2), team.mesh.now()), restored);
+                team.mesh.id(2),
+                Revocation.lastEntryUntil(team.mesh.copy(), team.mesh.id(2), team.mesh.now()),
+                restored);
     }
 
     private List<String> notes() {
@@ -80,6 +84,34 @@ class VoidedLinesTest {
 
         assertThat(team.rulebook().ruleSets()).hasSize(1);
         assertThat(team.text(team.on(1).present())).isEqualTo(HONEST + STOLEN + "allow node1 to server\n");
+    }
+
+    @Test
+    void versionsThatStillCountAreTakenOutFromBetweenTheHonestOnesOfTheirSigner() {
+        Set<Entry> disowned = new HashSet<>(Set.of(newest()));
+        team.sign(2, HONEST + STOLEN + "deny nas to laptop");
+        team.sign(2, STOLEN + "deny nas to laptop");
+        disowned.add(newest());
+        assertThat(without(disowned)).containsExactly(HONEST + "deny nas to laptop\n");
+
+        team.sign(1, STOLEN + "allow node1 to server");
+        assertThat(without(disowned)).containsExactly("allow node1 to server\n" + HONEST);
+
+        team.sign(2, "allow node1 to server\n" + HONEST);
+        assertThat(Reversal.without(team.mesh.copy(), team.mesh.id(1), disowned::contains))
+                .singleElement()
+                .matches(outcome -> !outcome.differs());
+        assertThat(without(Set.copyOf(team.mesh.copy().entries()))).containsExactly("");
+    }
+
+    private Entry newest() {
+        return team.on(1).log().items().get(0).version().last();
+    }
+
+    private List<String> without(Set<Entry> disowned) {
+        return Reversal.without(team.mesh.copy(), team.mesh.id(1), disowned::contains).stream()
+                .map(outcome -> team.on(1).names().write(team.on(1).editable(outcome.without())))
+                .toList();
     }
 
     @Test

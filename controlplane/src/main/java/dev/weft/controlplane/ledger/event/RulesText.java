@@ -94,7 +94,9 @@ public final class RulesText {
                 .collect(Collectors.joining("", text + "\n" + NETWORK + " " + edition.version(), "\n"));
     }
 
-    /** Makes the text one of the network's that applies beside all earlier ones, except those that the edition names. */
+    /**
+     * Makes the text one of the network's that applies beside all earlier ones, except those that the edition names.
+     */
     public static String beside(String text, Edition edition) {
         return withEdition(besideOwn(text), edition);
     }

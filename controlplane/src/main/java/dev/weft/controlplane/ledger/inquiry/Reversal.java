@@ -2,9 +2,12 @@ package dev.weft.controlplane.ledger.inquiry;
 
 import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.LedgerCopy;
+import dev.weft.controlplane.Member;
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.event.Event;
+import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.RulesText;
 import dev.weft.controlplane.ledger.inquiry.RulesLog.Item;
 import dev.weft.controlplane.rules.MemberNames;
@@ -13,6 +16,7 @@ import dev.weft.controlplane.rules.RuleFile.Line;
 import dev.weft.controlplane.rules.RuleFile.Tag;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -23,27 +27,31 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds what a version of the network's rules has only because it was edited from one that a cut or a demotion has
- * voided. Each version signs the whole text anew, so a line belongs to whoever last changed it. Only what the remaining
- * owners have signed decides which version follows which.
+ * voided, or that a stolen console session has decided. Each version signs the whole text anew, so a line belongs to
+ * whoever last changed it. Only what the remaining owners have signed decides which version follows which.
  */
 public final class Reversal {
     private final LedgerCopy ledger;
     private final RulesLog log;
     private final List<Item> voided;
+    private final NodeId author;
+    private final Predicate<Item> isDisowned;
+    private final Map<NodeId, Member> usurped;
 
     /**
      * @param without the file as it would be without the voided versions
      * @param doubtful lines that may stem from those, where the history has a gap; they stay
      * @param revoked the name of the voided versions' signer
-     * @param outdated the last entries of that signer's earlier versions. The cut can bring one back into force, where it
-     *     would block all that was granted since. None if the history has a gap, since they may then hold a thief back.
+     * @param outdated the last entries of that signer's earlier versions. The cut can bring one back into force, where
+     *     it would block all that was granted since. None if the history has a gap, since they may then hold a thief
+     *     back.
      */
     public record Outcome(RuleFile file, RuleFile without, List<Line> doubtful, String revoked, List<Entry> outdated) {
         public boolean differs() {
@@ -51,11 +59,73 @@ public final class Reversal {
         }
     }
 
-    private Reversal(LedgerCopy ledger) {
+    private Reversal(LedgerCopy ledger, NodeId author, Predicate<Entry> disowned) {
         this.ledger = ledger;
-        this.log = new RulesLog(
-                ledger, Objects.requireNonNullElse(ledger.view().owners().founder(), ledger.self()));
+        this.author = author;
+        this.isDisowned = item -> disowned.test(item.version().last());
+        this.log = new RulesLog(ledger, author);
         this.voided = log.learnOf(ledger.uncounted().cutOff());
+        this.usurped = usurped(ledger);
+    }
+
+    /** The members that are back, by the void machines that a thief had put in their places. */
+    private static Map<NodeId, Member> usurped(LedgerCopy ledger) {
+        Map<NodeId, NodeId> predecessors = new HashMap<>();
+        Stream.concat(ledger.uncounted().cutOff().stream(), ledger.entries().stream())
+                .forEach(entry -> {
+                    if (entry.kind() == EventCodec.TERMS_MET
+                            && EventCodec.decode(entry) instanceof Event.TermsMet met
+                            && met.replaces() != null
+                            && ledger.outcasts().containsKey(met.invitee())) {
+                        predecessors.put(met.invitee(), met.replaces());
+                    }
+                });
+        Map<NodeId, Member> usurped = new HashMap<>();
+        predecessors.forEach((usurper, former) -> Stream.iterate(former, Objects::nonNull, predecessors::get)
+                // Forged entries could lead round in a circle.
+                .limit(predecessors.size())
+                .flatMap(node -> ledger.view().member(node).stream())
+                .filter(MemberNames::isCurrent)
+                .forEach(member -> usurped.put(usurper, member)));
+        return usurped;
+    }
+
+    /**
+     * What an author's permanent rules would be if some versions that still count had never been signed. All outcomes
+     * are meant to apply together; a disowned version has one for each honest version that takes its place.
+     *
+     * @param author the founder for the network's rules
+     * @param disowned given the last entry of a version
+     */
+    public static List<Outcome> without(LedgerCopy ledger, NodeId author, Predicate<Entry> disowned) {
+        Reversal reversal = new Reversal(ledger, author, disowned);
+        return ledger.view().rules().stream()
+                .filter(rules -> rules.author().equals(author) && !rules.isTrial())
+                .flatMap(rules -> reversal.itemsOf(rules).limit(1))
+                .flatMap(item ->
+                        reversal.isDisowned.test(item) ? reversal.inPlaceOf(item) : reversal.outcomeOf(item).stream())
+                .toList();
+    }
+
+    private Stream<Outcome> inPlaceOf(Item disowned) {
+        RuleFile file = log.file(disowned).orElseGet(() -> RuleFile.parseSigned("deny all to all"));
+        String signer = ledger.nameOf(disowned.signer());
+        List<Item> honest =
+                log.latest(log.items().stream().filter(isDisowned.negate()).toList());
+        List<Outcome> outcomes = new ArrayList<>();
+        honest.stream()
+                .flatMap(item -> outcomeOf(item).stream())
+                .forEach(its -> outcomes.add(new Outcome(file, its.without(), its.doubtful(), signer, List.of())));
+        if (outcomes.size() < honest.size() || hasGap(disowned, honest)) {
+            // A version that is lost may have closed something, and this one is all that is left of it.
+            List<Line> doubtful = statements(file).values().stream()
+                    .filter(line -> line.name() == null)
+                    .toList();
+            outcomes.add(new Outcome(file, file, doubtful, signer, List.of()));
+        } else if (honest.isEmpty()) {
+            outcomes.add(new Outcome(file, new RuleFile(List.of()), List.of(), signer, List.of()));
+        }
+        return outcomes.stream();
     }
 
     /**
@@ -68,26 +138,50 @@ public final class Reversal {
                         ledger.uncounted().cutOff().stream(), ledger.uncounted().withoutRight().stream())
                 .map(Entry::shortHash)
                 .collect(Collectors.toSet());
+        Set<NodeId> usurpers = usurped(ledger).keySet();
         // Nearly always none names such an entry, and the history of the rules need not be read.
         List<SignedRules> naming = versions.stream()
                 .filter(rules -> RulesText.edition(rules.text())
-                        .filter(edition -> !Collections.disjoint(edition.replaces(), uncounted))
-                        .isPresent())
+                                .filter(edition -> !Collections.disjoint(edition.replaces(), uncounted))
+                                .isPresent()
+                        || usurpers.stream().map(NodeId::toString).anyMatch(rules.text()::contains))
                 .toList();
         Map<SignedRules, Outcome> outcomes = new LinkedHashMap<>();
         if (!naming.isEmpty()) {
-            Reversal reversal = new Reversal(ledger);
-            naming.forEach(rules -> reversal.outcomeOf(rules).ifPresent(outcome -> outcomes.put(rules, outcome)));
+            NodeId founder = Objects.requireNonNullElse(ledger.view().owners().founder(), ledger.self());
+            Reversal reversal = new Reversal(ledger, founder, entry -> false);
+            naming.forEach(rules -> reversal.itemsOf(rules)
+                    .findFirst()
+                    .flatMap(reversal::outcomeOf)
+                    .ifPresent(outcome -> outcomes.put(rules, outcome)));
         }
         return outcomes;
     }
 
-    private Optional<Outcome> outcomeOf(SignedRules rules) {
+    /** The branches of a fork share their numbers, so the one whose text fits comes first. */
+    private Stream<Item> itemsOf(SignedRules rules) {
         return log.items().stream()
-                .filter(item -> item.version().last().ref().equals(rules.entry())
-                        && !namedBy(item).isEmpty())
-                .findFirst()
-                .flatMap(item -> log.file(item).map(file -> new Blame(item).outcome(file)));
+                .filter(item -> item.version().last().ref().equals(rules.entry()))
+                .sorted(Comparator.comparing(item -> !item.version().text().equals(Optional.of(rules.text()))));
+    }
+
+    private Optional<Outcome> outcomeOf(Item item) {
+        return log.file(item).map(file -> new Blame(item).outcome(file));
+    }
+
+    /** Where the signer knew a usurper by a member's name, it meant that member. */
+    private RuleFile withoutUsurpers(RuleFile file) {
+        Map<NodeId, NodeId> meant = new HashMap<>();
+        file.lines().stream().flatMap(line -> Stream.ofNullable(line.name())).forEach(known -> {
+            Member member = usurped.get(known.member());
+            if (member != null && member.name().equals(known.name())) {
+                meant.put(known.member(), member.id());
+            }
+        });
+        return meant.isEmpty()
+                ? file
+                : RuleFile.parseSigned(
+                        file.write(id -> meant.getOrDefault(id, id).toString()));
     }
 
     /** What to tell whoever makes the cut. */
@@ -164,7 +258,7 @@ public final class Reversal {
         Outcome outcome(RuleFile file) {
             Set<String> wanted = clean(newest);
             List<Line> kept = new ArrayList<>();
-            for (Line line : file.lines()) {
+            for (Line line : withoutUsurpers(file).lines()) {
                 Tag tag = line.tag();
                 if (tag != null) {
                     kept.add(tagLine(
@@ -192,8 +286,23 @@ public final class Reversal {
                                     && each.getValue().name() == null)
                             .map(Map.Entry::getValue)
                             .toList(),
-                    ledger.nameOf(Collections.min(revoked)),
+                    culprit(),
                     hasMetGap ? List.of() : outdated());
+        }
+
+        /** The machines that a thief has let in are void, and have no names any more. */
+        private String culprit() {
+            return Stream.concat(
+                            revoked.stream().sorted(), usurped.keySet().stream().sorted())
+                    .map(node -> Optional.ofNullable(ledger.outcasts().get(node))
+                                            .map(EventCodec::decode)
+                                            .orElse(null)
+                                    instanceof Event.Revoked cause
+                            ? cause.target()
+                            : node)
+                    .findFirst()
+                    .map(ledger::nameOf)
+                    .orElseGet(() -> ledger.nameOf(newest.signer()));
         }
 
         private List<Entry> outdated() {
@@ -206,7 +315,10 @@ public final class Reversal {
 
         private Set<String> signed(Item item) {
             return signed.computeIfAbsent(item, same -> {
-                Map<String, Line> its = log.file(item).map(Reversal::statements).orElse(Map.of());
+                Map<String, Line> its = log.file(item)
+                        .map(Reversal.this::withoutUsurpers)
+                        .map(Reversal::statements)
+                        .orElse(Map.of());
                 its.forEach(lines::putIfAbsent);
                 return its.keySet();
             });
@@ -223,15 +335,19 @@ public final class Reversal {
 
         private Set<String> withoutVoided(Item item) {
             Set<String> own = signed(item);
-            List<Item> named = namedBy(item).stream()
-                    .filter(each -> revoked.contains(each.signer()))
+            List<Item> known = log.knownTo(item);
+            List<Item> named = Stream.concat(
+                            namedBy(item).stream().filter(each -> revoked.contains(each.signer())),
+                            known.stream().filter(isDisowned))
                     .toList();
             if (named.isEmpty()) {
                 return own;
             }
-            List<Item> bases = log.latest(log.knownTo(item));
+            List<Item> bases =
+                    log.latest(known.stream().filter(isDisowned.negate()).toList());
             List<Item> sources = named.stream()
-                    .filter(each -> bases.stream().noneMatch(base -> names(base, each)))
+                    .filter(each -> bases.stream()
+                            .noneMatch(base -> isDisowned.test(each) ? log.knows(base, each) : names(base, each)))
                     .toList();
             if (!sources.isEmpty() && hasGap(item, bases)) {
                 hasMetGap = true;
@@ -241,7 +357,9 @@ public final class Reversal {
             }
             // What the signer had before its eyes. Whatever differs from all of these is its own change.
             List<Item> edited = Stream.concat(bases.stream(), sources.stream())
-                    .filter(each -> sources.stream().noneMatch(later -> !later.isTrial() && names(later, each)))
+                    .filter(each -> sources.stream()
+                            .noneMatch(later -> !later.isTrial()
+                                    && (names(later, each) || (isDisowned.test(later) && log.follows(later, each)))))
                     .toList();
             Set<String> all = new HashSet<>(own);
             bases.forEach(base -> all.addAll(clean(base)));
@@ -260,27 +378,25 @@ public final class Reversal {
             });
             return all;
         }
+    }
 
-        /** Whether a version that is no longer held may lie between the bases and this one. */
-        private boolean hasGap(Item item, List<Item> bases) {
-            Set<Integer> held = Stream.concat(log.items().stream(), voided.stream())
-                    .map(each -> each.edition().version())
-                    .collect(Collectors.toSet());
-            int first = bases.stream()
-                    .mapToInt(base -> base.edition().version())
-                    .max()
-                    .orElse(0);
-            return !log.isPlaced(item)
-                    || !IntStream.range(first + 1, item.edition().version()).allMatch(held::contains)
-                    // The founder's first versions have no numbers.
-                    || (bases.isEmpty() && isPruned(ledger.view().owners().founder()));
-        }
+    /** Whether a version that is no longer held may lie between the bases and this one. */
+    private boolean hasGap(Item item, List<Item> bases) {
+        Set<Integer> held = Stream.concat(log.items().stream(), voided.stream())
+                .map(each -> each.edition().version())
+                .collect(Collectors.toSet());
+        int first =
+                bases.stream().mapToInt(base -> base.edition().version()).max().orElse(0);
+        return !log.isPlaced(item)
+                || !IntStream.range(first + 1, item.edition().version()).allMatch(held::contains)
+                // The founder's first versions, and a member's own, have no numbers.
+                || (bases.isEmpty() && isPruned());
+    }
 
-        private boolean isPruned(@Nullable NodeId author) {
-            List<Entry> feed = ledger.entries().stream()
-                    .filter(entry -> entry.author().equals(author))
-                    .toList();
-            return !feed.isEmpty() && feed.get(feed.size() - 1).sequence() > feed.size();
-        }
+    private boolean isPruned() {
+        List<Entry> feed = ledger.entries().stream()
+                .filter(entry -> entry.author().equals(author))
+                .toList();
+        return !feed.isEmpty() && feed.get(feed.size() - 1).sequence() > feed.size();
     }
 }

@@ -222,7 +222,7 @@ public final class RulesLog {
     }
 
     /** A text names the latest one of every other owner, so one step is enough. */
-    private boolean knows(Item later, Item earlier) {
+    boolean knows(Item later, Item earlier) {
         return follows(later, earlier)
                 || later.edition().replaces().stream()
                         .flatMap(hash -> Stream.ofNullable(byHash.get(hash)))

@@ -46,9 +46,12 @@ final class ReversalPlan {
                 .filter(rules -> ledger.founder().equals(Optional.of(rules.author()))
                         && (!rules.isTrial() || RulesInForce.deadlineEpochSeconds(rules) * 1_000 > wallMillis))
                 .collect(Collectors.toCollection(ArrayList::new));
-        if (standing.stream()
-                .flatMap(rules -> RulesText.edition(rules.text()).stream())
-                .anyMatch(edition -> !edition.replaces().isEmpty())) {
+        // Without a void machine or a second signer there is nothing to find, and the copy would take time.
+        if (ledger.trust().overruled().stream()
+                        .anyMatch(node -> ledger.trust().fate(node).isVoid())
+                || standing.stream()
+                        .flatMap(rules -> RulesText.edition(rules.text()).stream())
+                        .anyMatch(edition -> !edition.replaces().isEmpty())) {
             carrying.putAll(Reversal.of(ledger.copy(), standing));
             carrying.entrySet().stream()
                     .filter(each -> !each.getKey().isTrial())
@@ -85,7 +88,8 @@ final class ReversalPlan {
     boolean canReplace(List<String> present) {
         return standing.size() == 1
                 && !standing.get(0).isTrial()
-                && carrying.keySet().stream().noneMatch(rules -> present.contains(RulesText.withoutPlace(rules.text())));
+                && carrying.keySet().stream()
+                        .noneMatch(rules -> present.contains(RulesText.withoutPlace(rules.text())));
     }
 
     /** The rules without the voided changes beside those that stand, so that what those changes closed stays closed. */
@@ -118,7 +122,8 @@ final class ReversalPlan {
                         cleanTexts().stream()
                                 .filter(text -> !present.contains(statements(text)))
                                 .map(text -> RulesText.withSide(text, side))
-                                .toList(), outdated)
+                                .toList(),
+                        outdated)
                         .stream())
                 .toList();
     }

@@ -148,7 +148,8 @@ final class RevocationPlan {
     }
 
     /**
-     * @param byWord the entries that keep closed what an owner has closed beyond its cut, by the word that would restore each
+     * @param byWord the entries that keep closed what an owner has closed beyond its cut, by the word that would
+     *     restore each
      * @param cleanRules the other owners' rules without its changes, where these take the place of all others
      */
     private record Closings(Map<String, List<Event>> byWord, List<Event> cleanRules) {}

@@ -68,7 +68,8 @@ final class RulesPlan {
     /** The same, but in place of the texts of other owners whose last entries have these short hashes. */
     static List<Event> beside(Ledger ledger, List<String> texts, Set<Long> replaced) {
         return texts.stream()
-                .<Event>flatMap(text -> parts(ledger.publishedRules().besideNetworkRules(ledger.self(), text, replaced)).stream())
+                .<Event>flatMap(text ->
+                        parts(ledger.publishedRules().besideNetworkRules(ledger.self(), text, replaced)).stream())
                 .toList();
     }
 

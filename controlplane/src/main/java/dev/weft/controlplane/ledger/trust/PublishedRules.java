@@ -148,7 +148,8 @@ public final class PublishedRules {
 
     /** See {@link RulesText#beside}. */
     public String besideNetworkRules(NodeId author, String text, Set<Long> replaced) {
-        return RulesText.beside(text, new RulesText.Edition(networkRules().next(author).version(), replaced));
+        return RulesText.beside(
+                text, new RulesText.Edition(networkRules().next(author).version(), replaced));
     }
 
     private boolean isFounder(NodeId author) {
