@@ -44,8 +44,14 @@ public final class FeatureLevel {
     /** From this level on, an agent also calls the roll, and waits for its outage, among 20 members or fewer. */
     public static final int ROLL_CALLS = 9;
 
+    /** From this level on, an owner can serve its console to other devices. */
+    public static final int DEVICE_SESSIONS = 9;
+
+    /** From this level on, an owner says in the ledger from which device a decision came. */
+    public static final int ORIGINS = 10;
+
     /** The level of this version. */
-    public static final int CURRENT = 9;
+    public static final int CURRENT = 10;
 
     /** The attribute of {@link Service#MESH} that holds the level. */
     public static final String ATTRIBUTE = "level";

@@ -13,30 +13,49 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Facts, and the decisions of owners and of the recovery key. Each call completes with the ledger's view once the
- * decision is stored durably, or fails with {@link ControlPlaneException}.
+ * decision is stored durably, or fails with {@link ControlPlaneException}. An implementation needs only
+ * {@link #preview} and {@link #decide}.
  */
 public interface Governance {
     /** Promotes or demotes a member. Those of its decisions that this node holds stay in force. */
-    CompletableFuture<View> setRole(NodeId member, Role role);
+    default CompletableFuture<View> setRole(NodeId member, Role role) {
+        return sign(new TrustChange.SetRole(member, role));
+    }
 
     /** Issues an invite for one machine that becomes an owner, replaces a member, or both; returns the token. */
-    CompletableFuture<String> invite(Duration validity, Role role, @Nullable NodeId replaces);
+    default CompletableFuture<String> invite(Duration validity, Role role, @Nullable NodeId replaces) {
+        return replaces == null
+                ? issue(null, validity, role)
+                : replace(new TrustChange.Replace(new TrustChange.Revoke(replaces)), validity, role);
+    }
 
     /** Gives a network that has no recovery key this one. Only its founder can. */
-    CompletableFuture<View> setRecoveryKey(PublicKey32 key);
+    default CompletableFuture<View> setRecoveryKey(PublicKey32 key) {
+        return sign(new TrustChange.SetRecoveryKey(key));
+    }
 
     /**
      * Revokes machines with the recovery key, and makes this one the most senior owner. Works on a revoked machine too.
      *
      * @param dryRun whether to return the resulting view without signing anything
      */
-    CompletableFuture<View> recover(RecoveryPhrase phrase, List<Loss> losses, boolean dryRun);
+    default CompletableFuture<View> recover(RecoveryPhrase phrase, List<Loss> losses, boolean dryRun) {
+        TrustChange recovery = new TrustChange.Recover(phrase, losses);
+        return dryRun
+                ? preview(List.of(recovery))
+                        .thenApply(preview -> preview.after().view())
+                : sign(recovery);
+    }
 
     /** States a fact, or removes it if the value is null. Signs nothing if that changes nothing. */
-    <T> CompletableFuture<View> state(Topic<T> topic, String key, @Nullable T value);
+    default <T> CompletableFuture<View> state(Topic<T> topic, String key, @Nullable T value) {
+        return sign(new TrustChange.State<>(topic, key, value));
+    }
 
     /** Like {@link ControlPlane#signRules}, but an owner's rules bind only it and those who joined through it. */
-    CompletableFuture<View> signOwnRules(String text, long trialMillis);
+    default CompletableFuture<View> signOwnRules(String text, long trialMillis) {
+        return sign(new TrustChange.SignRules(text, trialMillis, true));
+    }
 
     /**
      * Replays the ledger with these changes, and signs nothing. Fails as the changes themselves would.
@@ -49,7 +68,7 @@ public interface Governance {
 
     /** Signs the entries that a {@link #preview} of this change tries. For a leave, use {@link ControlPlane#leave}. */
     default CompletableFuture<View> sign(TrustChange change) {
-        return unsupported();
+        return decide(List.of(change), preview -> {}).thenApply(Decided::after);
     }
 
     /**
@@ -63,12 +82,24 @@ public interface Governance {
 
     /** Like {@link ControlPlane#revoke}, but can also restore what an owner has removed after the cut. */
     default CompletableFuture<View> revoke(TrustChange.Revoke revocation) {
-        return unsupported();
+        return sign(revocation);
     }
 
     /** Like {@link #invite}, but with a cut for the member that is replaced. */
     default CompletableFuture<String> replace(TrustChange.Replace replacement, Duration validity, Role role) {
-        return unsupported();
+        return issue(replacement, validity, role);
+    }
+
+    private CompletableFuture<String> issue(TrustChange.@Nullable Replace replacement, Duration validity, Role role) {
+        // An invalid time fails the future, like any other refusal.
+        return CompletableFuture.completedFuture(validity)
+                .thenApply(valid -> new TrustChange.Issue(
+                        new InviteRequest(valid, 1, role != Role.MEMBER),
+                        role == Role.OWNER,
+                        replacement == null ? null : replacement.revocation().member()))
+                .thenCompose(invite ->
+                        decide(replacement == null ? List.of(invite) : List.of(replacement, invite), preview -> {}))
+                .thenApply(Decided::token);
     }
 
     /** Once this node has left: the members that have confirmed that they know. Never blocks. */

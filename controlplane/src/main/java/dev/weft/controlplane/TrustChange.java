@@ -1,5 +1,6 @@
 package dev.weft.controlplane;
 
+import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.identity.RecoveryPhrase;
@@ -75,6 +76,13 @@ public sealed interface TrustChange {
             return !owner && replaces == null;
         }
     }
+
+    /**
+     * Notes in the ledger that a {@link Governance#decide decision} came from the console on a member or a guest.
+     *
+     * @param earlier entries that this node has already signed for that device, and that are noted as well
+     */
+    record FromDevice(NodeId device, String name, List<Entry> earlier) implements TrustChange {}
 
     /** See {@link Governance#setRecoveryKey}. */
     record SetRecoveryKey(PublicKey32 key) implements TrustChange {}

@@ -85,7 +85,6 @@ public final class PackageOrder {
             "agent.announcement",
             "agent.http.json",
             "agent.decision",
-            "agent.http.routing",
             "agent.http.connection",
             "agent.http.console",
             "agent.http.client",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weft.agent.cli.CommandRun;
+import dev.weft.agent.decision.ConsoleFiles;
 import dev.weft.agent.decision.Origins;
 import dev.weft.agent.finding.Health;
 import dev.weft.agent.http.AgentServer;
@@ -25,6 +26,7 @@ import dev.weft.chat.terminal.DaemonException;
 import dev.weft.chat.web.WebServer;
 import dev.weft.controlplane.Account;
 import dev.weft.controlplane.EarlierVersion;
+import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.StopNotice;
 import dev.weft.controlplane.account.AccountFile;
@@ -33,6 +35,7 @@ import dev.weft.controlplane.coordinator.service.CoordinatorSettings;
 import dev.weft.controlplane.coordinator.service.core.HeartbeatTimes;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.feed.SqliteFeedStore;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.Crypto;
@@ -40,8 +43,11 @@ import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
+import dev.weft.controlplane.ledger.event.Event;
+import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
 import dev.weft.controlplane.ledger.inquiry.Ban;
+import dev.weft.controlplane.ledger.plan.Rehearsal;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.NodePlaneConfig;
 import dev.weft.controlplane.nodeplane.StoredEntries;
@@ -62,6 +68,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The folders of all released versions keep their meaning: today's code opens them, and answers what that version
@@ -144,13 +151,29 @@ class StoredStatesTest {
     }
 
     @ParameterizedTest
-    @MethodSource("withAccounts")
-    void changeInTheConsoleKeepsTheIdOfItsDevice(String version) throws IOException {
+    @ValueSource(strings = {"0.6", "0.7"})
+    void deviceOfAChangeInTheConsoleMovesIntoTheLedger(String version) throws IOException {
         Snapshot snapshot = open(version);
-        Origins origins = new Origins(name -> Optional.of(state().resolve(name)));
+        String[] noted =
+                Files.readAllLines(state().resolve("console-changes")).get(1).split(" ", -1);
+        NetworkId network = snapshot.view().network();
+        try (SqliteFeedStore store =
+                SqliteFeedStore.open(state().resolve("ledger.db"), network, LedgerLimits.MAX_ENTRY_BYTES)) {
+            Ledger ledger = ledger(network, snapshot.self(), store.load());
+            ConsoleFiles files = new ConsoleFiles(name -> Optional.of(state().resolve(name)));
 
-        assertThat(origins.find("node2", snapshot.view()).id())
-                .isEqualTo(answers(version).at("/stopped/id").asText());
+            LedgerCopy after = new Rehearsal(ledger, CRYPTO, 0)
+                    .of(files.missingIn(ledger.copy()))
+                    .after();
+
+            assertThat(new Origins(after).deviceOf(new EntryRef(after.self(), Long.parseLong(noted[0]))))
+                    .contains(noted[2]);
+            assertThat(after.entries())
+                    .map(EventCodec::decode)
+                    .filteredOn(Event.Origin.class::isInstance)
+                    .map(origin -> after.nameOf(((Event.Origin) origin).device()))
+                    .containsExactly(noted[2]);
+        }
     }
 
     private void assertLedgerMeansTheSame(String version, Snapshot snapshot) throws IOException {

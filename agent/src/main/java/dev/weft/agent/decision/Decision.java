@@ -22,6 +22,9 @@ public final class Decision {
     boolean mayBreakExpectations;
 
     @Nullable
+    TakeBack takeBack;
+
+    @Nullable
     List<Expectations.Breach> breaches;
 
     @Nullable
@@ -71,6 +74,12 @@ public final class Decision {
     public Decision revoking(List<Revoking> given) {
         revocations = given;
         return despiteExpectations();
+    }
+
+    /** @param given what it undoes of a device's decisions; null for nothing */
+    Decision takingBack(@Nullable TakeBack given) {
+        takeBack = given;
+        return this;
     }
 
     /** It signs a text of rules, which is judged with its line numbers, and with the expectations that it drops. */

@@ -6,18 +6,19 @@ import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.LedgerCopy;
+import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.TrustChange;
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.inquiry.ExpectationGuard;
 import dev.weft.controlplane.surroundings.Mutex;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
-import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,10 +29,12 @@ public final class Decisions {
 
     private final ControlPlane plane;
     private final LongSupplier epochSeconds;
-    private final Origins origins;
+    private final ConsoleFiles files;
     private final Dependents.Sessions sessions;
     private final Mutex signing = new Mutex();
-    private Set<String> closed = Set.of();
+
+    /** Who was in the network when the invites were last looked at; null before the first time. */
+    private @Nullable Set<NodeId> present;
 
     /**
      * On what terms a user asks for a signature.
@@ -50,19 +53,16 @@ public final class Decisions {
         }
     }
 
-    public Decisions(ControlPlane plane, LongSupplier epochSeconds, Origins origins, Dependents.Sessions sessions) {
+    public Decisions(ControlPlane plane, LongSupplier epochSeconds, ConsoleFiles files, Dependents.Sessions sessions) {
         this.plane = plane;
         this.epochSeconds = epochSeconds;
-        this.origins = origins;
+        this.files = files;
         this.sessions = sessions;
-    }
-
-    public Origins origins() {
-        return origins;
     }
 
     /** @param request gets the second from which times such as "in 30 days" count */
     public PreviewJson preview(LongFunction<Decision> request) {
+        takeOverFiles();
         long second = epochSeconds.getAsLong();
         Decision decision = request.apply(second);
         return outcome(decision, Statements.await(plane.governance().preview(changesOf(decision))))
@@ -71,6 +71,7 @@ public final class Decisions {
 
     /** Returns the decision's answer. Times count from its preview, so that what was shown is what is signed. */
     public Object sign(LongFunction<Decision> request, Terms terms) {
+        takeOverFiles();
         Digest shown = terms.digest();
         record Committed(Decision decision, Governance.Decided done) {}
         // Many decisions are an edited copy of what the last one has left.
@@ -78,8 +79,12 @@ public final class Decisions {
             requirePresent(terms.device());
             long now = epochSeconds.getAsLong();
             Decision decision = request.apply(shown == null ? now : Math.min(now, shown.epochSeconds()));
-            Governance.Decided done = commit(changesOf(decision), preview -> check(outcome(decision, preview), terms));
-            origins.add(done.first(), done.last(), terms.device());
+            List<TrustChange> changes = changesOf(decision);
+            Origins.Device device = terms.device();
+            if (device != null && !changes.isEmpty()) {
+                changes.add(0, new TrustChange.FromDevice(device.id(), device.name(), List.of()));
+            }
+            Governance.Decided done = commit(changes, preview -> check(outcome(decision, preview), terms));
             return new Committed(decision, done);
         });
         Governance.Decided done = committed.done();
@@ -93,7 +98,7 @@ public final class Decisions {
 
     /** Its request may have waited here while it was being removed. */
     private void requirePresent(Origins.@Nullable Device device) {
-        if (device != null && !Origins.isIn(plane.snapshot().view(), device)) {
+        if (device != null && !Origins.present(plane.snapshot().view()).contains(device.id())) {
             throw new ControlPlaneException(device.name() + " has been removed, so nothing was signed");
         }
     }
@@ -123,47 +128,76 @@ public final class Decisions {
 
     private Outcome outcome(Decision decision, Governance.Preview preview) {
         decision.condition.accept(preview.after().view());
-        return new Outcome(decision, preview, Instant.ofEpochSecond(epochSeconds.getAsLong()), origins, sessions);
+        return new Outcome(decision, preview, Instant.ofEpochSecond(epochSeconds.getAsLong()), sessions);
     }
 
     /** A device has seen the tokens of the invites that it asked for, so they close before it is removed. */
     private List<TrustChange> changesOf(Decision decision) {
-        List<Origins.Device> removed =
-                origins.removedBy(decision.changes, plane.snapshot().view());
-        Stream<TrustChange> withdrawals = removed.stream()
-                .flatMap(device -> from(entry -> origins.isFrom(device, entry)).withdrawals());
-        return Stream.concat(
-                        withdrawals
-                                .filter(change -> !decision.changes.contains(change))
-                                .distinct(),
-                        decision.changes.stream())
-                .toList();
+        Snapshot snapshot = plane.snapshot();
+        Set<NodeId> removed = Origins.removedBy(decision.changes, snapshot.view());
+        List<TrustChange> changes = new ArrayList<>();
+        if (!removed.isEmpty() && snapshot.standing() == Snapshot.Standing.MEMBER) {
+            DecisionLog log = log();
+            changes.addAll(log.withdrawals(log.origins.from(removed::contains)));
+            changes.removeAll(decision.changes);
+        }
+        changes.addAll(decision.changes);
+        return changes;
     }
 
-    /** What was decided with these of this machine's entries. */
-    public DeviceDecisions from(LongPredicate entries) {
-        return new DeviceDecisions(
-                Statements.await(plane.ledger()), entries, Instant.ofEpochSecond(epochSeconds.getAsLong()));
+    private DecisionLog log() {
+        return new DecisionLog(Statements.await(plane.ledger()), Instant.ofEpochSecond(epochSeconds.getAsLong()));
     }
 
     /**
-     * Only this machine knows a device's invites, so it withdraws them when the device goes in any other way. One
-     * thread calls this.
+     * Signs what is due for the devices that have used this machine's console. One thread calls this.
+     *
+     * @return false if the node cannot sign yet, as while it starts or while its disk is full
      */
-    public void closeInvitesOfFormerDevices() {
+    public boolean maintain() {
+        try {
+            takeOverFiles();
+            closeInvitesOfFormerDevices();
+            return true;
+        } catch (ControlPlaneException e) {
+            LOG.atDebug().addKeyValue("reason", e.getMessage()).log("console.upkeep-postponed");
+            return false;
+        }
+    }
+
+    private void takeOverFiles() {
+        if (files.exist() && plane.snapshot().standing() == Snapshot.Standing.MEMBER) {
+            signing.run(() -> {
+                // Unlike a copy, a rehearsal is refused until a restored machine has its whole feed again.
+                LedgerCopy ledger =
+                        Statements.await(plane.governance().preview(List.of())).before();
+                commit(files.missingIn(ledger), preview -> {});
+                files.delete();
+            });
+        }
+    }
+
+    /** A device can also leave, or be removed by an admin or an older agent, which withdraw nothing. */
+    private void closeInvitesOfFormerDevices() {
         Snapshot snapshot = plane.snapshot();
-        Set<String> gone = origins.goneFrom(snapshot.view());
-        if (snapshot.standing() != Snapshot.Standing.MEMBER || gone.equals(closed)) {
+        if (snapshot.standing() != Snapshot.Standing.MEMBER
+                || snapshot.view().member(snapshot.self()).filter(Member::admin).isEmpty()) {
             return;
         }
-        List<TrustChange> open =
-                from(entry -> origins.isFromAny(gone, entry)).withdrawals().toList();
-        if (!open.isEmpty()) {
-            sign(
-                    second -> new Decision(open, Decision.Signed::after).despiteExpectations(),
-                    new Terms(null, false, null));
-            LOG.atInfo().addKeyValue("invites", open.size()).log("console.invites-withdrawn");
+        Set<NodeId> now = Origins.present(snapshot.view());
+        if (present == null || !now.containsAll(present)) {
+            DecisionLog log = log();
+            Set<NodeId> staying = Origins.present(log.ledger.view());
+            List<TrustChange> open = log.withdrawals(log.origins.from(device -> !staying.contains(device)).stream()
+                    .filter(entry -> entry.author().equals(snapshot.self()))
+                    .toList());
+            if (!open.isEmpty()) {
+                sign(
+                        second -> new Decision(open, Decision.Signed::after).despiteExpectations(),
+                        new Terms(null, false, null));
+                LOG.atInfo().addKeyValue("invites", open.size()).log("console.invites-withdrawn");
+            }
         }
-        closed = gone;
+        present = now;
     }
 }

@@ -1,205 +1,151 @@
 package dev.weft.agent.decision;
 
-import dev.weft.agent.os.LineFile;
-import dev.weft.agent.os.MachineException;
+import dev.weft.controlplane.Fact;
+import dev.weft.controlplane.Governance;
+import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.EntryRef;
-import dev.weft.controlplane.identity.KeyFileException;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.event.Event;
+import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.routing.Guest;
-import dev.weft.controlplane.rules.MemberFinder;
+import dev.weft.controlplane.rules.KnownNames;
 import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.rules.NameException;
-import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.stream.Stream;
 
-/** Remembers for which device's console session this machine has signed an entry. An entry does not say so itself. */
+/** Reads from the ledger for which device's console session an owner has signed an entry. */
 public final class Origins {
-    static final String FILE = "console-changes";
-    static final String IDS_FILE = "console-devices";
+    private final View view;
 
-    /** One more forgets the oldest. */
-    static final int MAX_CHANGES = 1_000;
+    /** The oldest first. */
+    private final Map<Entry, Device> devices = new LinkedHashMap<>();
 
-    private static final Logger LOG = LoggerFactory.getLogger(Origins.class);
-
-    private final Log names;
-
-    /** A machine can change its name. Version 0.6 has kept no ids, so its changes go by the name. */
-    private final Log ids;
+    private final Map<EntryRef, String> names = new HashMap<>();
 
     /** A member or a guest. */
-    public record Device(String id, String name) {}
+    public record Device(NodeId id, String name) {}
 
-    /** The numbers of this machine's entries, both included. */
-    private record Change(long first, long last, String device) {}
+    /** An author can speak only for its own entries. */
+    private record Key(NodeId author, long hash) {}
 
-    /** @param stateFile finds a file in the state folder, if there is such a folder */
-    public Origins(Function<String, Optional<Path>> stateFile) {
-        names = new Log(stateFile.apply(FILE), "weft console changes 1");
-        ids = new Log(stateFile.apply(IDS_FILE), "weft console devices 1");
+    public Origins(LedgerCopy ledger) {
+        view = ledger.view();
+        Map<Key, Device> noted = new HashMap<>();
+        held(ledger).forEach(entry -> {
+            if (entry.kind() == EventCodec.ORIGIN && EventCodec.decode(entry) instanceof Event.Origin origin) {
+                Device device = new Device(origin.device(), origin.name());
+                origin.entries().forEach(hash -> noted.putIfAbsent(new Key(entry.author(), hash), device));
+            }
+        });
+        held(ledger)
+                .filter(Event.Origin::isDecision)
+                .sorted(Comparator.comparingLong(Entry::time))
+                .forEach(entry -> {
+                    Device device = noted.get(new Key(entry.author(), entry.shortHash()));
+                    if (device != null) {
+                        devices.put(entry, device);
+                        names.put(entry.ref(), device.name());
+                    }
+                });
     }
 
-    synchronized void add(long first, long last, @Nullable Device device) {
-        if (device != null && first <= last) {
-            ids.add(new Change(first, last, device.id()));
-            names.add(new Change(first, last, device.name()));
-        }
+    /** What a cut has voided is included, since others may have built on it. */
+    static Stream<Entry> held(LedgerCopy ledger) {
+        return Stream.concat(ledger.entries().stream(), ledger.uncounted().cutOff().stream());
     }
 
     /** The name that the device had then. */
-    public synchronized Optional<String> deviceOf(EntryRef entry, NodeId self) {
-        return entry.author().equals(self) ? names.at(entry.sequence()) : Optional.empty();
+    public Optional<String> deviceOf(EntryRef entry) {
+        return Optional.ofNullable(names.get(entry));
     }
 
-    public synchronized boolean isFrom(Device device, long entry) {
-        return ids.at(entry)
-                .map(device.id()::equals)
-                .or(() -> names.at(entry).map(device.name()::equals))
-                .orElse(false);
+    /** What was signed for these devices, the oldest first. */
+    List<Entry> from(Predicate<NodeId> wanted) {
+        return devices.entrySet().stream()
+                .filter(each -> wanted.test(each.getValue().id()))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
-    synchronized boolean isFromAny(Set<String> devices, long entry) {
-        return ids.at(entry).or(() -> names.at(entry)).filter(devices::contains).isPresent();
-    }
-
-    /** Each device once, the latest first. Where the id is unknown, the name stands for it. */
-    private synchronized List<Device> devices() {
-        return names.changes.descendingMap().values().stream()
-                .map(change -> new Device(ids.at(change.first()).orElse(change.device()), change.device()))
+    /** The devices that have decided something, by an id, a name then, or a name now. A removed guest is in no view. */
+    List<Device> called(String typed) {
+        String word = KnownNames.in(view).label(typed);
+        Map<NodeId, Device> found = new LinkedHashMap<>();
+        devices.values().stream()
                 .distinct()
-                .toList();
+                .filter(device -> List.of(
+                                device.id().toString(),
+                                device.id().shortText(),
+                                device.name(),
+                                view.member(device.id()).map(Member::name).orElse(device.name()))
+                        .contains(word))
+                .forEach(device -> found.put(device.id(), device));
+        return List.copyOf(found.values());
     }
 
-    /** The device that a user names, by its id, its name then, or its name now. A removed guest is in no view. */
-    public Device find(String typed, View view) {
-        String word = MemberFinder.withoutDomain(typed.strip().toLowerCase(Locale.ROOT));
-        List<Device> found = devices().stream()
-                .filter(device -> device.id().equals(word)
-                        || device.name().equals(word)
-                        || view.members().stream()
-                                .anyMatch(node -> is(node, device)
-                                        && (node.name().equals(word)
-                                                || node.id().toString().equals(word))))
-                .toList();
-        List<String> distinct = found.stream()
-                .filter(device -> !device.id().equals(device.name()))
-                .map(Device::id)
-                .distinct()
-                .toList();
+    /** The one device that a user means. */
+    Device find(String typed) {
+        List<Device> found = called(typed);
         if (found.isEmpty()) {
             throw new NameException(
                     "nothing was decided from '" + typed
-                            + "' in this machine's console; only the owner that served its page knows of that",
+                            + "' in a console, as far as the ledger says; an owner that runs version 0.7 keeps that to itself",
                     false);
-        } else if (distinct.size() > 1) {
+        } else if (found.size() > 1) {
             throw new NameException(
-                    "several devices have had the name '" + word
-                            + "'; give one of their ids, of which the first has decided last: "
-                            + String.join(", ", distinct),
+                    "several devices have had the name '" + typed
+                            + "'; give one of their ids, of which the last is the newest: "
+                            + found.stream()
+                                    .map(device -> device.id().toString())
+                                    .collect(Collectors.joining(", ")),
                     true);
         }
         return found.get(0);
     }
 
-    /** The ids of the devices that are no longer in the network. */
-    Set<String> goneFrom(View view) {
-        return devices().stream()
-                .filter(device -> !isIn(view, device))
-                .map(Device::id)
+    /** The members and guests that are in the network. */
+    static Set<NodeId> present(View view) {
+        return Guest.withMembers(view).stream()
+                .filter(MemberNames::isCurrent)
+                .map(Member::id)
                 .collect(Collectors.toSet());
     }
 
-    static boolean isIn(View view, Device device) {
-        return Guest.withMembers(view).stream().anyMatch(node -> MemberNames.isCurrent(node) && is(node, device));
+    /** The members and guests that these changes shut out. */
+    static Set<NodeId> removedBy(List<TrustChange> changes, View view) {
+        return changes.stream()
+                .flatMap(change -> removedBy(change, view))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** The devices that have decided something, and that these changes remove. */
-    List<Device> removedBy(List<TrustChange> changes, View view) {
-        List<Device> known = devices();
-        return Guest.withMembers(view).stream()
-                .filter(node -> known.stream().anyMatch(device -> is(node, device))
-                        && changes.stream().anyMatch(change -> removes(change, node)))
-                .map(node -> new Device(node.id().toString(), node.name()))
-                .toList();
-    }
-
-    private static boolean is(Member node, Device device) {
-        return device.id()
-                .equals(
-                        device.id().equals(device.name())
-                                ? node.name()
-                                : node.id().toString());
-    }
-
-    private static boolean removes(TrustChange change, Member node) {
+    private static Stream<NodeId> removedBy(TrustChange change, View view) {
         if (change instanceof TrustChange.Replace replacement) {
-            return removes(replacement.revocation(), node);
-        } else if (change instanceof TrustChange.State<?> state && state.value() instanceof Guest guest) {
+            return Stream.of(replacement.revocation().member());
+        } else if (change instanceof TrustChange.Recover recovery) {
+            return recovery.losses().stream().map(Governance.Loss::machine);
+        } else if (change instanceof TrustChange.State<?> state && state.topic().equals(Guest.TOPIC)) {
             // A new key shuts out the device that has the former one.
-            return guest.id().equals(node.id()) && !guest.key().equals(node.wireguardKey());
+            return Guest.in(view).stream()
+                    .map(Fact::value)
+                    .filter(guest -> guest.name().equals(state.key())
+                            && !(state.value() instanceof Guest next
+                                    && next.key().equals(guest.key())))
+                    .map(Guest::id);
         }
-        return change instanceof TrustChange.Revoke revocation
-                ? revocation.member().equals(node.id())
-                : change.equals(new TrustChange.State<>(Guest.TOPIC, node.name(), null));
-    }
-
-    private static final class Log {
-        final NavigableMap<Long, Change> changes = new TreeMap<>();
-        private @Nullable LineFile file;
-
-        Log(Optional<Path> path, String header) {
-            try {
-                if (path.isPresent()) {
-                    LineFile stored = new LineFile(path.get(), header);
-                    stored.read("Remove it, which only forgets from which devices earlier changes came", this::read);
-                    file = stored;
-                }
-            } catch (MachineException | KeyFileException e) {
-                changes.clear();
-                LOG.atWarn().addKeyValue("reason", e.getMessage()).log("console-changes.unreadable");
-            }
-        }
-
-        private void read(String line) {
-            String[] words = line.split(" ", -1);
-            if (words.length != 3) {
-                throw new IllegalArgumentException("a line is no change");
-            }
-            long first = Long.parseLong(words[0]);
-            changes.put(first, new Change(first, Long.parseLong(words[1]), words[2]));
-        }
-
-        void add(Change change) {
-            changes.put(change.first(), change);
-            while (changes.size() > MAX_CHANGES) {
-                changes.pollFirstEntry();
-            }
-            if (file != null) {
-                file.write(changes.values().stream()
-                        .map(one -> one.first() + " " + one.last() + " " + one.device())
-                        .toList());
-            }
-        }
-
-        Optional<String> at(long entry) {
-            return Optional.ofNullable(changes.floorEntry(entry))
-                    .map(Map.Entry::getValue)
-                    .filter(change -> entry <= change.last())
-                    .map(Change::device);
-        }
+        return change instanceof TrustChange.Revoke revocation ? Stream.of(revocation.member()) : Stream.empty();
     }
 }

@@ -7,6 +7,7 @@ import dev.weft.agent.rules.RulesCheckJson;
 import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.TrustChange;
+import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.inquiry.Aftermath;
 import dev.weft.controlplane.ledger.inquiry.Difference;
@@ -25,11 +26,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** What the rehearsal of a decision has shown. */
-record Outcome(
-        Decision decision, Governance.Preview preview, Instant now, Origins origins, Dependents.Sessions sessions) {
+record Outcome(Decision decision, Governance.Preview preview, Instant now, Dependents.Sessions sessions) {
     List<Expectations.Breach> breaches() {
         if (decision.breaches != null) {
             return decision.breaches;
@@ -81,6 +82,8 @@ record Outcome(
         RulesCheckJson rules = decision.rules == null ? null : decision.rules.get();
         List<String> notes = new ArrayList<>(rules == null ? List.of() : rules.remarks());
         decision.revocations.forEach(revoking -> notes.addAll(revoking.notes(preview)));
+
+        takeBack().ifPresent(back -> notes.addAll(back.notes()));
         succession().ifPresent(succession -> {
             notes.addAll(succession.notes());
             if (!stops.isEmpty()) {
@@ -137,10 +140,23 @@ record Outcome(
     }
 
     private List<PreviewJson.DecidedJson> decided() {
-        return origins.removedBy(decision.changes, preview.before().view()).stream()
-                .flatMap(device ->
-                        new DeviceDecisions(preview.before(), entry -> origins.isFrom(device, entry), now).told(device))
+        Set<NodeId> devices =
+                Origins.removedBy(decision.changes, preview.before().view());
+        Set<NodeId> removed = Set.copyOf(devices);
+        takeBack().ifPresent(back -> devices.addAll(back.devices()));
+        if (devices.isEmpty()) {
+            return List.of();
+        }
+        DecisionLog log = new DecisionLog(preview.before(), now);
+        Predicate<Entry> isUndone =
+                entry -> takeBack().filter(back -> back.undoes(entry)).isPresent();
+        return devices.stream()
+                .flatMap(device -> new DeviceDecisions(log, device, removed.contains(device), isUndone).told())
                 .toList();
+    }
+
+    private Optional<TakeBack> takeBack() {
+        return Optional.ofNullable(decision.takeBack);
     }
 
     private ReadmissionsJson union(Function<Revoking, Readmissions> part) {

@@ -1,4 +1,4 @@
-/** The one way by which a user's decision is shown, checked and signed. */
+/** The one way by which a user's decision is built, shown, checked and signed. */
 @NullMarked
 package dev.weft.agent.decision;
 

@@ -1,7 +1,7 @@
 package dev.weft.agent.http;
 
+import dev.weft.agent.decision.ConsoleFiles;
 import dev.weft.agent.decision.Decisions;
-import dev.weft.agent.decision.Origins;
 import dev.weft.agent.http.connection.ListenAddresses;
 import dev.weft.agent.http.connection.SlowClients;
 import dev.weft.agent.http.connection.SocketActivation;
@@ -69,7 +69,10 @@ public final class AgentServer implements AutoCloseable {
         this.keeper =
                 new Doorkeeper(agent.controlPlane()::snapshot, agent.routing()::epochSeconds, ports, agent::stateFile);
         this.decisions = new Decisions(
-                agent.controlPlane(), agent.routing()::epochSeconds, new Origins(agent::stateFile), keeper::working);
+                agent.controlPlane(),
+                agent.routing()::epochSeconds,
+                new ConsoleFiles(agent::stateFile),
+                keeper::working);
         this.hub = new EventHub(
                 Long.toString(Clock.system().epochSeconds(), Character.MAX_RADIX),
                 agent.controlPlane().snapshot(),
@@ -146,8 +149,8 @@ public final class AgentServer implements AutoCloseable {
         if (serving != null) {
             serving.closeSlow();
         }
-        decisions.closeInvitesOfFormerDevices();
-        if (!isWhole || (serving != null && serving.connections() > 0)) {
+        boolean isSigned = decisions.maintain();
+        if (!isSigned || !isWhole || (serving != null && serving.connections() > 0)) {
             scheduleMaintenance();
         }
     }

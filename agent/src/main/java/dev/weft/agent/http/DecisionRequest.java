@@ -1,12 +1,9 @@
 package dev.weft.agent.http;
 
-import dev.weft.controlplane.ledger.plan.RequestException;
 import dev.weft.program.http.RequestBody;
 import io.javalin.http.Context;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A request for a decision, or for its preview.
@@ -25,14 +22,5 @@ record DecisionRequest(Context context, long second) {
     /** The one parameter of its path. */
     String name() {
         return context.pathParamMap().values().iterator().next();
-    }
-
-    /** A list in a body; empty if it was left out. */
-    static List<String> texts(String field, @Nullable List<@Nullable String> given) {
-        return given == null
-                ? List.of()
-                : given.stream()
-                        .map(text -> RequestException.required(field, text))
-                        .toList();
     }
 }

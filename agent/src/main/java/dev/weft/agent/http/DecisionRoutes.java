@@ -7,21 +7,38 @@ import static io.javalin.http.HandlerType.PUT;
 import dev.weft.agent.decision.Decision;
 import dev.weft.agent.decision.Decisions;
 import dev.weft.agent.decision.Digest;
+import dev.weft.agent.decision.DomainControl;
+import dev.weft.agent.decision.InviteDecisions;
+import dev.weft.agent.decision.NameControl;
+import dev.weft.agent.decision.OwnerDecisions;
+import dev.weft.agent.decision.Removals;
+import dev.weft.agent.decision.RendezvousSwitch;
+import dev.weft.agent.decision.RulesDecisions;
 import dev.weft.agent.http.connection.AccessCheck;
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.console.Console;
+import dev.weft.agent.http.json.DnsJson;
+import dev.weft.agent.http.json.DomainJson;
+import dev.weft.agent.http.json.EmptyBodyJson;
 import dev.weft.agent.http.json.GuestsJson;
 import dev.weft.agent.http.json.InviteRequestJson;
+import dev.weft.agent.http.json.LeaveJson;
+import dev.weft.agent.http.json.NamesJson;
 import dev.weft.agent.http.json.PreviewRequestJson;
 import dev.weft.agent.http.json.RecoveryKeyRequestJson;
 import dev.weft.agent.http.json.RecoveryRequestJson;
 import dev.weft.agent.http.json.RemovalJson;
+import dev.weft.agent.http.json.RendezvousJson;
 import dev.weft.agent.http.json.RevocationRequestJson;
 import dev.weft.agent.http.json.RoleRequestJson;
 import dev.weft.agent.http.json.RoutesJson;
+import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.http.json.TagsRequestJson;
 import dev.weft.agent.http.json.TakeBackJson;
 import dev.weft.agent.http.view.AgentNode;
+import dev.weft.agent.http.view.Views;
+import dev.weft.agent.rules.EnforcementJson;
+import dev.weft.agent.rules.RulesRequestJson;
 import dev.weft.controlplane.ledger.inquiry.ExpectationGuard;
 import dev.weft.controlplane.ledger.plan.RequestException;
 import dev.weft.controlplane.rules.NameException;
@@ -46,28 +63,37 @@ record DecisionRoutes(AgentNode agent, Decisions decisions, Console console, Rou
 
     private static final String DIGEST = "digest";
 
+    /** An answer after which the agent ends. */
+    private record Last(Object answer) {}
+
     void register() {
-        InviteRoutes invites = new InviteRoutes(agent, decisions.origins());
+        InviteDecisions invites = new InviteDecisions(agent);
         Removals removals = new Removals(agent);
-        OwnerRoutes owners = new OwnerRoutes(agent);
+        OwnerDecisions owners = new OwnerDecisions(agent);
         RoutingRoutes routing = new RoutingRoutes(agent);
-        DomainRoutes domains = new DomainRoutes(agent);
+        DomainControl domains = new DomainControl(agent);
         add(POST, "/invites", asked -> invites.issue(asked.body(InviteRequestJson.class)));
         add(DELETE, "/invites/{name}", asked -> invites.withdraw(asked.name()));
         add(POST, "/revocations", asked -> removals.revoke(List.of(asked.body(RevocationRequestJson.class))));
         add(POST, "/removals", asked -> removals.remove(asked.body(RemovalJson.Request.class)));
-        add(POST, "/take-backs", asked -> removals.takeBack(asked.body(TakeBackJson.Request.class), decisions));
-        add(POST, "/leave", removals::leave);
+        add(POST, "/take-backs", asked -> removals.takeBack(asked.body(TakeBackJson.Request.class)));
+        add(POST, "/leave", asked -> {
+            asked.body(EmptyBodyJson.class);
+            return leave(Routes.flag(asked.context(), "confirm"));
+        });
         add(POST, "/roles", asked -> owners.setRole(asked.body(RoleRequestJson.class)));
         add(POST, "/recovery", asked -> owners.recover(asked.body(RecoveryRequestJson.class)));
         add(POST, "/recovery/key", asked -> owners.setRecoveryKey(asked.body(RecoveryKeyRequestJson.class)));
-        add(POST, "/members/{idOrName}/accept-fork", new LossRoutes(agent)::acceptFork);
+        add(POST, "/members/{idOrName}/accept-fork", asked -> owners.acceptFork(asked.name(), view -> status()));
+        add(PUT, "/members/{idOrName}/tags", asked -> setTags(asked.name(), asked.body(TagsRequestJson.class)));
         add(
-                PUT,
-                "/members/{idOrName}/tags",
-                asked -> new TagRoutes(agent).set(asked.name(), asked.body(TagsRequestJson.class)));
-        add(POST, "/rules", new RulesRoutes(agent)::apply);
-        add(POST, "/rules/keep", new RulesRoutes(agent)::keep);
+                POST,
+                "/rules",
+                asked -> new RulesDecisions(agent).apply(RulesRoutes.checked(asked.body(RulesRequestJson.class))));
+        add(POST, "/rules/keep", asked -> {
+            asked.body(EmptyBodyJson.class);
+            return new RulesDecisions(agent).keep();
+        });
         add(POST, "/routes", asked -> routing.routes().offer(asked.body(RoutesJson.Request.class)));
         add(POST, "/routes/approve", asked -> routing.routes().approve(asked.body(RoutesJson.Request.class)));
         add(POST, "/routes/remove", asked -> routing.routes().remove(asked.body(RoutesJson.Request.class)));
@@ -86,14 +112,18 @@ record DecisionRoutes(AgentNode agent, Decisions decisions, Console console, Rou
                                 asked.second(),
                                 console.originOf(asked.context())));
         add(DELETE, "/guests/{name}", asked -> routing.guests().remove(asked.name(), asked.second()));
-        add(POST, "/names", new NameRoutes(agent)::add);
-        add(DELETE, "/names/{name}", new NameRoutes(agent)::remove);
-        add(POST, "/domain", domains::setDomain);
+        add(POST, "/names", asked -> new NameControl(agent).add(asked.body(NamesJson.Request.class)));
+        add(DELETE, "/names/{name}", asked -> new NameControl(agent).remove(asked.name()));
+        add(
+                POST,
+                "/domain",
+                asked -> domains.setDomain(asked.body(DomainJson.Request.class).domain()));
         add(DELETE, "/domain", asked -> domains.removeDomain());
-        add(POST, "/dns", domains::addServers);
-        add(DELETE, "/dns", domains::removeServers);
-        add(POST, "/rendezvous", new RendezvousRoutes(agent)::on);
-        add(DELETE, "/rendezvous", asked -> new RendezvousRoutes(agent).off());
+        add(POST, "/dns", asked -> domains.addServers(asked.body(DnsJson.Request.class)));
+        // The domain is a parameter, because clients drop the segment "." from a path.
+        add(DELETE, "/dns", asked -> domains.removeServers(asked.context().queryParam("domain")));
+        add(POST, "/rendezvous", asked -> new RendezvousSwitch(agent).on(asked.body(RendezvousJson.Request.class)));
+        add(DELETE, "/rendezvous", asked -> new RendezvousSwitch(agent).off());
 
         // Where earlier versions have offered some of these previews.
         preview(
@@ -106,6 +136,29 @@ record DecisionRoutes(AgentNode agent, Decisions decisions, Console console, Rou
         routes.exception(Decisions.OutdatedException.class, (e, context) -> refuse(context, e, DIGEST));
     }
 
+    private Decision setTags(String holder, TagsRequestJson request) {
+        return new RulesDecisions(agent).setTags(holder, request, new TagRoutes(agent)::list);
+    }
+
+    /** @param confirms whether the answer says which members know of it */
+    private Decision leave(boolean confirms) {
+        return new Removals(agent)
+                .leave(view -> new Last(
+                        confirms
+                                ? new LeaveJson(
+                                        status(),
+                                        EnforcementJson.ofLeave(
+                                                view,
+                                                agent.controlPlane()
+                                                        .governance()
+                                                        .awareOfLeave()))
+                                : status()));
+    }
+
+    private StatusJson status() {
+        return Views.status(agent, agent.controlPlane().snapshot());
+    }
+
     private void add(HandlerType method, String path, Function<DecisionRequest, Decision> reader) {
         preview(method, "/v1/previews" + path, reader);
         routes.addHttpHandler(method, "/v1" + path, context -> {
@@ -116,7 +169,7 @@ record DecisionRoutes(AgentNode agent, Decisions decisions, Console console, Rou
                             digest == null ? null : Digest.parse(digest),
                             Routes.flag(context, OVERRIDE),
                             console.originOf(context)));
-            if (answer instanceof Removals.Last last) {
+            if (answer instanceof Last last) {
                 agent.down();
                 Routes.stop(agent, context, last.answer());
             } else {
@@ -146,7 +199,7 @@ record DecisionRoutes(AgentNode agent, Decisions decisions, Console console, Rou
         ProblemAnswers.answer(context, ProblemJson.of(409, String.valueOf(cause.getMessage()), field));
     }
 
-    private Decision oneOf(DecisionRequest asked, InviteRoutes invites, Removals removals, OwnerRoutes owners) {
+    private Decision oneOf(DecisionRequest asked, InviteDecisions invites, Removals removals, OwnerDecisions owners) {
         PreviewRequestJson request = asked.body(PreviewRequestJson.class);
         if (request.recovery() != null && !AccessCheck.isOnSocket(asked.context())) {
             throw new Problem(403, "the recovery phrase is not accepted from a browser: use 'weft recover'");
@@ -169,13 +222,12 @@ record DecisionRoutes(AgentNode agent, Decisions decisions, Console console, Rou
             RequestException.required("replace", request.replacement().replace());
             return invites.issue(request.replacement());
         } else if (request.tags() != null) {
-            return new TagRoutes(agent)
-                    .set(RequestException.required("member", request.tags().member()), request.tags());
+            return setTags(RequestException.required("member", request.tags().member()), request.tags());
         } else if (request.withdrawal() != null) {
             return invites.withdraw(RequestException.required("withdrawal", request.withdrawal()));
         } else if (request.recovery() != null) {
             return owners.recovery(request.recovery());
         }
-        return request.role() != null ? owners.setRole(request.role()) : removals.leave(false);
+        return request.role() != null ? owners.setRole(request.role()) : leave(false);
     }
 }

@@ -1,45 +1,18 @@
 package dev.weft.agent.http;
 
-import dev.weft.agent.decision.Decision;
 import dev.weft.agent.decision.Origins;
 import dev.weft.agent.http.connection.Answers;
-import dev.weft.agent.http.json.InviteJson;
-import dev.weft.agent.http.json.InviteRequestJson;
 import dev.weft.agent.http.json.InvitesJson;
-import dev.weft.agent.http.json.NamedNodeJson;
-import dev.weft.agent.http.json.RevocationRequestJson;
-import dev.weft.agent.http.json.WithdrawalJson;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.routing.Statements;
-import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.LedgerCopy;
-import dev.weft.controlplane.TrustChange;
-import dev.weft.controlplane.View;
-import dev.weft.controlplane.encoding.MalformedException;
-import dev.weft.controlplane.identity.BouncyCastleCrypto;
-import dev.weft.controlplane.identity.JoinTerms;
-import dev.weft.controlplane.invite.InviteToken;
-import dev.weft.controlplane.invite.Rendezvous;
 import dev.weft.controlplane.ledger.inquiry.Invites;
-import dev.weft.controlplane.ledger.plan.InvitePlan;
-import dev.weft.controlplane.ledger.plan.OldMembers;
-import dev.weft.controlplane.ledger.plan.RequestException;
-import dev.weft.controlplane.ledger.plan.Revoking;
-import dev.weft.controlplane.rules.Tags;
-import dev.weft.program.http.Problem;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
-/** Issues, lists and withdraws invites. */
-record InviteRoutes(AgentNode agent, Origins origins) {
+/** Lists invites. */
+record InviteRoutes(AgentNode agent) {
 
     void register(RoutesConfig routes) {
         Answers.read(routes, "/v1/invites", this::list);
@@ -47,130 +20,12 @@ record InviteRoutes(AgentNode agent, Origins origins) {
 
     private void list(Context context) throws IOException {
         LedgerCopy ledger = Statements.await(agent.controlPlane().ledger());
+        Origins origins = new Origins(ledger);
         Answers.json(
                 context,
-                new InvitesJson(invites(ledger).stream()
+                new InvitesJson(Invites.of(ledger, agent.now()).stream()
                         .map(item -> InvitesJson.ItemJson.of(
-                                item,
-                                ledger,
-                                origins.deviceOf(item.entry(), ledger.self()).orElse(null)))
+                                item, ledger, origins.deviceOf(item.entry()).orElse(null)))
                         .toList()));
-    }
-
-    private List<Invites.Item> invites(LedgerCopy ledger) {
-        return Invites.of(ledger, Instant.ofEpochSecond(agent.routing().epochSeconds()));
-    }
-
-    Decision issue(InviteRequestJson body) {
-        View view = agent.controlPlane().snapshot().view();
-        InvitePlan plan = new InvitePlan(request(body, view), orElse(body.owner(), false), body.replace() != null);
-        plan.requireUpgraded(view, body.force());
-        Function<Decision.Signed, Object> answer =
-                signed -> json(withTicket(read(signed.token())), plan.request(), body);
-        if (!plan.replaces()) {
-            if (body.cut() != null || body.since() != null || body.restore() != null) {
-                throw Problem.ofField("replace", "cut, since and restore are for the member that is replaced");
-            }
-            return new Decision(List.of(new TrustChange.Issue(plan.request(), plan.owner(), null)), answer);
-        }
-        Revoking old = new Removals(agent)
-                .revoking(new RevocationRequestJson(
-                        RequestException.required("replace", body.replace()),
-                        body.cut(),
-                        body.since(),
-                        body.restore()));
-        OldMembers.requireNone(view, old.target().id(), body.force());
-        TrustChange invite =
-                new TrustChange.Issue(plan.request(), plan.owner(), old.target().id());
-        return new Decision(List.of(new TrustChange.Replace(old.change()), invite), answer).revoking(List.of(old));
-    }
-
-    private static InviteJson json(InviteToken token, InviteRequest request, InviteRequestJson body) {
-        return new InviteJson(
-                (orElse(body.coordinator(), true) ? token : token.with(null)).toText(),
-                token.invite().name(),
-                request.validity().toSeconds(),
-                request.uses(),
-                token.invite().admin());
-    }
-
-    private InviteToken withTicket(InviteToken token) {
-        return Rendezvous.in(agent.controlPlane().snapshot().view())
-                .flatMap(stated -> agent.rendezvous().map(control -> control.ticket(token.invite(), stated)))
-                .map(token::withTicket)
-                .orElse(token);
-    }
-
-    private static InviteToken read(String token) {
-        try {
-            return InviteToken.parse(token, new BouncyCastleCrypto());
-        } catch (MalformedException e) {
-            throw new IllegalStateException("the control plane issued an invalid token", e);
-        }
-    }
-
-    private static InviteRequest request(InviteRequestJson body, View view) {
-        Duration validity =
-                Duration.ofSeconds(orElse(body.validitySeconds(), InviteRequestJson.DEFAULT_VALIDITY_SECONDS));
-        int uses = orElse(body.uses(), 1);
-        boolean admin = orElse(body.admin(), false);
-        // Validate the fields one at a time, so that the error names the invalid one.
-        RequestException.checked("validitySeconds", () -> new InviteRequest(validity, 1, admin));
-        RequestException.checked("uses", () -> new InviteRequest(validity, uses, admin));
-        List<String> typed = orElse(body.tags(), List.of());
-        if (typed.stream().anyMatch(Objects::isNull)) {
-            throw Problem.ofField("tags", "a tag cannot be null");
-        }
-        JoinTerms tagged = RequestException.checked("tags", () -> new JoinTerms(Tags.parse(typed, view), 0));
-        Long seconds = body.ephemeralSeconds();
-        // In the terms, 0 means permanent, which no caller who sets this field intends.
-        return RequestException.checked(
-                "ephemeralSeconds",
-                () -> new InviteRequest(
-                        validity,
-                        uses,
-                        admin,
-                        seconds == null ? tagged : new JoinTerms(tagged.tags(), Math.max(1, seconds))));
-    }
-
-    private static <T> T orElse(@Nullable T value, T otherwise) {
-        return value == null ? otherwise : value;
-    }
-
-    /** The full name of the one invite whose name begins so. */
-    private String find(String typed, LedgerCopy ledger) {
-        String wanted = typed.toLowerCase(Locale.ROOT);
-        List<String> names = invites(ledger).stream()
-                .map(item -> item.invite().name())
-                .filter(name -> name.startsWith(wanted))
-                .distinct()
-                .toList();
-        if (names.isEmpty()) {
-            throw new Problem(404, "no invite is called '" + wanted + "'; 'weft invite list' shows them");
-        }
-        if (names.size() > 1) {
-            throw new Problem(409, "several invites begin with '" + wanted + "': " + String.join(", ", names));
-        }
-        return names.get(0);
-    }
-
-    Decision withdraw(String typed) {
-        String name = find(typed, Statements.await(agent.controlPlane().ledger()));
-        return Decision.of(
-                        new TrustChange.Withdraw(name),
-                        view -> new WithdrawalJson(
-                                name,
-                                joined(
-                                        name,
-                                        Statements.await(agent.controlPlane().ledger()))))
-                .despiteExpectations();
-    }
-
-    private List<NamedNodeJson> joined(String name, LedgerCopy ledger) {
-        return invites(ledger).stream()
-                .filter(item -> item.invite().name().equals(name))
-                .flatMap(item -> item.joined().stream())
-                .map(node -> NamedNodeJson.of(node, ledger))
-                .toList();
     }
 }

@@ -2,11 +2,11 @@ package dev.weft.agent.http;
 
 import dev.weft.agent.decision.Origins;
 import dev.weft.agent.http.connection.Answers;
-import dev.weft.agent.http.connection.Times;
 import dev.weft.agent.http.json.ExplanationJson;
 import dev.weft.agent.http.json.LedgerJson;
 import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.NamedNodeJson;
+import dev.weft.agent.http.json.Times;
 import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.http.view.Views;
@@ -46,10 +46,9 @@ final class LedgerRoutes {
             "cutOff");
 
     private final AgentNode agent;
-    private final Origins origins;
 
-    LedgerRoutes(AgentNode agent, Origins origins) {
-        this.origins = origins;
+    LedgerRoutes(AgentNode agent) {
+
         this.agent = agent;
     }
 
@@ -150,8 +149,9 @@ final class LedgerRoutes {
         String next = last == null ? null : last.toString();
         EntryRef first = page.earlier();
         String earlier = first == null ? null : first.toString();
+        Origins origins = new Origins(copy);
         List<LedgerJson.EntryJson> entries = page.items().stream()
-                .map(item -> LedgerJson.EntryJson.of(item, origins.deviceOf(item.entry(), copy.self())))
+                .map(item -> LedgerJson.EntryJson.of(item, origins.deviceOf(item.entry())))
                 .toList();
         List<LedgerJson.ReportJson> reports = page.reports().stream()
                 .map(report -> LedgerJson.ReportJson.of(report, copy))

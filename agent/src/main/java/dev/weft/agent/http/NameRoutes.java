@@ -1,95 +1,19 @@
 package dev.weft.agent.http;
 
-import dev.weft.agent.decision.Decision;
-import dev.weft.agent.hosts.GivenNames;
-import dev.weft.agent.hosts.NamePlan;
+import dev.weft.agent.decision.NameControl;
 import dev.weft.agent.http.connection.Answers;
-import dev.weft.agent.http.json.NamedNodeJson;
-import dev.weft.agent.http.json.NamesJson;
 import dev.weft.agent.http.view.AgentNode;
-import dev.weft.controlplane.Fact;
-import dev.weft.controlplane.View;
-import dev.weft.controlplane.ledger.plan.OldMembers;
-import dev.weft.controlplane.ledger.plan.RequestException;
-import dev.weft.controlplane.naming.Alias;
-import dev.weft.program.http.Problem;
 import io.javalin.config.RoutesConfig;
-import java.net.InetAddress;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** Lists, gives and removes the names of hosts that run no agent, and the aliases of members. */
+/** Lists the names of hosts that run no agent, and the aliases of members. */
 record NameRoutes(AgentNode agent) {
 
     void register(RoutesConfig routes) {
-        Answers.read(routes, "/v1/names", context -> Answers.json(context, list(view())));
-    }
-
-    private View view() {
-        return agent.controlPlane().snapshot().view();
-    }
-
-    Decision add(DecisionRequest asked) {
-        NamesJson.Request request = asked.body(NamesJson.Request.class);
-        NamePlan plan = new NamePlan(view());
-        String name =
-                RequestException.checked("name", () -> plan.label(Objects.requireNonNullElse(request.name(), "")));
-        List<String> texts = DecisionRequest.texts("addresses", request.addresses());
-        String member = request.to();
-        if (member != null) {
-            if (!texts.isEmpty()) {
-                throw new Problem(400, "a name stands either for addresses or for a member");
-            }
-            return Decision.of(plan.alias(name, member), NameRoutes::list).noting(preview -> aliasNotes(plan.view()));
-        }
-        List<InetAddress> addresses = RequestException.checked("addresses", () -> GivenNames.addresses(texts));
-        return Decision.of(plan.give(name, addresses), NameRoutes::list);
-    }
-
-    Decision remove(DecisionRequest asked) {
-        String name = RequestException.checked("name", () -> new NamePlan(view()).label(asked.name()));
-        return new NamePlan(view())
-                .remove(name)
-                .map(change -> Decision.of(change, NameRoutes::list))
-                .orElseThrow(() -> new Problem(
-                        404, "no owner has given the name '" + name + "'; 'weft name' lists those that were given"));
-    }
-
-    private static List<String> aliasNotes(View view) {
-        return OldMembers.namingNote(view, "aliases").stream().toList();
-    }
-
-    private static NamesJson list(View view) {
-        Stream<NamesJson.NameJson> hosts = view.facts().of(GivenNames.TOPIC).stream()
-                .map(fact -> json(fact, fact.value().addresses().stream(), null, view));
-        Stream<NamesJson.NameJson> aliases = view.facts().of(Alias.TOPIC).stream()
-                .map(fact -> json(
-                        fact,
-                        fact.value().memberIn(view).stream()
-                                .flatMap(member -> Stream.<InetAddress>concat(
-                                        Stream.ofNullable(member.meshIp4()), Stream.of(member.meshIp6()))),
-                        fact.value().isWithheld()
-                                ? null
-                                : NamedNodeJson.of(view.inPlaceOf(fact.value().member()), view),
-                        view));
-        return new NamesJson(
-                Stream.concat(hosts, aliases)
-                        .sorted(Comparator.comparing(NamesJson.NameJson::name))
-                        .toList(),
-                OldMembers.among(view, member -> true).orElse(null),
-                Alias.in(view).isEmpty() ? List.of() : aliasNotes(view));
-    }
-
-    private static NamesJson.NameJson json(
-            Fact<?> fact, Stream<InetAddress> addresses, @Nullable NamedNodeJson member, View view) {
-        return new NamesJson.NameJson(
-                fact.key(),
-                addresses.map(InetAddress::getHostAddress).toList(),
-                false,
-                NamedNodeJson.of(fact.author(), view),
-                member);
+        Answers.read(
+                routes,
+                "/v1/names",
+                context -> Answers.json(
+                        context,
+                        NameControl.list(agent.controlPlane().snapshot().view())));
     }
 }

@@ -61,19 +61,19 @@ final class Routes {
                         TunnelReportsJson.of(
                                 Statements.await(agent.controlPlane().surveyTunnels()))));
         new TextRoutes(agent).register(routes);
-        new LedgerRoutes(agent, decisions.origins()).register(routes);
+        new LedgerRoutes(agent).register(routes);
         Answers.read(routes, "/v1/plan", context -> Answers.json(context, agent.plan()));
         new PlaneRoutes(agent).register(routes);
         new RulesRoutes(agent).register(routes);
 
-        new RulesHistoryRoutes(agent, decisions.origins()).register(routes);
+        new RulesHistoryRoutes(agent).register(routes);
         new RoutingRoutes(agent).register(routes);
         events.register(routes);
         new ServiceRoutes(agent).register(routes);
         new LocateRoutes(agent).register(routes);
         new NameRoutes(agent).register(routes);
         new DomainRoutes(agent).register(routes);
-        new InviteRoutes(agent, decisions.origins()).register(routes);
+        new InviteRoutes(agent).register(routes);
 
         new OwnerRoutes(agent).register(routes);
         new TagRoutes(agent).register(routes);

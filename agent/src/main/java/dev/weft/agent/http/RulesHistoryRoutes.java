@@ -14,18 +14,14 @@ import io.javalin.http.Context;
 import org.jspecify.annotations.Nullable;
 
 /** Shows the versions of the rules, and prepares the texts for an edit, a merge or an undo. Signs nothing. */
-record RulesHistoryRoutes(AgentNode agent, Origins origins) {
+record RulesHistoryRoutes(AgentNode agent) {
     void register(RoutesConfig routes) {
         Answers.read(routes, "/v1/rules/draft", context -> Answers.json(context, draft(context)));
         Answers.read(
                 routes,
                 "/v1/rules/log",
                 context -> Answers.json(
-                        context,
-                        RulesLogJson.of(
-                                versions(context),
-                                entry -> origins.deviceOf(
-                                        entry, agent.controlPlane().snapshot().self()))));
+                        context, RulesLogJson.of(versions(context), new Origins(agent.ledger())::deviceOf)));
         Answers.read(
                 routes,
                 "/v1/rules/diff",

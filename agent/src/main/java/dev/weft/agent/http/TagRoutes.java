@@ -1,41 +1,36 @@
 package dev.weft.agent.http;
 
-import dev.weft.agent.decision.Decision;
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.json.TagsJson;
 import dev.weft.agent.http.json.TagsJson.HolderJson;
-import dev.weft.agent.http.json.TagsRequestJson;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.ledger.plan.TagPlan;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.rules.Rulebook;
 import dev.weft.controlplane.rules.Tags;
-import dev.weft.program.http.Problem;
 import io.javalin.config.RoutesConfig;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Lists tags, and sets those of a member or a guest. */
+/** Lists tags with their holders. */
 record TagRoutes(AgentNode agent) {
 
     void register(RoutesConfig routes) {
         Answers.read(routes, "/v1/tags", context -> Answers.json(context, list()));
     }
 
-    private TagsJson list() {
+    TagsJson list() {
         Snapshot snapshot = agent.controlPlane().snapshot();
         View view = snapshot.view();
         Rulebook rulebook = agent.rules().rulebook(snapshot);
@@ -62,22 +57,5 @@ record TagRoutes(AgentNode agent) {
         return new TagsJson(holders.entrySet().stream()
                 .map(tag -> new TagsJson.TagJson(tag.getKey(), used.contains(tag.getKey()), tag.getValue()))
                 .toList());
-    }
-
-    Decision set(String holder, TagsRequestJson request) {
-        Snapshot snapshot = agent.controlPlane().snapshot();
-        List<String> typed = request.tags();
-        if (request.member() != null && !request.member().equals(holder)) {
-            throw Problem.ofField("member", "the path names another member: leave this field out");
-        } else if (typed == null || typed.stream().anyMatch(Objects::isNull)) {
-            throw Problem.ofField("tags", "give a list of all its tags; an empty one takes them away");
-        }
-        TagPlan.Outcome plan = new TagPlan(snapshot.view(), agent.rules().rulebook(snapshot))
-                .set(snapshot.self(), holder, typed, Boolean.TRUE.equals(request.declare()));
-        return new Decision(plan.changes(), signed -> {
-                    agent.routing().catchUp();
-                    return list();
-                })
-                .noting(preview -> plan.notes());
     }
 }

@@ -21,7 +21,7 @@ public record RulesLogJson(List<VersionJson> versions) {
      * @param since when it was signed, by its author's clock (RFC 3339)
      * @param trialSeconds the length of its trial; 0 for a permanent one
      * @param summary what it has changed, for people
-     * @param device from whose console session it was signed; only the signer knows
+     * @param device from whose console session it was signed
      */
     public record VersionJson(
             String version,

@@ -98,11 +98,9 @@ public final class PacketCases {
         assertThat(network.isAdmitted("again", SERVER) || network.reaches("again", SERVER, WEB))
                 .as(() -> "the laptop has joined again with its own invite\n" + network.transcript())
                 .isFalse();
-        assertThat(revocation.err()).containsSubsequence("decided from bob", "invite", "rules", "take-back bob");
+        assertThat(revocation.err()).containsSubsequence("decided from bob", "rules", "invite");
         assertThat(List.of(network.run("anna", "invite list"), network.run("anna", "rules log")))
                 .allMatch(list -> list.out().contains("bob via anna"), network.transcript());
-
-        network.run("anna", "take-back bob --yes");
 
         assertThat(List.of(network.reaches("anna", SERVER, SSH), network.reaches("anna", SERVER, WEB)))
                 .as(network::transcript)

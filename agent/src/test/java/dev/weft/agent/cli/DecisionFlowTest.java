@@ -260,7 +260,7 @@ class DecisionFlowTest {
         mesh.applyRules("tag kids =\nallow all to all\ndeny node2 to node1 port 25");
         json("guest set thief --expires 30d");
 
-        assertThat(run("revoke node3").err()).contains("decided from node3", "thief", "weft take-back node3");
+        assertThat(run("revoke node3").err()).contains("decided from node3", "thief");
         assertThat(json("take-back node3 --since 2026-06-01").get("changed").asBoolean(true))
                 .isFalse();
         assertThat(json("take-back node3").get("notes").toString()).contains("'former' stays removed");

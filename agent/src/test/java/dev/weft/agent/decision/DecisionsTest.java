@@ -21,7 +21,7 @@ class DecisionsTest {
     private final FakeControlPlane plane = new FakeControlPlane();
     private long second = SampleLedger.START.getEpochSecond();
     private final Decisions decisions =
-            new Decisions(plane, () -> second, new Origins(name -> Optional.empty()), (view, rules) -> Set.of());
+            new Decisions(plane, () -> second, new ConsoleFiles(name -> Optional.empty()), (view, rules) -> Set.of());
 
     DecisionsTest() {
         plane.follow(mesh);
@@ -60,8 +60,7 @@ class DecisionsTest {
 
     @Test
     void requestThatWasAdmittedBeforeItsDeviceWasRevokedSignsNothing() {
-        Decisions.Terms terms = new Decisions.Terms(
-                null, false, new Origins.Device(mesh.id(laptop).toString(), "laptop"));
+        Decisions.Terms terms = new Decisions.Terms(null, false, new Origins.Device(mesh.id(laptop), "laptop"));
         mesh.sign(new TrustChange.Revoke(mesh.id(laptop)));
         plane.follow(mesh);
 

@@ -3,84 +3,141 @@ package dev.weft.agent.decision;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weft.agent.testing.FakeControlPlane;
+import dev.weft.agent.testing.MadeUpMesh;
+import dev.weft.agent.testing.SampleLedger;
 import dev.weft.agent.testing.Samples;
-import dev.weft.agent.testing.StoredStates;
-import dev.weft.controlplane.feed.EntryRef;
+import dev.weft.controlplane.Role;
+import dev.weft.controlplane.TrustChange;
+import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.SecretFiles;
-import java.io.IOException;
+import dev.weft.controlplane.ledger.event.Event;
+import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.routing.Guest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class OriginsTest {
-    private static final NodeId SELF = Samples.node(1);
-    private static final Origins.Device PHONE =
-            new Origins.Device(Samples.node(8).toString(), "phone");
+    private static final NodeId PHONE = Samples.node(8);
+
+    private final MadeUpMesh mesh = new MadeUpMesh("lab", "node1", SampleLedger.START);
+    private final int laptop = mesh.join("laptop");
 
     @TempDir
     Path state;
 
-    private Origins open() {
-        return new Origins(name -> Optional.of(state.resolve(name)));
+    private List<Entry> signing(Runnable decisions) {
+        List<Entry> before = mesh.copy().entries();
+        decisions.run();
+        return mesh.copy().entries().stream()
+                .filter(entry -> !before.contains(entry))
+                .toList();
     }
 
-    private static Optional<String> deviceOf(Origins origins, long entry) {
-        return origins.deviceOf(new EntryRef(SELF, entry), SELF);
+    private List<Entry> fromPhone(NodeId phone, Runnable decisions) {
+        List<Entry> entries = signing(decisions);
+        mesh.sign(new TrustChange.FromDevice(phone, "phone", entries));
+        return entries;
     }
 
-    @Test
-    void aChangeThatVersion06NotedKeepsItsDevice() throws IOException {
-        StoredStates.copy("0.6", "weft", state);
-
-        assertThat(deviceOf(open(), 68)).contains("node2");
-        assertThat(open().isFrom(new Origins.Device(Samples.node(2).toString(), "node2"), 68))
-                .isTrue();
+    private Origins origins() {
+        return new Origins(mesh.copy());
     }
 
-    @Test
-    void renamedDeviceKeepsItsChangesAndANamesakeGetsNone() {
-        open().add(6, 7, PHONE);
-
-        assertThat(open().isFrom(new Origins.Device(PHONE.id(), "tablet"), 7)).isTrue();
-        assertThat(open().isFrom(new Origins.Device(Samples.node(9).toString(), "phone"), 7))
-                .isFalse();
-        assertThat(open().isFrom(PHONE, 8)).isFalse();
-        assertThat(open().deviceOf(new EntryRef(Samples.node(2), 7), SELF)).isEmpty();
+    private long notes() {
+        return mesh.copy().entries().stream()
+                .filter(entry -> entry.kind() == EventCodec.ORIGIN)
+                .count();
     }
 
     @Test
     void nameOfTwoDevicesMeansNeither() {
-        open().add(6, 6, PHONE);
-        open().add(7, 7, new Origins.Device(Samples.node(9).toString(), "phone"));
+        List<Entry> first = fromPhone(PHONE, () -> mesh.inviteBy(1));
+        fromPhone(Samples.node(9), () -> mesh.inviteBy(1));
 
-        assertThatThrownBy(() -> open().find("Phone.weft", Samples.snapshot().view()))
-                .hasMessageContaining(PHONE.id());
-        assertThat(open().find(PHONE.id(), Samples.snapshot().view())).isEqualTo(PHONE);
+        assertThatThrownBy(() -> origins().find("Phone.weft")).hasMessageContaining(PHONE.toString());
+        assertThat(origins().from(origins().find(PHONE.toString()).id()::equals))
+                .isEqualTo(first);
     }
 
     @Test
-    void oneChangeTooManyForgetsTheOldest() {
-        Origins origins = new Origins(name -> Optional.empty());
-        for (int change = 0; change <= Origins.MAX_CHANGES; change++) {
-            origins.add(6 + change, 6 + change, PHONE);
-        }
+    void renamedDeviceIsFoundByBothNames() {
+        fromPhone(mesh.id(laptop), () -> mesh.inviteBy(1));
 
-        assertThat(deviceOf(origins, 6)).isEmpty();
-        assertThat(deviceOf(origins, 7)).contains("phone");
+        assertThat(Stream.of("phone", "laptop").map(name -> origins().find(name).id()))
+                .containsOnly(mesh.id(laptop));
     }
 
     @Test
-    void fileOfFormat1IsReadAndContinued() {
-        Path file = state.resolve(Origins.FILE);
-        SecretFiles.write(file, "weft console changes 1\n3 4 tablet\nend\n".getBytes(StandardCharsets.UTF_8));
+    void nobodySpeaksForTheEntriesOfAnother() {
+        mesh.sign(laptop, new TrustChange.FromDevice(PHONE, "phone", signing(() -> mesh.inviteBy(1))));
 
-        open().add(6, 6, PHONE);
+        assertThat(notes()).isOne();
+        assertThat(origins().from(any -> true)).isEmpty();
+    }
 
-        assertThat(deviceOf(open(), 4)).contains("tablet");
-        assertThat(file).hasContent("weft console changes 1\n3 4 tablet\n6 6 phone\nend\n");
-        assertThat(state.resolve(Origins.IDS_FILE)).hasContent("weft console devices 1\n6 6 " + PHONE.id() + "\nend\n");
+    @Test
+    void oneEntryTooManyTakesASecondNote() {
+        List<Entry> all = fromPhone(
+                PHONE, () -> IntStream.rangeClosed(0, Event.Origin.MAX_ENTRIES).forEach(each -> mesh.inviteBy(1)));
+
+        assertThat(notes()).isEqualTo(2);
+        assertThat(origins().from(PHONE::equals)).isEqualTo(all);
+    }
+
+    @Test
+    void noteIsPrunedOnlyWithItsDecision() {
+        Guest guest = new Guest("tablet", Samples.key(9), 7, mesh.id(1), null, List.of(), false);
+        List<Entry> kept = new ArrayList<>(fromPhone(PHONE, () -> mesh.inviteBy(1)));
+        kept.addAll(fromPhone(PHONE, () -> mesh.setRole(mesh.id(laptop), Role.ADMIN)));
+        kept.addAll(fromPhone(PHONE, () -> mesh.applyRules("allow all to all")));
+        fromPhone(PHONE, () -> mesh.add(guest));
+        mesh.add(guest.tagged(List.of("kids")));
+        mesh.applyRules("allow all to laptop");
+
+        mesh.checkpoint(1);
+        mesh.checkpoint(1);
+
+        assertThat(origins().from(PHONE::equals)).isEqualTo(kept);
+        assertThat(notes()).isEqualTo(kept.size());
+    }
+
+    private void startWith(String changes) {
+        SecretFiles.write(state.resolve("console-changes"), changes.getBytes(StandardCharsets.UTF_8));
+        FakeControlPlane plane = new FakeControlPlane();
+        plane.follow(mesh);
+        ConsoleFiles files = new ConsoleFiles(name -> Optional.of(state.resolve(name)));
+        assertThat(new Decisions(plane, () -> mesh.now().getEpochSecond(), files, (view, rules) -> Set.of()).maintain())
+                .isTrue();
+    }
+
+    @Test
+    void fileThatReturnsWithABackupIsTakenOverOnce() {
+        Entry rules = signing(() -> mesh.applyRules("allow all to all")).get(0);
+        String file = "weft console changes 1\n%1$d %1$d gone\nend\n".formatted(rules.sequence());
+
+        startWith(file);
+        startWith(file);
+
+        assertThat(origins().from(origins().find("gone").id()::equals)).containsExactly(rules);
+        assertThat(notes()).isOne();
+        assertThat(state).isEmptyDirectory();
+    }
+
+    @Test
+    void damagedFileIsLeftAlone() {
+        startWith("weft console changes 1\n2 2 laptop\n3\nend\n");
+
+        assertThat(notes()).isZero();
+        assertThat(state.resolve("console-changes")).exists();
     }
 }

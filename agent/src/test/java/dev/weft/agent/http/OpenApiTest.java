@@ -32,9 +32,9 @@ import dev.weft.controlplane.Observation;
 import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.RecoveryPhrase;
-import dev.weft.controlplane.identity.SecretFiles;
 import dev.weft.controlplane.routing.Gateway;
 import dev.weft.program.client.HttpReply;
 import dev.weft.program.json.Json;
@@ -79,11 +79,7 @@ class OpenApiTest {
         try (ServerSocket probe = new ServerSocket(0, 1, loopback)) {
             local = new InetSocketAddress(loopback, probe.getLocalPort());
         }
-        // Everything counts as decided from node2.
         agent.stateFolder = folder;
-        SecretFiles.write(
-                folder.resolve("console-changes"),
-                "weft console changes 1\n2 999 node2\nend\n".getBytes(StandardCharsets.UTF_8));
         server = AgentServer.start(agent, new ListenAddresses(http.socket(), local, 0));
         document = Json.tree(http.get("/openapi.json").body());
         schema = new Schema(document);
@@ -213,6 +209,7 @@ class OpenApiTest {
         String path = "/v1/console/sessions/"
                 + Json.tree(listing.body()).at("/sessions/0/id").asText();
         check("DELETE", "/v1/console/sessions/{id}", path, http.send("DELETE", path, ""));
+        mesh.sign(new TrustChange.FromDevice(mesh.id(2), "node2", mesh.copy().entries()));
         agent.controlPlane.follow(mesh);
     }
 

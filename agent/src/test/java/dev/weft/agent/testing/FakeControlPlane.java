@@ -10,7 +10,6 @@ import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.MembershipEvent;
 import dev.weft.controlplane.Readmissions;
-import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.TrustChange;
@@ -18,9 +17,7 @@ import dev.weft.controlplane.TunnelReport;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.coordinator.Preview;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.identity.RecoveryPhrase;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -205,38 +202,13 @@ public final class FakeControlPlane implements ControlPlane {
         }
 
         @Override
-        public CompletableFuture<String> replace(TrustChange.Replace replacement, Duration validity, Role role) {
-            return revoke(replacement.revocation()).thenApply(view -> TOKEN);
-        }
-
-        @Override
-        public CompletableFuture<String> invite(Duration validity, Role role, @Nullable NodeId replaces) {
-            return CompletableFuture.completedFuture(TOKEN);
-        }
-
-        @Override
-        public CompletableFuture<View> setRole(NodeId member, Role role) {
-            return onMesh(followed -> followed.setRole(member, role));
-        }
-
-        @Override
         public <T> CompletableFuture<View> state(Topic<T> topic, String key, @Nullable T value) {
             return onMesh(followed -> followed.state(number, topic, key, value));
         }
 
         @Override
-        public CompletableFuture<View> setRecoveryKey(PublicKey32 key) {
-            return CompletableFuture.completedFuture(snapshot.view());
-        }
-
-        @Override
         public CompletableFuture<View> recover(RecoveryPhrase phrase, List<Loss> losses, boolean dryRun) {
             recoveries.addAndGet(dryRun ? 0 : 1);
-            return CompletableFuture.completedFuture(snapshot.view());
-        }
-
-        @Override
-        public CompletableFuture<View> signOwnRules(String text, long trialMillis) {
             return CompletableFuture.completedFuture(snapshot.view());
         }
 

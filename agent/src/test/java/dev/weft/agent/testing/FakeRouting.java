@@ -1,8 +1,8 @@
 package dev.weft.agent.testing;
 
 import dev.weft.agent.finding.Finding;
-import dev.weft.agent.http.routing.RoutingMachine;
 import dev.weft.agent.routing.RouteChoices;
+import dev.weft.agent.routing.RoutingMachine;
 import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.controlplane.GuestContact;
 import dev.weft.controlplane.identity.NodeId;

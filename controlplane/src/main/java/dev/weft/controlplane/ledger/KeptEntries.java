@@ -12,6 +12,7 @@ import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.ForgettingCodec;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,7 +20,8 @@ import java.util.Set;
 /**
  * Finds the entries of an author that still matter: its newest announcement; accusations that determine a member's
  * state; the newest outage of each slot; invites that are valid, recently expired or used; revocations and withdrawals;
- * access rules and facts in force; the latest replaced rules; and entries unknown to this version.
+ * access rules and facts in force; the latest replaced rules; from which devices these came; and entries unknown to
+ * this version.
  */
 final class KeptEntries {
     /** The order in which entries get a place in a checkpoint. */
@@ -28,6 +30,8 @@ final class KeptEntries {
         FACT,
         OTHER_DECISION,
         UNUSED_INVITE,
+        /** It must not push out a decision. */
+        ORIGIN,
         /** It counts even if no checkpoint names it, or the failure detector finds it out again. */
         OPTIONAL,
         /** It matters only if an edit that did not know of it is still to arrive. */
@@ -51,6 +55,7 @@ final class KeptEntries {
                         EventCodec.RECOVERY_KEY,
                         EventCodec.TERMS_MET -> OPTIONAL;
                 case EventCodec.INVITE_WITHDRAWN -> WITHDRAWAL;
+                case EventCodec.ORIGIN -> ORIGIN;
                 default -> OTHER_DECISION;
             };
         }
@@ -76,6 +81,9 @@ final class KeptEntries {
     private final Set<Entry> removals;
     private final long lastStated;
     private final Set<Event.Gone> loose;
+
+    /** The hashes of the entries so far that are kept, and that an owner may yet take back. */
+    private final Set<Long> undoable = new HashSet<>();
 
     private KeptEntries(Ledger ledger, NodeId author, long wallMillis) {
         this.ledger = ledger;
@@ -104,7 +112,15 @@ final class KeptEntries {
         long base = ledger.feeds().base(author);
         Set<Long> kept = ledger.feeds().kept(author);
         for (Entry entry : ledger.feeds().countingAfterCheckpoint(author)) {
-            if ((entry.sequence() > base || kept.contains(entry.sequence())) && judge.matters(entry)) {
+            boolean isKept = (entry.sequence() > base || kept.contains(entry.sequence())) && judge.matters(entry);
+            // A change of role lasts without being named. So do revocations and withdrawals, but nothing undoes those.
+            if (entry.kind() == EventCodec.ROLE_SET
+                    || (isKept
+                            && (entry.kind() == EventCodec.ACCESS_RULES
+                                    || judge.rankOf(entry).isEssential()))) {
+                judge.undoable.add(entry.shortHash());
+            }
+            if (isKept) {
                 ranks.merge(
                         entry.sequence(), judge.rankOf(entry), (one, other) -> one.compareTo(other) < 0 ? one : other);
             }
@@ -150,6 +166,9 @@ final class KeptEntries {
                     && ledger.record(target)
                             .map(record -> record.restsOn(entry, accusation))
                             .orElse(true);
+        }
+        if (event instanceof Event.Origin origin) {
+            return origin.entries().stream().anyMatch(undoable::contains);
         }
         if (event instanceof Event.Outage) {
             return ledger.outages().stands(entry);

@@ -3,21 +3,18 @@ package dev.weft.controlplane.nodeplane;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.Readmissions;
-import dev.weft.controlplane.Role;
-import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.coordinator.Preview;
+import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.identity.PublicKey32;
-import dev.weft.controlplane.identity.RecoveryPhrase;
+import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.plan.Plan;
 import dev.weft.controlplane.ledger.plan.Planner;
 import dev.weft.controlplane.ledger.plan.Rehearsal;
 import dev.weft.controlplane.nodeplane.core.NodeCore;
 import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Moment;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
@@ -27,7 +24,6 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -107,10 +103,11 @@ final class CoreGovernance implements Governance {
         }
     }
 
+    /** Spares the rehearsal, since agents state facts about themselves all the time. */
     @Override
     public CompletableFuture<View> sign(TrustChange change) {
         if (change instanceof TrustChange.Leave || change instanceof TrustChange.Issue) {
-            return decide(List.of(change), preview -> {}).thenApply(Decided::after);
+            return Governance.super.sign(change);
         }
         return commit(change).thenCompose(plan -> loop.submit(now -> core.get().ledgerView()));
     }
@@ -130,7 +127,30 @@ final class CoreGovernance implements Governance {
                     check.accept(outcome.preview());
                     return outcome;
                 })
-                .thenCompose(outcome -> loop.submit(now -> signAll(changes, outcome, now))));
+                .thenCompose(outcome -> loop.submit(now -> signWithOrigin(changes, outcome, now))));
+    }
+
+    /** The device is noted in the same step, so no crash stores a decision without it. */
+    private Decided signWithOrigin(List<TrustChange> changes, Rehearsal.Outcome outcome, Moment now) {
+        Set<Entry> former = Set.copyOf(ownEntries());
+        try {
+            return signAll(changes, outcome, now);
+        } finally {
+            // Even if a later change is refused, those before it are signed.
+            List<Entry> added = ownEntries().stream()
+                    .filter(entry -> !former.contains(entry))
+                    .toList();
+            for (TrustChange change : changes) {
+                if (change instanceof TrustChange.FromDevice from && !added.isEmpty()) {
+                    core.get().sign(new TrustChange.FromDevice(from.device(), from.name(), added), now);
+                }
+            }
+        }
+    }
+
+    private List<Entry> ownEntries() {
+        Ledger ledger = core.get().ledger();
+        return ledger.feeds().range(ledger.self(), 1, Long.MAX_VALUE);
     }
 
     private Decided signAll(List<TrustChange> changes, Rehearsal.Outcome outcome, Moment now) {
@@ -166,55 +186,6 @@ final class CoreGovernance implements Governance {
     @Override
     public CompletableFuture<Preview> preview(List<TrustChange> changes) {
         return rehearse(changes, rehearsal -> rehearsal.of(changes));
-    }
-
-    @Override
-    public CompletableFuture<View> setRole(NodeId member, Role role) {
-        return sign(new TrustChange.SetRole(member, role));
-    }
-
-    @Override
-    public CompletableFuture<View> revoke(TrustChange.Revoke revocation) {
-        return sign(revocation);
-    }
-
-    @Override
-    public CompletableFuture<View> signOwnRules(String text, long trialMillis) {
-        return sign(new TrustChange.SignRules(text, trialMillis, true));
-    }
-
-    @Override
-    public <T> CompletableFuture<View> state(Topic<T> topic, String key, @Nullable T value) {
-        return sign(new TrustChange.State<>(topic, key, value));
-    }
-
-    @Override
-    public CompletableFuture<View> recover(RecoveryPhrase phrase, List<Loss> losses, boolean dryRun) {
-        TrustChange recovery = new TrustChange.Recover(phrase, losses);
-        return dryRun
-                ? preview(List.of(recovery))
-                        .thenApply(preview -> preview.after().view())
-                : sign(recovery);
-    }
-
-    @Override
-    public CompletableFuture<View> setRecoveryKey(PublicKey32 key) {
-        return sign(new TrustChange.SetRecoveryKey(key));
-    }
-
-    @Override
-    public CompletableFuture<String> invite(Duration validity, Role role, @Nullable NodeId replaces) {
-        return replaces == null
-                ? loop.submit(now -> core.get().invite(validity, role, null, Plan.of(List.of()), now))
-                : replace(new TrustChange.Replace(new TrustChange.Revoke(replaces)), validity, role);
-    }
-
-    @Override
-    public CompletableFuture<String> replace(TrustChange.Replace replacement, Duration validity, Role role) {
-        NodeId replaced = replacement.revocation().member();
-        return inTurn(() -> plan(replacement)
-                .thenCompose(
-                        vacating -> loop.submit(now -> core.get().invite(validity, role, replaced, vacating, now))));
     }
 
     @Override

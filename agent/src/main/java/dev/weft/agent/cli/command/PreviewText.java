@@ -1,10 +1,13 @@
 package dev.weft.agent.cli.command;
 
 import dev.weft.agent.cli.text.TimeText;
-import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.PreviewJson;
+import dev.weft.agent.http.json.PreviewJson.DecidedJson;
 import dev.weft.program.command.Remedy;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -17,7 +20,7 @@ public final class PreviewText {
     private PreviewText() {}
 
     /** The question, and below it what would change. */
-    public static String of(String question, PreviewJson preview, WeftCommand command) {
+    public static String of(String question, PreviewJson preview) {
         List<String> lines = new ArrayList<>(List.of(question));
         lines.add(
                 !preview.changes().isEmpty()
@@ -33,10 +36,7 @@ public final class PreviewText {
                     }
                 });
         lines.addAll(stops(preview));
-        preview.decided().stream()
-                .collect(
-                        Collectors.groupingBy(PreviewJson.DecidedJson::device, LinkedHashMap::new, Collectors.toList()))
-                .forEach((device, entries) -> lines.addAll(decided(device, entries, command)));
+        byDevice(preview).forEach(entries -> lines.addAll(decided(entries)));
         if (!preview.keptOut().text().isEmpty()) {
             lines.add("What it closed after the cut stays closed, unless you name it now with --restore: "
                     + preview.keptOut().text());
@@ -57,17 +57,49 @@ public final class PreviewText {
                         .toList());
     }
 
-    private static List<String> decided(
-            NamedNodeJson device, List<PreviewJson.DecidedJson> entries, WeftCommand command) {
+    private static Collection<List<DecidedJson>> byDevice(PreviewJson preview) {
+        return preview.decided().stream()
+                .collect(Collectors.groupingBy(entry -> entry.device().id(), LinkedHashMap::new, Collectors.toList()))
+                .values();
+    }
+
+    private static List<String> decided(List<DecidedJson> entries) {
         List<String> told = new ArrayList<>();
-        entries.forEach(entry -> told.add(0, "  " + TimeText.local(entry.time()) + "  " + entry.text()));
-        List<String> lines = section(
-                "This was decided from " + device.name()
-                        + " in this machine's console, and stays, except for open invites:",
+        entries.forEach(entry -> told.add(
+                0,
+                "  %-12s  %s  %s"
+                        .formatted(
+                                switch (entry.fate()) {
+                                    case DecidedJson.UNDONE -> "is undone";
+                                    case DecidedJson.CLOSED -> "stays closed";
+                                    default -> entry.fate();
+                                },
+                                TimeText.local(entry.time()),
+                                entry.text())));
+        return section(
+                "This was decided from "
+                        + entries.get(entries.size() - 1).device().name() + " in a console:",
                 told);
-        lines.addAll(command.lines(
-                Remedy.here("To take it back, with --since TIME for only a part", "weft take-back " + device.name())));
-        return lines;
+    }
+
+    /** The commands that undo what stays of the decisions from the devices that are shut out. */
+    static List<String> undoing(PreviewJson preview, String verb, WeftCommand command) {
+        return byDevice(preview).stream()
+                .flatMap(entries -> entries.stream()
+                        .filter(entry -> entry.fate().equals(DecidedJson.STAYS))
+                        .limit(1))
+                .flatMap(first -> command
+                        .lines(Remedy.on(
+                                "an owner",
+                                "Decisions from " + first.device().name()
+                                        + " stay in force. To undo them, or with a later time only a part",
+                                // By id, since its name is free for another device now.
+                                "weft " + verb + " " + first.device().id() + " --since "
+                                        + Instant.parse(first.time())
+                                                .minusMillis(1)
+                                                .truncatedTo(ChronoUnit.SECONDS)))
+                        .stream())
+                .toList();
     }
 
     private static List<String> section(String heading, List<String> items) {

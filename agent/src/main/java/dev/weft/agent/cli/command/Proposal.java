@@ -12,6 +12,7 @@ import dev.weft.program.command.CliException;
 import dev.weft.program.command.Terminal;
 import dev.weft.program.json.Json;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -37,6 +38,7 @@ public final class Proposal<T> {
     private Function<PreviewJson, Object> foreseen = preview -> preview;
     private @Nullable Predicate<PreviewJson> needsYes;
     private String whyYes = "";
+    private @Nullable String undoingVerb = "take-back";
     private boolean isUrgent;
     private boolean needsPreview;
     private @Nullable Call<EnforcementJson> confirmations;
@@ -75,6 +77,15 @@ public final class Proposal<T> {
         return this;
     }
 
+    /**
+     * @param verb of the command that undoes what a removed device has decided; null if the user has said what is to
+     *     stay
+     */
+    public Proposal<T> undoneBy(@Nullable String verb) {
+        undoingVerb = verb;
+        return this;
+    }
+
     /** Fails with an agent that cannot show it, since that may also decide it differently. */
     public void neverUnseen() {
         needsPreview = true;
@@ -94,7 +105,15 @@ public final class Proposal<T> {
 
     /** Signs, and prints the answer as JSON or with {@code text}. */
     public void then(Consumer<T> text) {
-        sign().ifPresent(command.json ? this::printJson : text);
+        sign().ifPresent(
+                        command.json
+                                ? this::printJson
+                                : text.andThen(done -> undoing().forEach(command.out()::println)));
+    }
+
+    /** The last lines of a result, if decisions from a removed device stay in force. */
+    public List<String> undoing() {
+        return shown == null || undoingVerb == null ? List.of() : PreviewText.undoing(shown, undoingVerb, command);
     }
 
     /** Returns the agent's answer; empty after a dry run. */
@@ -142,6 +161,7 @@ public final class Proposal<T> {
             printJson(foreseen.apply(preview));
         } else {
             command.out().println(text(preview) + "\nNothing was signed.");
+            undoing().forEach(command.out()::println);
         }
         command.err().flush();
         return preview.digest();
@@ -165,7 +185,7 @@ public final class Proposal<T> {
     /** An unknown name gets the same status as an unknown route, so this asks a newer route without any name. */
     private boolean isAgentOlder() {
         try {
-            command.ask(Api.takeBack(new TakeBackJson.Request(null, null)).preview());
+            command.ask(Api.takeBack(new TakeBackJson.Request(null, null, null)).preview());
             return false;
         } catch (RefusedException e) {
             return e.status() == 404;
@@ -174,11 +194,11 @@ public final class Proposal<T> {
 
     /** A command that asks nobody prints its notes with its result. */
     private void tell(PreviewJson preview) {
-        command.err().println(PreviewText.of(heading, preview, command));
+        command.err().println(PreviewText.of(heading, preview));
     }
 
     private String text(PreviewJson preview) {
-        return PreviewText.of(heading, preview, command)
+        return PreviewText.of(heading, preview)
                 + preview.notes().stream().map(note -> "\nNote: " + note + ".").collect(Collectors.joining());
     }
 

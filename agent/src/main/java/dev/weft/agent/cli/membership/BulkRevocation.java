@@ -90,6 +90,7 @@ record BulkRevocation(DecidingCommand command, boolean json) {
                     done.guests().forEach(guest -> command.out().println("  the guest " + guest));
                     done.invites().forEach(invite -> command.out().println("  the invite " + invite));
                     command.out().println(proposal.report().text());
+                    proposal.undoing().forEach(command.out()::println);
                 });
     }
 

@@ -21,7 +21,7 @@ final class CutOptions {
             names = "--since",
             paramLabel = "TIME",
             converter = TimeConverter.class,
-            description = "Its last entry that counts is the last one not later than this, by its own clock: "
+            description = "Void what it signed later, by its own clock, and undo what it decided in a console: "
                     + TimeText.EXAMPLES + ".")
     private TimeConverter.@Nullable Moment since;
 
@@ -35,6 +35,10 @@ final class CutOptions {
 
     boolean isGiven() {
         return cut != null || since != null || restore != null;
+    }
+
+    boolean hasTime() {
+        return since != null;
     }
 
     RevocationRequestJson request(String node, WeftCommand command) {

@@ -161,6 +161,9 @@ public final class InviteCommand extends DecidingCommand {
                             "Keep this machine's agent running: it makes the other machine an owner once that has joined.");
         }
         TokenReach.warning(invite.token(), command()).ifPresent(err()::println);
+        if (!cut.hasTime()) {
+            proposal.undoing().forEach(err()::println);
+        }
     }
 
     /** No machine knows for sure whether a stranger's packets reach it, so this is said for every replacement. */

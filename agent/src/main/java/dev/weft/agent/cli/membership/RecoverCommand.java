@@ -98,6 +98,7 @@ public final class RecoverCommand extends DecidingCommand {
         Proposal<RecoveryJson> proposal = propose(question, Api.recover(request(phrase, false)))
                 .asking()
                 .urgent()
+                .undoneBy(since == null ? "take-back" : null)
                 .foreseeing(preview -> ask(trial))
                 .confirmedAt(Api.enforcementOfAll());
         proposal.then(outcome -> out().println(text(outcome) + "Signed with the recovery key. "

@@ -1,10 +1,10 @@
 package dev.weft.agent.cli.membership;
 
 import dev.weft.agent.cli.command.DecidingCommand;
-import dev.weft.agent.cli.command.EnforcementReport;
 import dev.weft.agent.cli.command.Proposal;
 import dev.weft.agent.cli.text.TimeConverter;
 import dev.weft.agent.http.client.Api;
+import dev.weft.agent.http.client.RefusedException;
 import dev.weft.agent.http.json.GuestJson;
 import dev.weft.agent.http.json.GuestsJson;
 import dev.weft.agent.http.json.MemberJson;
@@ -12,6 +12,7 @@ import dev.weft.agent.http.json.MembersJson;
 import dev.weft.agent.http.json.ReadmissionsJson;
 import dev.weft.agent.http.json.RevocationJson;
 import dev.weft.agent.http.json.RevocationRequestJson;
+import dev.weft.agent.http.json.TakeBackJson;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.ledger.plan.RemovalPlan;
@@ -23,7 +24,6 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -42,6 +42,9 @@ import picocli.CommandLine.Parameters;
             "up to the cut counts, what it signs later does not, and whoever it invited after the cut is out too. Without",
             "--cut and --since, everything counts that is known of it now. For a stolen machine, say since when it is not",
             "yours. The command first shows all that would change, and on a terminal it asks.",
+            "",
+            "On an owner, --since also undoes what the machine or the guest has decided in any owner's console, as",
+            "'weft take-back' does. It also works for a device that is out already.",
             "",
             "Each member drops it as soon as it hears of this. The command waits up to 5 s for them to confirm, and names",
             "those that have not; 'weft rules' does so later.",
@@ -103,17 +106,30 @@ public final class RevokeCommand extends DecidingCommand {
         }
         RevocationRequestJson typed = cut.request(nodes.get(0), this);
         Optional<GuestJson> guest = findGuest(ask(Api.members()), nodes.get(0));
+        boolean hasOnlyTime = cut.hasTime() && typed.restore() == null;
         if (guest.isPresent()) {
-            if (cut.isGiven()) {
+            if (hasOnlyTime) {
+                removeAndTakeBack(guest.get().name(), typed.since(), guest);
+            } else if (cut.isGiven()) {
                 throw new ParameterException(
                         commandLine(),
-                        guest.get().name()
-                                + " is a guest and signs nothing, so it needs no --cut, --since or --restore");
+                        guest.get().name() + " is a guest and signs nothing, so it needs no --cut or --restore");
+            } else {
+                removeGuest(guest.get());
             }
-            removeGuest(guest.get());
             return;
         }
-        MemberJson member = ask(Api.member(named(nodes.get(0), "member")));
+        MemberJson member;
+        try {
+            member = ask(Api.member(named(nodes.get(0), "member")));
+        } catch (RefusedException e) {
+            if (e.status() != 404 || !hasOnlyTime) {
+                throw e;
+            }
+            // A guest that is removed already is known only by what it has decided.
+            removeAndTakeBack(nodes.get(0), typed.since(), guest);
+            return;
+        }
         // By id, so that the name cannot pass to another machine while the question stands.
         RevocationRequestJson request =
                 new RevocationRequestJson(member.id(), typed.cut(), typed.since(), typed.restore());
@@ -123,11 +139,12 @@ public final class RevokeCommand extends DecidingCommand {
         Proposal<RevocationJson> proposal = propose(question, Api.revoke(request))
                 .asking()
                 .urgent()
-                .confirmedAt(isOwner && cut.isGiven() ? Api.enforcementOfAll() : Api.enforcement());
+                .undoneBy(cut.hasTime() ? null : "revoke")
+                .confirmedAt(cut.hasTime() || (isOwner && cut.isGiven()) ? Api.enforcementOfAll() : Api.enforcement());
         if (cut.isGiven()) {
             proposal.neverUnseen();
         }
-        proposal.then(done -> print(done, isOwner, proposal.report()));
+        proposal.then(done -> print(done, isOwner, proposal));
     }
 
     /** The guest that has this name, unless a current member has it too. */
@@ -149,21 +166,39 @@ public final class RevokeCommand extends DecidingCommand {
                         Api.removeGuest(guest.name()))
                 .asking()
                 .urgent()
+                .undoneBy("revoke")
                 .confirmedAt(Api.enforcementOfAll());
         proposal.then(left -> out().println("Removed the guest " + guest.name() + ". "
                 + proposal.report().textFor(guest)));
     }
 
-    private void print(RevocationJson done, boolean isOwner, EnforcementReport report) {
-        out().println("Revoked " + done.name() + " (" + done.id() + "). " + report.text());
+    private void removeAndTakeBack(String device, @Nullable String since, Optional<GuestJson> guest) {
+        Proposal<TakeBackJson> proposal = propose(
+                        "Keep " + device + " out for good, and take back what was decided from it since then."
+                                + cut.text(),
+                        Api.takeBack(new TakeBackJson.Request(device, since, true)))
+                .asking()
+                .urgent()
+                .undoneBy(null)
+                .confirmedAt(Api.enforcementOfAll());
+        proposal.then(done -> {
+            out().println(guest.map(removed -> "Removed the guest " + removed.name() + ". "
+                            + proposal.report().textFor(removed))
+                    .orElseGet(() -> TakeBackCommand.outcome(proposal)));
+            TakeBackCommand.remarks(done).forEach(out()::println);
+        });
+    }
+
+    private void print(RevocationJson done, boolean isOwner, Proposal<RevocationJson> proposal) {
+        out().println("Revoked " + done.name() + " (" + done.id() + "). "
+                + proposal.report().text());
         out().println("What it signed up to its entry " + done.cut() + " counts, nothing after that.");
-        out().println(
-                        done.alsoOut().isEmpty()
-                                ? "Nobody else is out because of it."
-                                : "Also revoked, because they joined through its invites after that entry: "
-                                        + done.alsoOut().stream()
-                                                .map(other -> other.name() + " (" + other.id() + ")")
-                                                .collect(Collectors.joining(", ")));
+        if (!done.alsoOut().isEmpty()) {
+            out().println("Also revoked, because they joined through its invites after that entry: "
+                    + TakeBackCommand.names(done.alsoOut()));
+        } else if (done.notes().isEmpty() && proposal.undoing().isEmpty()) {
+            out().println("Nobody else is out because of it.");
+        }
         if (isOwner) {
             out().println("It was an owner. If it is in the wrong hands, make this final: " + command() + " recover "
                     + done.id());
@@ -175,6 +210,7 @@ public final class RevokeCommand extends DecidingCommand {
                             "Invites that it issued before, or joined with, still let machines in. If they may be in the wrong hands:");
             done.openInvites().forEach(name -> out().println("  " + command() + " invite withdraw " + name));
         }
+        done.notes().forEach(note -> out().println("Note: " + note + "."));
     }
 
     private void printReadmissions(RevocationJson done) {

@@ -134,6 +134,7 @@ abstract class GuestConfigurationCommand extends DecidingCommand {
         GuestsJson.Added added;
         try {
             added = proposal.sign().orElseThrow();
+            proposal.undoing().forEach(err()::println);
         } catch (RuntimeException e) {
             if (target != null && !target.toFile().delete()) {
                 err().println("The empty file " + target + " is left.");

@@ -1,8 +1,8 @@
 package dev.weft.agent.http.console;
 
 import dev.weft.agent.http.connection.AccessCheck;
-import dev.weft.agent.http.routing.RoutingMachine;
 import dev.weft.agent.routing.Caller;
+import dev.weft.agent.routing.RoutingMachine;
 import dev.weft.agent.rules.RulesControl;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.PublicKey32;

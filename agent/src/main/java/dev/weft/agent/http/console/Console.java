@@ -5,8 +5,8 @@ import dev.weft.agent.http.connection.AccessCheck;
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.json.EmptyBodyJson;
 import dev.weft.agent.http.json.PageJson;
-import dev.weft.agent.http.routing.RoutingMachine;
 import dev.weft.agent.routing.QrCode;
+import dev.weft.agent.routing.RoutingMachine;
 import dev.weft.agent.rules.RulesControl;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.Role;
@@ -70,7 +70,7 @@ public final class Console {
     /** The device in whose session a request came; null for this machine's own users. */
     public Origins.@Nullable Device originOf(Context context) {
         return context.attribute(Admission.DEVICE) instanceof Device device
-                ? new Origins.Device(device.id().toString(), device.name())
+                ? new Origins.Device(device.id(), device.name())
                 : null;
     }
 

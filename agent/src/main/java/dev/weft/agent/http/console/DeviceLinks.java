@@ -1,8 +1,8 @@
 package dev.weft.agent.http.console;
 
-import dev.weft.agent.http.routing.RoutingMachine;
 import dev.weft.agent.routing.Flow;
 import dev.weft.agent.routing.ForwardingFaults;
+import dev.weft.agent.routing.RoutingMachine;
 import dev.weft.agent.rules.AccessJson;
 import dev.weft.agent.rules.RulesControl;
 import dev.weft.controlplane.Endpoint;

@@ -46,8 +46,25 @@ public record PreviewJson(
     /** Something that works now, and would not afterwards. */
     public record StopJson(String kind, String id, String text) {}
 
-    /** An entry that this machine has signed for a device. */
-    public record DecidedJson(NamedNodeJson device, String entry, String time, String text) {}
+    /**
+     * An entry that an owner has signed for a device, and that still has an effect.
+     *
+     * @param fate what this decision does about it
+     */
+    public record DecidedJson(NamedNodeJson device, String entry, String time, String text, String fate) {
+        public static final String UNDONE = "undone";
+
+        /** It stays until it is taken back. */
+        public static final String STAYS = "stays";
+
+        /** It has taken an access away, which no take-back returns. */
+        public static final String CLOSED = "closed";
+
+        /** An agent of version 0.7 omits the fate. */
+        public DecidedJson {
+            fate = Objects.requireNonNullElse(fate, STAYS);
+        }
+    }
 
     /**
      * One difference; the texts are for people.

@@ -1,6 +1,7 @@
 package dev.weft.agent.http.json;
 
 import java.util.List;
+import java.util.Objects;
 
 /**
  * A revocation and its consequences.
@@ -10,10 +11,12 @@ import java.util.List;
  * @param entry the entry that revokes it, {@code AUTHOR/SEQUENCE}
  * @param time RFC 3339, of that entry
  * @param cut the number of the member's last entry that counts
- * @param alsoOut the members revoked with it: those it invited after the cut, those they invited, and so on
+ * @param alsoOut the members revoked with it: those it invited after the cut, also in a console, those they invited,
+ *     and so on
  * @param openInvites names of the still usable invites that it issued before the cut or joined with
  * @param keptOut what it had revoked or withdrawn after the cut, and this node has now revoked or withdrawn again
  * @param restored what it had revoked or withdrawn after the cut, and the request has restored
+ * @param notes what was not taken back of the decisions in its console sessions
  */
 public record RevocationJson(
         String id,
@@ -24,4 +27,10 @@ public record RevocationJson(
         List<NamedNodeJson> alsoOut,
         List<String> openInvites,
         ReadmissionsJson keptOut,
-        ReadmissionsJson restored) {}
+        ReadmissionsJson restored,
+        List<String> notes) {
+    /** An agent of version 0.7 omits the notes. */
+    public RevocationJson {
+        notes = Objects.requireNonNullElse(notes, List.of());
+    }
+}

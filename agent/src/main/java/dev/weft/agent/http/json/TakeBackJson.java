@@ -1,14 +1,29 @@
 package dev.weft.agent.http.json;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The answer of {@code POST /v1/take-backs}.
  *
  * @param notes what was not taken back
+ * @param alsoOut the members that are out because they came in through the device
  */
-public record TakeBackJson(String device, List<String> notes) {
-    /** @param since RFC 3339; null for all that was decided from the device */
-    public record Request(@Nullable String device, @Nullable String since) {}
+public record TakeBackJson(String device, List<String> notes, List<NamedNodeJson> alsoOut) {
+    /** An agent of version 0.7 omits who is out. */
+    public TakeBackJson {
+        alsoOut = Objects.requireNonNullElse(alsoOut, List.of());
+    }
+
+    /**
+     * @param since RFC 3339; null for all that was decided from the device
+     * @param remove true also removes the device, which is no member
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Request(
+            @Nullable String device,
+            @Nullable String since,
+            @Nullable Boolean remove) {}
 }

@@ -1,21 +1,17 @@
 package dev.weft.agent.http.view;
 
 import dev.weft.agent.config.PublicEndpoint;
+import dev.weft.agent.decision.Signer;
 import dev.weft.agent.dns.ServerTrial;
 import dev.weft.agent.endpoint.ManualSource;
 import dev.weft.agent.finding.Health;
-import dev.weft.agent.hosts.DomainConsent;
 import dev.weft.agent.hosts.NameDuties;
 import dev.weft.agent.http.json.ExplanationJson;
 import dev.weft.agent.http.json.PlanJson;
 import dev.weft.agent.http.json.RotationJson;
-import dev.weft.agent.http.routing.RoutingMachine;
 import dev.weft.agent.link.Links;
 import dev.weft.agent.plane.PlaneControl;
-import dev.weft.agent.rendezvous.RendezvousControl;
 import dev.weft.agent.routing.RoutingStatus;
-import dev.weft.agent.rules.RulesControl;
-import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Service;
@@ -30,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** The running agent, as the HTTP interface queries and controls it. All methods may be called from any thread. */
-public interface AgentNode {
+public interface AgentNode extends Signer {
     String version();
 
     /** The formatter for human-readable responses. */
@@ -41,32 +37,13 @@ public interface AgentNode {
     /** Why the interface does not match the membership; empty when it does. */
     String interfaceProblem();
 
-    ControlPlane controlPlane();
-
     PlaneControl planes();
 
     SettingsControl settings();
 
-    RulesControl rules();
-
-    /** Empty for an agent that cannot take part in the rendezvous. */
-    default Optional<RendezvousControl> rendezvous() {
-        return Optional.empty();
-    }
-
     /** A file in the state folder; empty for an agent that stores nothing. */
     default Optional<Path> stateFile(String name) {
         return Optional.empty();
-    }
-
-    /** The domains that this machine's settings let the network answer for. */
-    default DomainConsent consent() {
-        return DomainConsent.NONE;
-    }
-
-    /** Why this machine's programs cannot be sent to the network's DNS servers; empty if they can. */
-    default String dnsObstacle() {
-        return "";
     }
 
     /** What guests and exits mean for the names on this machine. */
@@ -81,9 +58,6 @@ public interface AgentNode {
     default List<ServerTrial> tryServers(DnsServers servers) {
         return List.of();
     }
-
-    /** This machine's part in routes, exits and guests. */
-    RoutingMachine routing();
 
     /** The changes that the agent would apply now. */
     PlanJson plan();

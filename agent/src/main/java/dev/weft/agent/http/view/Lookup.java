@@ -1,7 +1,7 @@
 package dev.weft.agent.http.view;
 
+import dev.weft.agent.decision.GuestControl;
 import dev.weft.agent.http.json.LookupJson;
-import dev.weft.agent.http.routing.GuestControl;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.rules.KnownNames;

@@ -1,5 +1,6 @@
 package dev.weft.agent.http.view;
 
+import dev.weft.agent.decision.GuestControl;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Severity;
 import dev.weft.agent.hosts.HostNames;
@@ -8,7 +9,6 @@ import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.MembersJson;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.http.json.TunnelJson;
-import dev.weft.agent.http.routing.GuestControl;
 import dev.weft.agent.link.Link;
 import dev.weft.agent.link.Links;
 import dev.weft.controlplane.ControlPlaneStatus;

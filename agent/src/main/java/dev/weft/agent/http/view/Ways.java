@@ -2,11 +2,11 @@ package dev.weft.agent.http.view;
 
 import dev.weft.agent.http.json.LookupJson.PathJson;
 import dev.weft.agent.http.json.NamedNodeJson;
-import dev.weft.agent.http.routing.RoutingMachine;
 import dev.weft.agent.link.Link;
 import dev.weft.agent.link.Links;
 import dev.weft.agent.routing.Flow;
 import dev.weft.agent.routing.ForwardingFaults;
+import dev.weft.agent.routing.RoutingMachine;
 import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.Member;

@@ -5,7 +5,6 @@ import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Owners;
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.Snapshot;
-import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.RulesText;
 import dev.weft.controlplane.ledger.inquiry.RulesLog;
@@ -20,13 +19,11 @@ import dev.weft.controlplane.rules.NameException;
 import dev.weft.controlplane.rules.RuleFile;
 import dev.weft.controlplane.rules.Rulebook;
 import dev.weft.controlplane.rules.RulesInForce;
-import dev.weft.controlplane.rules.SignedText;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -230,41 +227,6 @@ public final class Versions {
         return new Named(
                 present.name(),
                 RuleFile.parseSigned(present.file().write(id -> (former.contains(id) ? heir : id).toString())));
-    }
-
-    /**
-     * What to sign so that the changes of these versions are undone, and later ones stay.
-     *
-     * @param notes gets the reason if a person has to do that
-     */
-    public Optional<TrustChange> without(Predicate<Item> undone, List<String> notes) {
-        List<Item> items = log().items().stream().filter(undone).toList();
-        RuleFile file = lasting().file();
-        for (Item item : items.stream().filter(each -> !each.isTrial()).toList()) {
-            RuleFile later = file;
-            Optional<RuleFile> merged = find(item.name())
-                    .flatMap(own -> before(item.name())
-                            .map(earlier -> merge(
-                                    own.file(),
-                                    new RulesMerge.Side("before", earlier.file()),
-                                    new RulesMerge.Side("now", later))))
-                    .filter(result -> RulesMerge.clashes(result).isEmpty());
-            if (merged.isEmpty()) {
-                notes.add(
-                        "version " + item.name()
-                                + " of the rules is not taken back, because later changes clash with that, or what it replaced is forgotten: use 'weft rules diff' and 'weft rules edit'");
-            }
-            file = merged.orElse(file);
-        }
-        boolean endsTrial = items.stream().anyMatch(item -> item.isTrial() && name().contains(item.name()));
-        return (endsTrial || !names.write(file).equals(names.write(lasting().file())))
-                        && RulesMerge.clashes(file).isEmpty()
-                ? Optional.of(new TrustChange.SignRules(
-                        SignedText.write(file, snapshot.view()),
-                        0,
-                        false,
-                        snapshot.view().rules()))
-                : Optional.empty();
     }
 
     /** See {@link Lines#diff}. */

@@ -92,6 +92,7 @@ public final class EntryText {
                 yield "noted that its next statement " + (superseding.isMerge() ? "merges " : "replaces ")
                         + Phrases.count(superseding.replaced().size(), "earlier one");
             }
+            case ORIGIN -> "noted what it has signed for the console on " + ((Event.Origin) event).name();
             case UNKNOWN -> "wrote an entry that this version cannot read";
         };
     }

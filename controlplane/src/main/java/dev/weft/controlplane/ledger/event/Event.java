@@ -5,11 +5,13 @@ import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.feed.Cut;
+import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.identity.Hashes;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.NodeName;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.nio.ByteBuffer;
 import java.util.Collections;
@@ -484,6 +486,47 @@ public sealed interface Event {
         @Override
         public EventType type() {
             return EventType.SUPERSEDING;
+        }
+    }
+
+    /**
+     * Says that its author signed some of its earlier entries for a device's console session. It grants and voids
+     * nothing, so older agents lose nothing by ignoring it.
+     *
+     * @param device a member or a guest
+     * @param name what the device was called then
+     * @param entries the first 8 bytes of each entry's hash, since the branches of a fork share their numbers
+     */
+    record Origin(NodeId device, String name, List<Long> entries) implements Event {
+        public static final int MAX_ENTRIES = 64;
+
+        public Origin {
+            name = NodeName.check(name);
+        }
+
+        /** As many events as these entries need. */
+        public static List<Origin> of(NodeId device, String name, List<Entry> entries) {
+            List<Long> hashes = entries.stream()
+                    .filter(Origin::isDecision)
+                    .map(Entry::shortHash)
+                    .toList();
+            return IntStream.iterate(0, from -> from < hashes.size(), from -> from + MAX_ENTRIES)
+                    .mapToObj(from ->
+                            new Origin(device, name, hashes.subList(from, Math.min(hashes.size(), from + MAX_ENTRIES))))
+                    .toList();
+        }
+
+        /** Whether a session can ask for such an entry. The agent writes the others by itself. */
+        public static boolean isDecision(Entry entry) {
+            return switch (EventType.of(entry.kind())) {
+                case INVITE_ISSUED, INVITE_TERMS, INVITE_WITHDRAWN, REVOKED, ACCESS_RULES, ROLE_SET, STATED -> true;
+                default -> false;
+            };
+        }
+
+        @Override
+        public EventType type() {
+            return EventType.ORIGIN;
         }
     }
 

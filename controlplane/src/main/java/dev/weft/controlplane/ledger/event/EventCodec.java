@@ -46,6 +46,7 @@ public final class EventCodec {
 
     public static final int STATED = 30;
     public static final int SUPERSEDING = 31;
+    public static final int ORIGIN = 32;
 
     private EventCodec() {}
 
@@ -79,7 +80,7 @@ public final class EventCodec {
             case CLOCK_WAS_AHEAD ->
                 writer.array(1).number(((ClockWasAhead) event).aheadMillis()).end();
             case ACCESS_RULES -> encodeAccessRules(writer, (AccessRules) event);
-            case ROLE_SET, RECOVERY_KEY, RECOVERY_BEGUN, INVITE_TERMS, TERMS_MET ->
+            case ROLE_SET, RECOVERY_KEY, RECOVERY_BEGUN, INVITE_TERMS, TERMS_MET, ORIGIN ->
                 GovernanceCodec.encode(writer, event);
             case FORGOTTEN -> ForgettingCodec.encode(writer, (Event.Forgotten) event);
             case ADDRESSES_KEPT -> ForgettingCodec.encode(writer, (Event.AddressesKept) event);
@@ -123,7 +124,7 @@ public final class EventCodec {
             case CHECKPOINT -> decodeCheckpoint(reader);
             case CLOCK_WAS_AHEAD -> decodeClockWasAhead(reader);
             case ACCESS_RULES -> decodeAccessRules(reader);
-            case ROLE_SET, RECOVERY_KEY, RECOVERY_BEGUN, INVITE_TERMS, TERMS_MET ->
+            case ROLE_SET, RECOVERY_KEY, RECOVERY_BEGUN, INVITE_TERMS, TERMS_MET, ORIGIN ->
                 GovernanceCodec.decode(kind, reader);
             case FORGOTTEN -> ForgettingCodec.decodeForgotten(reader);
             case ADDRESSES_KEPT -> ForgettingCodec.decodeAddressesKept(reader);

@@ -26,6 +26,7 @@ public enum EventType {
     OUTAGE(EventCodec.OUTAGE, "outage"),
     STATED(EventCodec.STATED, "stated"),
     SUPERSEDING(EventCodec.SUPERSEDING, "superseding"),
+    ORIGIN(EventCodec.ORIGIN, "origin"),
     /** Any other kind, or an unreadable body. */
     UNKNOWN(-1, "unknown");
 

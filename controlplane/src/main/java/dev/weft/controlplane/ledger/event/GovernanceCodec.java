@@ -5,6 +5,7 @@ import dev.weft.controlplane.encoding.CborReader;
 import dev.weft.controlplane.encoding.CborWriter;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.NodeName;
 import dev.weft.controlplane.ledger.event.Event.InviteTerms;
 import dev.weft.controlplane.ledger.event.Event.RecoveryBegun;
 import dev.weft.controlplane.ledger.event.Event.RecoveryKey;
@@ -13,7 +14,7 @@ import dev.weft.controlplane.ledger.event.Event.TermsMet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The bodies of the entries about roles, replacements and the recovery key. */
+/** The bodies of the entries about roles, replacements, devices and the recovery key. */
 final class GovernanceCodec {
     /** The position in this list is a role's number on the wire. */
     private static final List<Role> ROLES = List.of(Role.MEMBER, Role.ADMIN, Role.OWNER);
@@ -37,6 +38,11 @@ final class GovernanceCodec {
                     .bytes(terms.inviteKey().toBytes())
                     .bool(terms.owner())
                     .bytes(bytes(terms.replaces()));
+        } else if (event instanceof Event.Origin origin) {
+            writer.array(3)
+                    .bytes(origin.device().toBytes())
+                    .text(origin.name())
+                    .bytes(EventCodec.hashBytes(origin.entries()));
         } else {
             TermsMet met = (TermsMet) event;
             writer.array(3)
@@ -72,6 +78,13 @@ final class GovernanceCodec {
             case EventCodec.INVITE_TERMS -> {
                 reader.array(3);
                 yield new InviteTerms(EventCodec.key(reader), reader.bool(), nodeOrNone(reader));
+            }
+            case EventCodec.ORIGIN -> {
+                reader.array(3);
+                yield new Event.Origin(
+                        node(reader),
+                        reader.text(NodeName.MAX_LENGTH),
+                        EventCodec.hashes(reader, Event.Origin.MAX_ENTRIES));
             }
             default -> {
                 reader.array(3);

@@ -18,13 +18,6 @@ import java.util.Set;
 public final class Aftermath {
     private Aftermath() {}
 
-    /** The members that are no longer in the view, because their admission has stopped counting. */
-    public static List<Member> alsoOut(View before, View after) {
-        return before.members().stream()
-                .filter(member -> after.member(member.id()).isEmpty())
-                .toList();
-    }
-
     /** The names of the open invites that a revoked member has issued or joined with. */
     public static List<String> openInvites(NodeId revoked, LedgerCopy ledger, Instant now) {
         return Invites.of(ledger, now).stream()

@@ -60,6 +60,8 @@ public final class Planner {
             return new RecoveryPlan(ledger, crypto, recovery.phrase(), self, recovery.losses(), wallMillis).plan();
         } else if (change instanceof TrustChange.Leave) {
             return Plan.of(List.of(new Event.Left()));
+        } else if (change instanceof TrustChange.FromDevice from) {
+            return Plan.of(Event.Origin.of(from.device(), from.name(), from.earlier()));
         } else if (change instanceof TrustChange.SetRecoveryKey set) {
             return recoveryKey(set.key());
         } else if (change instanceof TrustChange.Issue issue) {

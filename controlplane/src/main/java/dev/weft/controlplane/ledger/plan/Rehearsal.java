@@ -62,6 +62,11 @@ public final class Rehearsal {
             } else {
                 events.addAll(plan.events());
                 signed.addAll(plan.signed());
+                // A cut states facts too.
+                plan.events().stream()
+                        .filter(Event.Stated.class::isInstance)
+                        .map(Event.Stated.class::cast)
+                        .forEach(fact -> stated.add(List.of(fact.topic(), fact.key())));
             }
         }
         return new Outcome(new Governance.Preview(before, draft.ledger().copy()), new Plan(events, signed), rest);

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Adds local and remote entries to the ledger, and reports which nodes they affect. */
 public final class EntryIntake {
-    /** The kinds of entries that may forbid traffic. */
+    /** The kinds of entries that may forbid traffic, or that a later revocation needs. */
     private static final Set<Integer> CLOSING_KINDS = Set.of(
             EventCodec.REVOKED,
             EventCodec.INVITE_WITHDRAWN,
@@ -43,7 +43,8 @@ public final class EntryIntake {
             EventCodec.FORGOTTEN,
             EventCodec.TERMS_MET,
             EventCodec.STATED,
-            EventCodec.SUPERSEDING);
+            EventCodec.SUPERSEDING,
+            EventCodec.ORIGIN);
 
     /** How long the listener hears nothing of other members' entries while it is catching up. */
     static final long MAX_UNREPORTED_MILLIS = 1_000;

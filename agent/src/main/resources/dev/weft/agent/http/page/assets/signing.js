@@ -54,11 +54,13 @@ const stops = (preview) => (preview.stops.length === 0 ? [] : [paragraph('This s
   el('ul', 'effects', ...preview.stops.map(({ kind, text }) => el('li', 'loses', el('span', 'tag', kind), ' ', ...withCommands(text))))]);
 
 const decided = (preview) => (preview.decided.length === 0 ? [] : [
-  paragraph('This was decided from there in this console. Open invites close, and the rest can be taken back in the next step.', 'note'),
-  table(['When', 'From', 'What'], preview.decided.map(({ time, device, text }) => [words.time(time), device.name, words.plain(text)]))]);
+  paragraph('This was decided from there in a console. What stays, unless it stays closed, can be taken back in the next step.', 'note'),
+  table(['When', 'From', 'What', 'Afterwards'], preview.decided.map(({ time, device, text, fate }) => [
+    words.time(time), device.name, words.plain(text), fate === 'closed' ? 'stays closed' : fate]))]);
 
 function takeBacks(preview) {
-  return [...new Map(preview.decided.map(({ device }) => [device.id, device.name]))].map(([device, name]) => {
+  const staying = preview.decided.filter(({ fate }) => fate === 'stays');
+  return [...new Map(staying.map(({ device }) => [device.id, device.name]))].map(([device, name]) => {
     const title = `Take back what was decided from ${name}`;
     return button('quiet', () => reviewAtOnce(title, 'Take back', decision('POST', '/v1/take-backs', { device })), title);
   });

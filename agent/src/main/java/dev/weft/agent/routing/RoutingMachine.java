@@ -1,8 +1,6 @@
-package dev.weft.agent.http.routing;
+package dev.weft.agent.routing;
 
 import dev.weft.agent.finding.Finding;
-import dev.weft.agent.routing.RouteChoices;
-import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.controlplane.GuestContact;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;

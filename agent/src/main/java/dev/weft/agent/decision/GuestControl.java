@@ -1,8 +1,5 @@
-package dev.weft.agent.http.routing;
+package dev.weft.agent.decision;
 
-import dev.weft.agent.decision.Decision;
-import dev.weft.agent.decision.GuestSetup;
-import dev.weft.agent.decision.Origins;
 import dev.weft.agent.diagnosis.GuestFindings;
 import dev.weft.agent.http.json.GatewaysJson;
 import dev.weft.agent.http.json.GuestJson;
@@ -12,6 +9,7 @@ import dev.weft.agent.routing.Flow;
 import dev.weft.agent.routing.ForwardingFaults;
 import dev.weft.agent.routing.GatewayChoice;
 import dev.weft.agent.routing.Inbound;
+import dev.weft.agent.routing.RoutingMachine;
 import dev.weft.agent.rules.RulesControl;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;
@@ -165,7 +163,7 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine, Ru
     public Decision renew(String name, GuestsJson.Request request, long second, Origins.@Nullable Device asker) {
         GuestPlan plan = plan(second);
         Guest before = plan.find(name).value();
-        if (asker != null && asker.id().equals(before.id().toString())) {
+        if (asker != null && asker.id().equals(before.id())) {
             throw new ControlPlaneException("a new key would end the tunnel of " + before.name()
                     + " before its new configuration could arrive: renew it from another device");
         }

@@ -1,4 +1,4 @@
-package dev.weft.agent.http.connection;
+package dev.weft.agent.http.json;
 
 import dev.weft.program.http.Problem;
 import java.time.DateTimeException;

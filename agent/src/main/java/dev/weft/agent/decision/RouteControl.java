@@ -1,6 +1,5 @@
-package dev.weft.agent.http.routing;
+package dev.weft.agent.decision;
 
-import dev.weft.agent.decision.Decision;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.finding.Severity;
 import dev.weft.agent.http.json.NamedNodeJson;
@@ -8,6 +7,7 @@ import dev.weft.agent.http.json.RoutesJson;
 import dev.weft.agent.routing.Flow;
 import dev.weft.agent.routing.ForwardingFaults;
 import dev.weft.agent.routing.RouteChoices;
+import dev.weft.agent.routing.RoutingMachine;
 import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.agent.routing.Topology;
 import dev.weft.controlplane.ControlPlane;

@@ -1,0 +1,189 @@
+package dev.weft.agent.decision;
+
+import dev.weft.agent.http.json.NamedNodeJson;
+import dev.weft.agent.http.json.ReadmissionsJson;
+import dev.weft.agent.http.json.RemovalJson;
+import dev.weft.agent.http.json.RevocationJson;
+import dev.weft.agent.http.json.RevocationRequestJson;
+import dev.weft.agent.http.json.TakeBackJson;
+import dev.weft.agent.http.json.Times;
+import dev.weft.agent.routing.Statements;
+import dev.weft.controlplane.LedgerCopy;
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.Readmissions;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.TrustChange;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.Revocation;
+import dev.weft.controlplane.ledger.inquiry.Aftermath;
+import dev.weft.controlplane.ledger.plan.GuestPlan;
+import dev.weft.controlplane.ledger.plan.RemovalPlan;
+import dev.weft.controlplane.ledger.plan.RequestException;
+import dev.weft.controlplane.ledger.plan.Revoking;
+import dev.weft.controlplane.routing.Guest;
+import dev.weft.controlplane.rules.KnownNames;
+import dev.weft.controlplane.rules.MemberNames;
+import dev.weft.program.http.Problem;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The decisions that put members and guests out, or take back what one of them has decided. */
+public record Removals(Signer agent) {
+    private static final int MAX_REVOCATIONS = 1_000;
+
+    /** Only a preview takes several. */
+    public Decision revoke(List<? extends @Nullable RevocationRequestJson> requests) {
+        if (requests.size() > MAX_REVOCATIONS || requests.stream().anyMatch(Objects::isNull)) {
+            throw Problem.ofField("revocations", "give up to " + MAX_REVOCATIONS + " objects, each with a node");
+        }
+        List<Revoking> all = requests.stream()
+                .map(request -> revoking(Objects.requireNonNull(request)))
+                .toList();
+        List<TrustChange> cuts = all.stream().<TrustChange>map(Revoking::change).toList();
+        TakeBack back = all.size() == 1
+                ? after(cuts, Objects.requireNonNull(requests.get(0)).since())
+                : null;
+        if (back == null) {
+            return new Decision(cuts, signed -> json(all.get(0), List.of(), signed)).revoking(all);
+        }
+        Revoking order = back.asPart(all.get(0));
+        return new Decision(back.changes(), signed -> json(order, back.notes(), signed))
+                .revoking(List.of(order))
+                .takingBack(back);
+    }
+
+    /** What follows the removal of machines that were stolen at this time; null without a time. */
+    @Nullable
+    TakeBack after(List<TrustChange> removal, @Nullable String since) {
+        return since == null
+                ? null
+                : new TakeBack(
+                        agent,
+                        Origins.removedBy(
+                                removal, agent.controlPlane().snapshot().view()),
+                        Times.parse("since", since),
+                        removal);
+    }
+
+    Revoking revoking(RevocationRequestJson request) {
+        String node = request.node();
+        Long given = request.cut();
+        String since = request.since();
+        if (node == null || node.isBlank()) {
+            throw Problem.ofField("node", "node is missing: the name or the id of whom to revoke");
+        }
+        Member target = agent.member(node);
+        if (given != null && since != null) {
+            throw Problem.ofField("since", "cut and since exclude each other");
+        }
+        OptionalLong cut = since != null
+                ? Revoking.cutAt(Times.parse("since", since), target, agent.ledger())
+                : given == null ? OptionalLong.empty() : OptionalLong.of(given);
+        Readmissions all = Statements.await(agent.controlPlane().readmissions(target.id(), cut));
+        return Revoking.of(target, cut, all, Objects.requireNonNullElse(request.restore(), List.of()));
+    }
+
+    private RevocationJson json(Revoking order, List<String> notes, Decision.Signed signed) {
+        Member target = order.target();
+        LedgerCopy ledger = agent.ledger();
+        Revocation revocation = Revocation.of(ledger, target.id())
+                .orElseThrow(() -> new Problem(
+                        409, target.name() + " is out because whoever invited it was revoked: nothing was changed"));
+        return new RevocationJson(
+                target.id().toString(),
+                target.name(),
+                revocation.entry().toString(),
+                revocation.time().toString(),
+                revocation.cut(),
+                alsoOut(target.id(), signed),
+                Aftermath.openInvites(target.id(), ledger, agent.now()),
+                ReadmissionsJson.of(order.keptOut()),
+                ReadmissionsJson.of(order.change().restored()),
+                notes);
+    }
+
+    /** Those that are void now, and those that have got a revocation of their own. */
+    private static List<NamedNodeJson> alsoOut(NodeId device, Decision.Signed signed) {
+        Set<NodeId> staying = Origins.present(signed.after());
+        return signed.before().members().stream()
+                .filter(member -> !member.id().equals(device)
+                        && (signed.after().member(member.id()).isEmpty()
+                                || (MemberNames.isCurrent(member) && !staying.contains(member.id()))))
+                .map(NamedNodeJson::of)
+                .toList();
+    }
+
+    public Decision remove(RemovalJson.Request request) {
+        Snapshot snapshot = agent.controlPlane().snapshot();
+        RemovalPlan all = RemovalPlan.of(
+                Objects.requireNonNullElse(request.names(), List.of()),
+                snapshot.self(),
+                agent.ledger(),
+                agent.rules().rulebook(snapshot),
+                agent.now());
+        RemovalPlan removal = Boolean.TRUE.equals(request.keepInvites()) ? all.keepingInvites() : all;
+        Optional.ofNullable(request.shown()).ifPresent(removal::requireWithin);
+        return new Decision(removal.changes(), signed -> {
+                    agent.routing().catchUp();
+                    return RemovalJson.of(removal);
+                })
+                .noting(preview -> removal.notes())
+                .despiteExpectations();
+    }
+
+    public Decision takeBack(TakeBackJson.Request request) {
+        String typed = RequestException.required("device", request.device());
+        Instant since = request.since() == null ? Instant.MIN : Times.parse("since", request.since());
+        boolean removes = Boolean.TRUE.equals(request.remove());
+        Snapshot snapshot = agent.controlPlane().snapshot();
+        View view = snapshot.view();
+        Origins origins = new Origins(agent.ledger());
+        Origins.Device device = removes ? toRemove(typed, origins, view) : origins.find(typed);
+        List<TrustChange> removal = Guest.in(view).stream()
+                .filter(guest -> removes && guest.value().id().equals(device.id()))
+                .flatMap(guest ->
+                        new GuestPlan(view, snapshot.self(), agent.now().getEpochSecond()).remove(guest.key()).stream())
+                .toList();
+        TakeBack back = new TakeBack(agent, Set.of(device.id()), since, removal);
+        Decision decision = new Decision(back.changes(), signed -> {
+                    agent.routing().catchUp();
+                    return new TakeBackJson(device.name(), back.notes(), alsoOut(device.id(), signed));
+                })
+                .takingBack(back);
+        return removes ? decision.despiteExpectations() : decision;
+    }
+
+    /** A guest, or a device that is in no view any more. A member needs a cut, which only a revocation makes. */
+    private static Origins.Device toRemove(String typed, Origins origins, View view) {
+        KnownNames names = KnownNames.in(view);
+        Origins.Device device;
+        if (names.isTaken(names.label(typed)) || origins.called(typed).isEmpty()) {
+            KnownNames.Identified known =
+                    (KnownNames.Identified) names.find(typed, KnownNames.Identified.class::isInstance);
+            device = new Origins.Device(known.id(), known.name());
+        } else {
+            device = origins.find(typed);
+        }
+        view.member(device.id()).ifPresent(member -> {
+            throw new Problem(
+                    409,
+                    "'" + typed + "' is the member that is now called " + member.name() + ": revoke it by its id, "
+                            + member.id());
+        });
+        return device;
+    }
+
+    public Decision leave(Function<View, Object> answer) {
+        return Decision.of(new TrustChange.Leave(), answer)
+                .noting(preview ->
+                        Aftermath.keyOfLeaver(preview.before()).stream().toList())
+                .despiteExpectations();
+    }
+}

@@ -1,0 +1,273 @@
+package dev.weft.agent.decision;
+
+import dev.weft.agent.http.json.ReadmissionsJson;
+import dev.weft.agent.routing.Statements;
+import dev.weft.controlplane.FeatureLevel;
+import dev.weft.controlplane.Readmissions;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.TrustChange;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.event.Event;
+import dev.weft.controlplane.ledger.event.FactKind;
+import dev.weft.controlplane.ledger.event.RulesText;
+import dev.weft.controlplane.ledger.inquiry.RulesLog;
+import dev.weft.controlplane.ledger.plan.Revoking;
+import dev.weft.controlplane.routing.Guest;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Plans the end of a theft: the removal of a device, and the undoing of all that follows from it since some time. What
+ * a session has asked for bears an honest owner's signature, so no cut voids it, and further decisions have to undo it.
+ */
+final class TakeBack {
+    private final Signer agent;
+    private final Set<NodeId> devices;
+    private final Instant since;
+    private final List<TrustChange> changes = new ArrayList<>();
+
+    private final List<String> notes = new ArrayList<>();
+    private final Set<Entry> undone = new HashSet<>();
+
+    /** The ledger with the changes so far. */
+    private DecisionLog log;
+
+    /** @param removal of the devices themselves; empty if they stay */
+    TakeBack(Signer agent, Set<NodeId> devices, Instant since, List<TrustChange> removal) {
+        this.agent = agent;
+        this.devices = devices;
+        this.since = since;
+        DecisionLog before = new DecisionLog(agent.ledger(), agent.now());
+        this.log = before;
+        rehearse(removal);
+        List<Entry> inSessions = log.origins.from(devices::contains).stream()
+                .filter(this::isLate)
+                .toList();
+        if (!log.isOwner() || agent.controlPlane().snapshot().standing() != Snapshot.Standing.MEMBER) {
+            changes.addAll(log.isOwner() ? List.of() : log.withdrawals(inSessions));
+            if (!inSessions.isEmpty()) {
+                leaveTo("an owner", "what was decided in its console stays");
+            }
+            return;
+        }
+        List<Entry> byKey = devices.stream()
+                .flatMap(device -> log.signedBy(device).stream())
+                .filter(entry -> log.isCutOff(entry) && isLate(entry))
+                .toList();
+        DecisionLog.Trail trail =
+                log.trailOf(Stream.concat(inSessions.stream(), byKey.stream()).toList());
+        undone.addAll(trail.entries());
+        // The cut of the device has seen to what it voids. It signs rules of its own, which would blur who wrote a
+        // line.
+        Set<NodeId> authors = new Without(log, trail.entries()).authorsOfRules();
+        Without rules = new Without(
+                removal.stream()
+                                .anyMatch(change ->
+                                        change instanceof TrustChange.Revoke || change instanceof TrustChange.Replace)
+                        ? before
+                        : log,
+                trail.entries());
+        putOut(trail);
+        Without without = new Without(log, trail.entries());
+        demote(without);
+        restate(
+                without,
+                authors.stream()
+                        .flatMap(author -> rules(rules, author).stream())
+                        .toList());
+        noteBlindSpots();
+        noteNamesakes(before.ledger.view());
+    }
+
+    /** The removal comes first, and then whatever only closes. */
+    List<TrustChange> changes() {
+        return changes;
+    }
+
+    /** What is not undone, with the way to do it where there is one. */
+    List<String> notes() {
+        return notes.stream().distinct().toList();
+    }
+
+    boolean undoes(Entry entry) {
+        return undone.contains(entry);
+    }
+
+    Set<NodeId> devices() {
+        return devices;
+    }
+
+    private boolean isLate(Entry entry) {
+        return !log.times.isUntil(entry, since);
+    }
+
+    private void rehearse(List<TrustChange> further) {
+        if (changes.addAll(further)) {
+            log = new DecisionLog(
+                    Statements.await(agent.controlPlane().governance().preview(List.copyOf(changes)))
+                            .after(),
+                    log.now);
+        }
+    }
+
+    /**
+     * A cut right after its admission voids all that a stranger has signed, and so those whom it invited. Only one that
+     * somebody else has made an owner outlasts that, and needs a cut of its own.
+     */
+    private void putOut(DecisionLog.Trail trail) {
+        NodeId self = log.ledger.self();
+        List<Entry> inSessions = log.origins.from(any -> true).stream()
+                .filter(entry -> undoes(entry) && !trail.strangers().contains(entry.author()))
+                .toList();
+        Predicate<NodeId> needsCut = node -> !node.equals(self) && log.leavesTraces(node);
+        rehearse(Stream.concat(
+                        log.withdrawals(inSessions).stream(),
+                        log.joinedThrough(inSessions).stream().filter(needsCut).map(this::cut))
+                .toList());
+        for (NodeId stranger : trail.strangers()) {
+            if (needsCut.test(stranger)) {
+                rehearse(List.of(cut(stranger)));
+            }
+        }
+        if (trail.strangers().contains(self)) {
+            leaveTo("another owner", "this machine has itself come in through it, and stays");
+        }
+    }
+
+    private TrustChange cut(NodeId stranger) {
+        OptionalLong admission = OptionalLong.of(1);
+        View view = agent.controlPlane().snapshot().view();
+        if (view.member(stranger).isPresent()
+                && view.owners().contains(log.ledger.self())
+                && !log.signedBy(stranger).isEmpty()) {
+            String closed = ReadmissionsJson.of(
+                            Statements.await(agent.controlPlane().readmissions(stranger, admission)))
+                    .withoutRules()
+                    .text();
+            if (!closed.isEmpty()) {
+                notes.add("what " + log.ledger.nameOf(stranger) + " has closed stays closed, unless 'weft revoke "
+                        + stranger + " --cut 1 --restore NAME' is run before this: " + closed);
+            }
+        }
+        return new TrustChange.Revoke(stranger, admission, Readmissions.NONE);
+    }
+
+    private <T> Stream<T> standing(Class<T> type) {
+        return log.all(type)
+                .filter(each -> undoes(each.entry()) && !log.isCutOff(each.entry()))
+                .map(DecisionLog.Logged::event);
+    }
+
+    private void demote(Without without) {
+        standing(Event.RoleSet.class)
+                .map(Event.RoleSet::target)
+                .distinct()
+                .forEach(node -> without.role(node).ifPresent(role -> {
+                    if (node.equals(log.ledger.self())) {
+                        leaveTo("another owner", "this machine has its role from there, and keeps it");
+                    } else {
+                        changes.add(new TrustChange.SetRole(node, role));
+                        notes.add("what " + log.ledger.nameOf(node)
+                                + " has signed in that role stays, unless you revoke it with --since");
+                    }
+                }));
+    }
+
+    private List<TrustChange> rules(Without without, NodeId author) {
+        boolean areOwn = !author.equals(log.ledger.view().owners().founder());
+        List<String> texts = areOwn && log.current(author).isEmpty() ? List.of() : without.rules(author, notes::add);
+        if (areOwn && !author.equals(log.ledger.self()) && !texts.isEmpty()) {
+            String name = log.ledger.nameOf(author);
+            leaveTo(name, "it has changed the own rules of " + name + ", which no other machine can sign");
+            new RulesLog(log.ledger, author)
+                    .items()
+                    .forEach(item -> item.version().parts().forEach(undone::remove));
+            return List.of();
+        }
+        return IntStream.range(0, texts.size())
+                .<TrustChange>mapToObj(at -> new TrustChange.SignRules(
+                        at == 0 ? texts.get(at) : RulesText.besideOwn(texts.get(at)) + "\n", 0, areOwn))
+                .toList();
+    }
+
+    private void restate(Without without, List<TrustChange> rules) {
+        List<TrustChange.State<?>> facts = new ArrayList<>();
+        Set<List<String>> seen = new HashSet<>();
+        standing(Event.Stated.class)
+                .filter(about -> about.byOwners()
+                        && FactKind.of(about) != FactKind.BAN
+                        && seen.add(List.of(about.topic(), about.key())))
+                .forEach(about -> without.fact(about).ifPresentOrElse(facts::add, () -> {
+                    if (!without.present(about).equals(without.former(about))) {
+                        notes.add("the " + about.topic() + " '" + about.key() + "' stays removed");
+                    }
+                }));
+        // A guest's tags and the rules give access together, so the guest is away while the rules change.
+        facts.stream()
+                .filter(fact -> fact.value() == null
+                        || (!rules.isEmpty() && fact.topic().name().equals(Guest.TOPIC.name())))
+                .forEach(fact -> changes.add(new TrustChange.State<>(fact.topic(), fact.key(), null)));
+        changes.addAll(rules);
+        facts.stream().filter(fact -> fact.value() != null).forEach(changes::add);
+    }
+
+    /** The rules of a stolen owner do not stay beside the others if all are replaced here. */
+    Revoking asPart(Revoking order) {
+        Readmissions out = order.keptOut();
+        Set<String> decisions = new HashSet<>(out.decisions());
+        if (changes.stream().anyMatch(change -> change instanceof TrustChange.SignRules rules && !rules.onlyOwn())) {
+            decisions.remove(Revoking.RULES);
+        }
+        return new Revoking(order.target(), order.change(), new Readmissions(out.members(), out.invites(), decisions));
+    }
+
+    private void noteBlindSpots() {
+        List<Entry> inSessions = log.origins.from(devices::contains);
+        Set<NodeId> invited = Set.copyOf(log.joinedThrough(
+                inSessions.stream().filter(entry -> !isLate(entry)).toList()));
+        log.all(Event.Admission.class)
+                .map(DecisionLog.Logged::entry)
+                .filter(entry -> invited.contains(entry.author()) && isLate(entry))
+                .flatMap(entry -> log.current(entry.author()).stream())
+                .forEach(member -> notes.add(member.name()
+                        + " has joined since then with an earlier invite from there, and stays; if you do not know it: weft revoke "
+                        + member.id() + " --cut 1"));
+        log.ledger.view().owners().bySeniority().stream()
+                .filter(owner -> !owner.equals(log.ledger.self()))
+                .flatMap(owner -> log.current(owner).stream())
+                .filter(owner -> FeatureLevel.of(owner) >= FeatureLevel.DEVICE_SESSIONS
+                        && FeatureLevel.of(owner) < FeatureLevel.ORIGINS)
+                .forEach(owner -> notes.add(owner.name()
+                        + " runs an earlier version, which keeps to itself what was decided in its console; if the device had a session there, upgrade "
+                        + owner.name() + " and run this again"));
+    }
+
+    /** The name may have passed to a successor since the theft. */
+    private void noteNamesakes(View view) {
+        Guest.withMembers(view).stream()
+                .filter(node -> devices.contains(node.id()))
+                .flatMap(node -> log.origins.called(node.name()).stream())
+                .filter(other -> !devices.contains(other.id())
+                        && log.origins.from(other.id()::equals).stream()
+                                .anyMatch(entry -> isLate(entry) && !undoes(entry)))
+                .forEach(other -> notes.add("what another device has decided under the name " + other.name()
+                        + " stays; to undo it: " + command(other.id())));
+    }
+
+    private String command(NodeId device) {
+        return "weft take-back " + device + (since.equals(Instant.MIN) ? "" : " --since " + since);
+    }
+
+    private void leaveTo(String where, String cause) {
+        devices.stream().sorted().forEach(device -> notes.add(cause + "; on " + where + ": " + command(device)));
+    }
+}
