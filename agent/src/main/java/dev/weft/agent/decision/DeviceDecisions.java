@@ -9,7 +9,6 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.inquiry.LedgerPage;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,8 +19,6 @@ import java.util.stream.Stream;
 
 /** Tells what was decided from a device and still has an effect, and what a decision does about that. */
 final class DeviceDecisions {
-    /** As long as a session can last. */
-    private static final Duration LATELY = Duration.ofDays(30);
 
     private final DecisionLog log;
     private final NodeId device;
@@ -36,8 +33,7 @@ final class DeviceDecisions {
         this.device = device;
         this.isUndone = isUndone;
         this.entries = log.origins.from(device::equals).stream()
-                .filter(entry -> !log.isCutOff(entry)
-                        && (isUndone.test(entry) || (isRemoved && !log.times.isUntil(entry, log.now.minus(LATELY)))))
+                .filter(entry -> !log.isCutOff(entry) && (isUndone.test(entry) || isRemoved))
                 .toList();
     }
 

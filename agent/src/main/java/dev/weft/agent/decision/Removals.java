@@ -113,9 +113,10 @@ public record Removals(Signer agent) {
     private static List<NamedNodeJson> alsoOut(NodeId device, Decision.Signed signed) {
         Set<NodeId> staying = Origins.present(signed.after());
         return signed.before().members().stream()
-                .filter(member -> !member.id().equals(device)
-                        && (signed.after().member(member.id()).isEmpty()
-                                || (MemberNames.isCurrent(member) && !staying.contains(member.id()))))
+                .filter(member -> signed.after().member(member.id()).isEmpty()
+                        || (!member.id().equals(device)
+                                && MemberNames.isCurrent(member)
+                                && !staying.contains(member.id())))
                 .map(NamedNodeJson::of)
                 .toList();
     }

@@ -2,6 +2,7 @@ package dev.weft.agent.decision;
 
 import dev.weft.agent.http.json.ReadmissionsJson;
 import dev.weft.agent.routing.Statements;
+import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.Snapshot;
@@ -21,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -30,6 +32,8 @@ import java.util.stream.Stream;
  * a session has asked for bears an honest owner's signature, so no cut voids it, and further decisions have to undo it.
  */
 final class TakeBack {
+    private static final OptionalLong ADMISSION = OptionalLong.of(1);
+
     private final Signer agent;
     private final Set<NodeId> devices;
     private final Instant since;
@@ -37,6 +41,8 @@ final class TakeBack {
 
     private final List<String> notes = new ArrayList<>();
     private final Set<Entry> undone = new HashSet<>();
+
+    private boolean isWhole = true;
 
     /** The ledger with the changes so far. */
     private DecisionLog log;
@@ -59,6 +65,10 @@ final class TakeBack {
             }
             return;
         }
+        undo(inSessions, before, removal);
+    }
+
+    private void undo(List<Entry> inSessions, DecisionLog before, List<TrustChange> removal) {
         List<Entry> byKey = devices.stream()
                 .flatMap(device -> log.signedBy(device).stream())
                 .filter(entry -> log.isCutOff(entry) && isLate(entry))
@@ -77,6 +87,7 @@ final class TakeBack {
                         : log,
                 trail.entries());
         putOut(trail);
+        trail.strangers().forEach(stranger -> noteClosings(stranger, before));
         Without without = new Without(log, trail.entries());
         demote(without);
         restate(
@@ -98,8 +109,9 @@ final class TakeBack {
         return notes.stream().distinct().toList();
     }
 
+    /** After a refused part, only the difference says what is undone. */
     boolean undoes(Entry entry) {
-        return undone.contains(entry);
+        return isWhole && undone.contains(entry);
     }
 
     Set<NodeId> devices() {
@@ -111,12 +123,33 @@ final class TakeBack {
     }
 
     private void rehearse(List<TrustChange> further) {
-        if (changes.addAll(further)) {
+        if (!further.isEmpty()) {
+            List<TrustChange> all =
+                    Stream.concat(changes.stream(), further.stream()).toList();
             log = new DecisionLog(
-                    Statements.await(agent.controlPlane().governance().preview(List.copyOf(changes)))
+                    Statements.await(agent.controlPlane().governance().preview(all))
                             .after(),
                     log.now);
+            changes.addAll(further);
         }
+    }
+
+    /** A thief can make a part impossible, which must not hold up the removal or the other parts. */
+    private boolean attempt(List<TrustChange> part, Consumer<String> refusal) {
+        try {
+            rehearse(part);
+            return true;
+        } catch (ControlPlaneException e) {
+            refusal.accept(String.valueOf(e.getMessage()));
+            return false;
+        }
+    }
+
+    private Consumer<String> noting(String left) {
+        return cause -> {
+            isWhole = false;
+            notes.add(left + ", because that part was refused: " + cause);
+        };
     }
 
     /**
@@ -126,16 +159,20 @@ final class TakeBack {
     private void putOut(DecisionLog.Trail trail) {
         NodeId self = log.ledger.self();
         List<Entry> inSessions = log.origins.from(any -> true).stream()
-                .filter(entry -> undoes(entry) && !trail.strangers().contains(entry.author()))
+                .filter(entry -> undone.contains(entry) && !trail.strangers().contains(entry.author()))
                 .toList();
         Predicate<NodeId> needsCut = node -> !node.equals(self) && log.leavesTraces(node);
-        rehearse(Stream.concat(
-                        log.withdrawals(inSessions).stream(),
-                        log.joinedThrough(inSessions).stream().filter(needsCut).map(this::cut))
-                .toList());
+        attempt(log.withdrawals(inSessions), noting("its invites stay open"));
+        // One rehearsal nearly always does for all. If it fails, each gets its own, and its own note.
+        attempt(
+                log.joinedThrough(inSessions).stream()
+                        .filter(needsCut)
+                        .map(TakeBack::cut)
+                        .toList(),
+                cause -> {});
         for (NodeId stranger : trail.strangers()) {
             if (needsCut.test(stranger)) {
-                rehearse(List.of(cut(stranger)));
+                attempt(List.of(cut(stranger)), noting(log.ledger.nameOf(stranger) + " stays"));
             }
         }
         if (trail.strangers().contains(self)) {
@@ -143,27 +180,26 @@ final class TakeBack {
         }
     }
 
-    private TrustChange cut(NodeId stranger) {
-        OptionalLong admission = OptionalLong.of(1);
-        View view = agent.controlPlane().snapshot().view();
-        if (view.member(stranger).isPresent()
-                && view.owners().contains(log.ledger.self())
-                && !log.signedBy(stranger).isEmpty()) {
-            String closed = ReadmissionsJson.of(
-                            Statements.await(agent.controlPlane().readmissions(stranger, admission)))
-                    .withoutRules()
-                    .text();
+    private static TrustChange cut(NodeId stranger) {
+        return new TrustChange.Revoke(stranger, ADMISSION, Readmissions.NONE);
+    }
+
+    private void noteClosings(NodeId stranger, DecisionLog before) {
+        if (before.leavesTraces(stranger) && changes.contains(cut(stranger))) {
+            // Before a recovery, this machine may lack the right to ask.
+            Readmissions all = Statements.await(
+                    agent.controlPlane().readmissions(stranger, ADMISSION).exceptionally(refusal -> Readmissions.NONE));
+            String closed = ReadmissionsJson.of(all).withoutRules().text();
             if (!closed.isEmpty()) {
-                notes.add("what " + log.ledger.nameOf(stranger) + " has closed stays closed, unless 'weft revoke "
+                notes.add("what " + before.ledger.nameOf(stranger) + " has closed stays closed, unless 'weft revoke "
                         + stranger + " --cut 1 --restore NAME' is run before this: " + closed);
             }
         }
-        return new TrustChange.Revoke(stranger, admission, Readmissions.NONE);
     }
 
     private <T> Stream<T> standing(Class<T> type) {
         return log.all(type)
-                .filter(each -> undoes(each.entry()) && !log.isCutOff(each.entry()))
+                .filter(each -> undone.contains(each.entry()) && !log.isCutOff(each.entry()))
                 .map(DecisionLog.Logged::event);
     }
 
@@ -171,11 +207,13 @@ final class TakeBack {
         standing(Event.RoleSet.class)
                 .map(Event.RoleSet::target)
                 .distinct()
+                .toList()
                 .forEach(node -> without.role(node).ifPresent(role -> {
                     if (node.equals(log.ledger.self())) {
                         leaveTo("another owner", "this machine has its role from there, and keeps it");
-                    } else {
-                        changes.add(new TrustChange.SetRole(node, role));
+                    } else if (attempt(
+                            List.of(new TrustChange.SetRole(node, role)),
+                            noting(log.ledger.nameOf(node) + " keeps its role"))) {
                         notes.add("what " + log.ledger.nameOf(node)
                                 + " has signed in that role stays, unless you revoke it with --since");
                     }
@@ -211,13 +249,15 @@ final class TakeBack {
                         notes.add("the " + about.topic() + " '" + about.key() + "' stays removed");
                     }
                 }));
+        List<TrustChange> part = new ArrayList<>();
         // A guest's tags and the rules give access together, so the guest is away while the rules change.
         facts.stream()
                 .filter(fact -> fact.value() == null
                         || (!rules.isEmpty() && fact.topic().name().equals(Guest.TOPIC.name())))
-                .forEach(fact -> changes.add(new TrustChange.State<>(fact.topic(), fact.key(), null)));
-        changes.addAll(rules);
-        facts.stream().filter(fact -> fact.value() != null).forEach(changes::add);
+                .forEach(fact -> part.add(new TrustChange.State<>(fact.topic(), fact.key(), null)));
+        part.addAll(rules);
+        facts.stream().filter(fact -> fact.value() != null).forEach(part::add);
+        attempt(part, noting("its rules, guests, routes and names stay"));
     }
 
     /** The rules of a stolen owner do not stay beside the others if all are replaced here. */
@@ -258,7 +298,7 @@ final class TakeBack {
                 .flatMap(node -> log.origins.called(node.name()).stream())
                 .filter(other -> !devices.contains(other.id())
                         && log.origins.from(other.id()::equals).stream()
-                                .anyMatch(entry -> isLate(entry) && !undoes(entry)))
+                                .anyMatch(entry -> isLate(entry) && !undone.contains(entry)))
                 .forEach(other -> notes.add("what another device has decided under the name " + other.name()
                         + " stays; to undo it: " + command(other.id())));
     }

@@ -2,6 +2,7 @@ package dev.weft.agent.decision;
 
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.Role;
+import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
@@ -15,6 +16,7 @@ import dev.weft.controlplane.ledger.inquiry.RulesLog;
 import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.rules.RulesInForce;
 import dev.weft.controlplane.rules.SignedText;
+import dev.weft.controlplane.rules.Tags;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -151,9 +153,21 @@ record Without(DecisionLog log, Set<Entry> disowned) {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    private boolean isDisowned(SignedRules signed) {
+        return disowned.stream().map(Entry::ref).anyMatch(signed.entry()::equals);
+    }
+
     /** The texts that would stand in place of this author's present rules; none if those would be the same. */
     List<String> rules(NodeId author, Consumer<String> notes) {
         View view = log.ledger.view();
+        if (view.rules().stream()
+                .anyMatch(signed -> signed.author().equals(author)
+                        && !isDisowned(signed)
+                        && Tags.read(signed).findAny().isEmpty())) {
+            notes.accept(
+                    "the rules stay, because they are of a newer version: upgrade Weft on this machine, and run this again");
+            return List.of();
+        }
         List<Reversal.Outcome> outcomes = Reversal.without(log.ledger, author, disowned::contains);
         outcomes.stream()
                 .flatMap(outcome -> outcome.doubtful().stream())
@@ -163,8 +177,7 @@ record Without(DecisionLog log, Set<Entry> disowned) {
         boolean endsTrial = new RulesInForce()
                 .at(view, log.now.toEpochMilli(), 0).of(author).stream()
                         .flatMap(rules -> Stream.ofNullable(rules.signed()))
-                        .anyMatch(signed -> signed.isTrial()
-                                && disowned.stream().map(Entry::ref).anyMatch(signed.entry()::equals));
+                        .anyMatch(signed -> signed.isTrial() && isDisowned(signed));
         if (!endsTrial && outcomes.stream().noneMatch(Reversal.Outcome::differs)) {
             return List.of();
         }

@@ -81,7 +81,6 @@ class StolenSessionTest {
 
         assertThat(network.run("dora", command).out()).contains("stranger");
         assertOut("laptop", "stranger");
-        System.out.println(network.transcript());
     }
 
     @Test
@@ -102,7 +101,6 @@ class StolenSessionTest {
         assertThat(network.run("anna", "revoke phone --dry-run --since " + theft)
                         .out())
                 .contains("Nothing in the network changes");
-        System.out.println(network.transcript());
     }
 
     @Test

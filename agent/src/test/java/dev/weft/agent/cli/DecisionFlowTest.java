@@ -16,6 +16,7 @@ import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.SecretFiles;
+import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.Ranges;
@@ -26,10 +27,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -271,6 +274,39 @@ class DecisionFlowTest {
         assertThat(mesh.view().rules().get(0).text()).contains("deny tag:kids", "port 25");
         assertThat(json("take-back node3").get("changed").asBoolean(true)).isFalse();
         assertThat(run("take-back node2").err()).contains("nothing was decided from 'node2'");
+    }
+
+    @Test
+    void takingBackSeesThroughALaterEditAndReturnsARemovedName() throws IOException {
+        mesh.add(guest("phone", 9, "kids"));
+        json("name add nas 10.1.0.2");
+        fromDevice(() -> {
+            mesh.add(guest("phone", 9));
+            run("name remove nas");
+        });
+        json("guest set phone --expires 30d");
+
+        json("take-back node3");
+
+        Guest phone = Guest.in(mesh.view()).get(0).value();
+        assertThat(phone.tags()).containsExactly("kids");
+        assertThat(phone.expires()).isNotNull();
+        assertThat(run("name").out()).contains("10.1.0.2");
+    }
+
+    @Test
+    void partThatCannotBeTakenBackHoldsUpNeitherTheRevocationNorTheRest() throws IOException {
+        Instant theft = mesh.after(Duration.ofMinutes(1)).now();
+        fromDevice(() -> {
+            mesh.after(Duration.ofMinutes(1)).setRole(mesh.id(second), Role.ADMIN);
+            mesh.add(guest("thief", 11));
+            IntStream.rangeClosed(0, Event.RoleSet.MAX_UPHELD).forEach(each -> mesh.inviteBy(second));
+        });
+
+        assertThat(run("revoke node3 --since " + theft).out())
+                .contains("Revoked node3", "node2 keeps its role")
+                .doesNotContain("Nobody else");
+        assertThat(Guest.in(mesh.view())).isEmpty();
     }
 
     @Test

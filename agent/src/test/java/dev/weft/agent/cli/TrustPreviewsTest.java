@@ -217,7 +217,7 @@ class TrustPreviewsTest {
         mesh.add(phone(second));
 
         assertThat(print("revoke", "Phone.weft", "--dry-run")).containsPattern("guest +phone: valid .* -> none");
-        assertThat(runOn(1, "revoke", "phone", "--since", "1h").err()).contains("phone is a guest and signs nothing");
+        assertThat(runOn(1, "revoke", "phone", "--cut", "1").err()).contains("phone is a guest and signs nothing");
         assertThat(Guest.in(mesh.view())).hasSize(1);
         assertThat(print("revoke", "phone", "--yes")).contains("Removed the guest phone.", "Until its gateway node2");
         assertThat(Guest.in(mesh.view())).isEmpty();

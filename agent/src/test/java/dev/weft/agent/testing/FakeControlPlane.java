@@ -16,6 +16,7 @@ import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.TunnelReport;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.coordinator.Preview;
+import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.RecoveryPhrase;
 import java.util.List;
@@ -162,6 +163,13 @@ public final class FakeControlPlane implements ControlPlane {
                 View before = snapshot.view();
                 long first = lastEntry() + 1;
                 changes.forEach(change -> carryOut(change).join());
+                if (!changes.isEmpty() && changes.get(0) instanceof TrustChange.FromDevice from) {
+                    List<Entry> added = ledger.entries().stream()
+                            .filter(entry -> entry.author().equals(snapshot.self()) && entry.sequence() >= first)
+                            .toList();
+                    sign(new TrustChange.FromDevice(from.device(), from.name(), added))
+                            .join();
+                }
                 return new Decided(before, snapshot.view(), first, lastEntry(), TOKEN);
             });
         }

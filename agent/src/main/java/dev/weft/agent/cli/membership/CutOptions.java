@@ -53,6 +53,6 @@ final class CutOptions {
     String text() {
         return since == null || since.shown().isEmpty()
                 ? ""
-                : "\nThis voids everything that it signed after " + since.shown() + ".";
+                : "\nThis voids everything that it decided after " + since.shown() + ".";
     }
 }
