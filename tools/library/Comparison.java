@@ -5,6 +5,7 @@ import japicmp.cmp.JarArchiveComparatorOptions;
 import japicmp.model.JApiBehavior;
 import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
+import japicmp.model.JApiCompatibilityChangeType;
 import japicmp.model.JApiMethod;
 import japicmp.model.JApiParameter;
 import java.io.File;
@@ -221,6 +222,8 @@ final class Comparison {
     private void noteOwn(String name, JApiCompatibility part) {
         part.getCompatibilityChanges().stream()
                 .filter(change -> !change.isBinaryCompatible() || !change.isSourceCompatible())
+                // Every implementation has such a method of its own, which goes on being called.
+                .filter(change -> change.getType() != JApiCompatibilityChangeType.METHOD_ABSTRACT_NOW_DEFAULT)
                 .forEach(change -> breaks.add(name + ": " + change.getType()));
     }
 }

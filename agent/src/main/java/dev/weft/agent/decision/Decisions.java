@@ -62,7 +62,7 @@ public final class Decisions {
 
     /** @param request gets the second from which times such as "in 30 days" count */
     public PreviewJson preview(LongFunction<Decision> request) {
-        takeOverFiles();
+        tryTo(this::takeOverFiles);
         long second = epochSeconds.getAsLong();
         Decision decision = request.apply(second);
         return outcome(decision, Statements.await(plane.governance().preview(changesOf(decision))))
@@ -71,7 +71,7 @@ public final class Decisions {
 
     /** Returns the decision's answer. Times count from its preview, so that what was shown is what is signed. */
     public Object sign(LongFunction<Decision> request, Terms terms) {
-        takeOverFiles();
+        tryTo(this::takeOverFiles);
         Digest shown = terms.digest();
         record Committed(Decision decision, Governance.Decided done) {}
         // Many decisions are an edited copy of what the last one has left.
@@ -155,9 +155,13 @@ public final class Decisions {
      * @return false if the node cannot sign yet, as while it starts or while its disk is full
      */
     public boolean maintain() {
+        return tryTo(this::takeOverFiles) && tryTo(this::closeInvitesOfFormerDevices);
+    }
+
+    /** A refusal of upkeep must not hold up what a user asks for. */
+    private static boolean tryTo(Runnable upkeep) {
         try {
-            takeOverFiles();
-            closeInvitesOfFormerDevices();
+            upkeep.run();
             return true;
         } catch (ControlPlaneException e) {
             LOG.atDebug().addKeyValue("reason", e.getMessage()).log("console.upkeep-postponed");

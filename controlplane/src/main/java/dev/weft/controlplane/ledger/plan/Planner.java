@@ -61,6 +61,7 @@ public final class Planner {
         } else if (change instanceof TrustChange.Leave) {
             return Plan.of(List.of(new Event.Left()));
         } else if (change instanceof TrustChange.FromDevice from) {
+            // No limit applies, or a thief could fill the feed and then decide unnoted. The margin has room for it.
             return Plan.of(Event.Origin.of(from.device(), from.name(), from.earlier()));
         } else if (change instanceof TrustChange.SetRecoveryKey set) {
             return recoveryKey(set.key());
