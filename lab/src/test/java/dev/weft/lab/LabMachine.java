@@ -80,7 +80,7 @@ final class LabMachine implements Machine {
 
     LabMachine(LabStage stage, int number, String name) {
         this.stage = stage;
-        this.lab = stage.lab;
+        this.lab = stage.launchers.containsKey(name) ? stage.lab.runBy(stage.launchers.get(name)) : stage.lab;
         this.number = number;
         this.name = name;
         folder = stage.folder.node(LabState.nameOf(number));

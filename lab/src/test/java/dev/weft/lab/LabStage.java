@@ -6,9 +6,11 @@ import dev.weft.agent.world.Kind;
 import dev.weft.lab.network.Lan;
 import dev.weft.lab.network.Namespaces;
 import dev.weft.lab.process.Deadline;
+import dev.weft.lab.process.Launcher;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 /** The {@link Stage} with real agents and packets. Each machine gets the next free host. */
 final class LabStage extends TestLab implements Stage {
     private static final Duration SLACK = Duration.ofSeconds(20);
+
+    /** The programs of the machines that run another version, by their names. */
+    final Map<String, Launcher> launchers = new HashMap<>();
 
     private final Path scratch;
     private final List<LabMachine> machines = new ArrayList<>();

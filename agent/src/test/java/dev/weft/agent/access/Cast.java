@@ -64,6 +64,15 @@ final class Cast {
             this.place = place;
         }
 
+        void connected(Network network, String guestName) {
+            id = network.id(label);
+            name = guestName;
+            guestKey = GuestFile.read(network.machines().files().resolve(label + ".conf"))
+                    .publicKey()
+                    .toString()
+                    .substring(0, SHORT_ID);
+        }
+
         boolean isGuest() {
             return !guestKey.isEmpty();
         }

@@ -44,16 +44,7 @@ final class Commands {
     }
 
     void commit(String machine) {
-        inGit = resolved(machine);
-    }
-
-    /** The present rules; where two versions clash, the first. */
-    private List<String> resolved(String machine) {
-        return String.join("\n", walk.network.rules(machine))
-                .replaceAll("(?ms)^=======$.*?^>>>>>>>[^\n]*|^<<<<<<<[^\n]*", "")
-                .lines()
-                .filter(line -> !line.isEmpty())
-                .toList();
+        inGit = walk.network.resolvedRules(machine);
     }
 
     void run(int number, String step) {
@@ -125,7 +116,7 @@ final class Commands {
     }
 
     private String edited(String signer, boolean adds, String line) {
-        List<String> lines = new ArrayList<>(resolved(signer));
+        List<String> lines = new ArrayList<>(walk.network.resolvedRules(signer));
         // A tag has one line.
         lines.removeIf(present -> present.equals(line) || present.startsWith(line.replaceFirst("=.*|$", "=")));
         if (adds) {
@@ -306,8 +297,8 @@ final class Commands {
         Decision decision = typed.decision();
         Device newcomer = walk.cast.add(typed.newcomer(), typed.place());
         if (typed.is("guest")) {
-            connected(
-                    newcomer,
+            newcomer.connected(
+                    walk.network,
                     typed.named().isEmpty()
                             ? Report.words(typed.text()).get(2)
                             : typed.named().get(0).name);
@@ -330,14 +321,5 @@ final class Commands {
         Stream.of(Access.OWNER, Access.ADMIN)
                 .filter(role -> typed.text().contains("--owner") || typed.text().contains("--" + role))
                 .forEach(role -> decision.gains.add(Access.role(newcomer.label, role)));
-    }
-
-    void connected(Device guest, String name) {
-        guest.id = walk.network.id(guest.label);
-        guest.name = name;
-        guest.guestKey = GuestFile.read(walk.network.machines().files().resolve(guest.label + ".conf"))
-                .publicKey()
-                .toString()
-                .substring(0, 8);
     }
 }

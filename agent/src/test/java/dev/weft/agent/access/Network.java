@@ -198,6 +198,15 @@ public final class Network implements AutoCloseable {
                 .toList();
     }
 
+    /** The present rules; where two versions clash, the first. */
+    List<String> resolvedRules(String machine) {
+        return String.join("\n", rules(machine))
+                .replaceAll("(?ms)^=======$.*?^>>>>>>>[^\n]*|^<<<<<<<[^\n]*", "")
+                .lines()
+                .filter(line -> !line.isEmpty())
+                .toList();
+    }
+
     /** A file with the present rules and these lines. */
     public String fileWith(String machine, String... lines) {
         return file(Stream.concat(rules(machine).stream(), Stream.of(lines)).toArray(String[]::new));

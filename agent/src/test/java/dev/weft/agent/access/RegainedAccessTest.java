@@ -130,6 +130,19 @@ class RegainedAccessTest {
         never(network.reaches("bob", SERVER, SSH), "the thief's line has stayed");
     }
 
+    @Test
+    void memberThatAThiefHasReplacedGetsItsPlaceInTheRulesBack() {
+        network.add("dora", "anna", "--owner");
+        String theft = network.moment();
+        network.add("usurper", "dora", "--replace bob --yes");
+        network.run("anna", "tag set server carl");
+
+        Printed recovery = network.run("anna", "recover dora --since " + theft + " --yes");
+
+        require(network.comesToReach("bob", SERVER, WEB) && network.isLetIn(SERVER, "anna", "carl"));
+        assertThat(recovery.err()).contains("carry on what dora changed");
+    }
+
     private void takeFamilyFromBob() {
         network.add("dora", "anna", "--owner");
         network.run("anna", "tag set bob family --declare");

@@ -97,7 +97,7 @@ public final class Walk {
             device.name = label;
         }
         for (String guest : size == Size.OFFICE ? List.of("phone") : List.of("phone", "tablet")) {
-            commands.connected(cast.add(guest, guest), guest);
+            cast.add(guest, guest).connected(network, guest);
         }
         commands.commit(founder);
         for (String owner : size.machines.subList(0, size == Size.OFFICE ? 3 : 1)) {
