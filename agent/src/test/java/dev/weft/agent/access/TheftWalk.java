@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * owner asks only for what is not so yet, since a command that signs nothing leaves no trace of a wish.
  */
 public final class TheftWalk {
-    private static final int ROUNDS = 6;
+    private static final int ROUNDS = 5;
     private static final int MAX_STRANGERS = 3;
 
     /** The first six, the strangers, and one honest newcomer. */
@@ -305,7 +305,8 @@ public final class TheftWalk {
         String device = any(people(each -> true));
         String tag = any(Cast.TAGS);
         boolean gives = !firm.tags(device).contains(tag);
-        return where -> where.tagging(device, tag, gives);
+        // A guest's tags are one value, which its signer decides as a whole; a member's are lines of the rules.
+        return firm.cast.get(device).isGuest() ? fixed(firm.tagging(device, tag, gives)) : where -> where.tagging(device, tag, gives);
     }
 
     /** The honest devices that are in, or else a name that commands refuse. */

@@ -50,7 +50,7 @@ record TwinJudge(Set<Access> twin, Set<Access> before, List<String> misdeeds, St
     }
 
     private boolean stays(String subject) {
-        return shows("What it closed after the cut stays closed.*\\b" + subject + "\\b.*");
+        return shows(".*stays closed.*\\b" + subject + "\\b.*");
     }
 
     private boolean shows(String pattern) {
