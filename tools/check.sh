@@ -4,9 +4,9 @@
 long_forms=(-Dplanted.all=true -Dsimulator.seeds=300 -Dlab.absenceSeconds=300 -Dlab.chatRepeats=5 -Dlab.walkSteps=120 -Dwalk.seeds=1000
     -Dproduct.seeds=300 -Dlaws.seeds=300 -Daccess.seeds=8 -Dlab.accessEpisodes=3 -Dlab.long=true -Dlab.productRounds=6 -Dlab.journeyMoves=40
     -Dlab.nginx=../target/nginx/usr/sbin/nginx -Dlab.large=true -Dsimulator.runners=25000 -Dlab.routers=true
-    -Ddrill.all=true -Dlab.truthSteps=20)
+    -Ddrill.all=true -Dlab.truthSteps=20 -Dtheft.seeds=40)
 long_labs=(ProductWalkLabTest AccessWalkLabTest LostMachineLabTest RestoredKeysLabTest AlertsLabTest ChatFailuresLabTest AgentDownLabTest
-    RendezvousLabTest AcceptingRouterLabTest RegainedAccessLabTest)
+    RendezvousLabTest AcceptingRouterLabTest RegainedAccessLabTest TheftWalkLabTest)
 
 check_parts=()
 declare -gA areas_of=() arguments_of=()
