@@ -77,6 +77,9 @@ public record Observation(
 
     /** The evidence in words, which call the member {@code it}; empty if there is none to tell. */
     public String detail(Snapshot snapshot) {
+        if (status == MemberStatus.ALIVE && reason.isPlanned()) {
+            return "it has given notice that its agent stops";
+        }
         return switch (reason) {
             case NONE -> "";
             case REFUSED -> "its host told " + who(snapshot) + " that no agent listens";

@@ -27,7 +27,6 @@ import dev.weft.controlplane.Account;
 import dev.weft.controlplane.EarlierVersion;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.StopNotice;
-import dev.weft.controlplane.account.AccountFile;
 import dev.weft.controlplane.coordinator.service.CoordinatorService;
 import dev.weft.controlplane.coordinator.service.CoordinatorSettings;
 import dev.weft.controlplane.coordinator.service.core.HeartbeatTimes;
@@ -46,11 +45,15 @@ import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.NodePlaneConfig;
 import dev.weft.controlplane.nodeplane.StoredEntries;
 import dev.weft.controlplane.planes.MembersFile;
+import dev.weft.controlplane.planes.PlaneChoice;
+import dev.weft.controlplane.planes.PlaneSwitch;
+import dev.weft.controlplane.underlay.Underlay;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -133,7 +136,14 @@ class StoredStatesTest {
         }
 
         assertThat(StopNotice.in(open(version).view())).containsEntry(member, StopNotice.Purpose.SHUTDOWN);
-        Account account = Objects.requireNonNull(new AccountFile(state()).read().get(member));
+        Account account;
+        try (PlaneSwitch planes = PlaneSwitch.of(
+                NodePlane.open(state(), NodePlaneConfig.of(new InetSocketAddress(0))),
+                PlaneChoice.GOSSIP,
+                Underlay.SYSTEM,
+                InstantSource.system())) {
+            account = Objects.requireNonNull(planes.journal().storedAccounts().get(member));
+        }
         assertThat(account.now().reason().word())
                 .isEqualTo(recorded.path("reason").asText());
         // An explanation leaves out the state with which the account begins.

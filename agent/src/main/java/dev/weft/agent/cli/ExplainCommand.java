@@ -5,18 +5,12 @@ import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.rules.AccessQuestion;
 import dev.weft.agent.cli.text.FieldPrinter;
 import dev.weft.agent.cli.text.Screen;
-import dev.weft.agent.cli.text.ShortRef;
 import dev.weft.agent.cli.text.Style;
-import dev.weft.agent.cli.text.Table;
 import dev.weft.agent.cli.text.TimeText;
 import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.ExplanationJson;
 import dev.weft.agent.http.json.LookupJson;
 import dev.weft.agent.rules.AccessJson;
-import java.time.Instant;
-import java.util.Comparator;
-import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,14 +24,14 @@ import picocli.CommandLine.Parameters;
         description = "Explain the state of a member, a guest or a given name, or whether it may reach another.",
         footer = {
             "",
-            "Lists the signed entries about the member, from its invite to now: the first ping that it missed, who",
-            "could not reach it, who declared it dead and on what evidence, how it answered, who revoked it, and what",
-            "this machine did to its WireGuard peer. Each time comes from the clock of the entry's author; --json has",
-            "the exact times and the incarnation numbers. For a guest or a given name, shows what it stands for and",
-            "through whom this machine reaches it.",
+            "Shows the member's latest absence as this machine saw it, the signed entries behind it, and the verdict.",
+            "What this machine saw is dated by its own clock, and an entry by its author's; --json has the exact times",
+            "and the incarnation numbers. For a guest or a given name, shows what it stands for and through whom this",
+            "machine reaches it.",
             "",
             "Examples:",
             "  weft explain node3",
+            "  weft explain node3 --all",
             "  weft explain node3 --json",
             "  weft explain phone",
             "  weft explain node3 --to node1:22    which access rules let it in, or keep it out",
@@ -61,6 +55,12 @@ final class ExplainCommand extends WeftCommand {
 
     @Option(names = "--exit-code", description = "With --to: exit with 0 if it may reach that, and with 3 if not.")
     private boolean exitCode;
+
+    @Option(
+            names = "--all",
+            description =
+                    "Also show earlier absences, the entries from its invite on, and the changes to its WireGuard peer.")
+    private boolean all;
 
     @Mixin
     private OutputOptions output;
@@ -105,35 +105,7 @@ final class ExplainCommand extends WeftCommand {
             return;
         }
         Screen screen = output.screen(this);
-        Table table = new Table("TIME", "ENTRY", "WHAT").leavingOut("ENTRY").wrapping();
-        List<ExplanationJson.LineJson> entries = explanation.entries();
-        List<ExplanationJson.PeerChangeJson> local = Stream.concat(
-                        explanation.history().stream()
-                                .map(seen -> new ExplanationJson.PeerChangeJson(
-                                        seen.time(), "local", seen.text(), seen.after())),
-                        explanation.peerChanges().stream())
-                .sorted(Comparator.comparing(
-                        change -> Instant.parse(change.time()).getEpochSecond()))
-                .toList();
-        for (int place = 0; place <= entries.size(); place++) {
-            int after = place;
-            local.stream()
-                    .filter(change -> change.after() == after)
-                    .forEach(change -> table.add(
-                            Table.Cell.of(TimeText.local(change.time())),
-                            new Table.Cell(change.cause(), Style.DIM),
-                            Table.Cell.of(change.text())));
-            if (place < entries.size()) {
-                ExplanationJson.LineJson line = entries.get(place);
-                table.add(
-                        Table.Cell.of(TimeText.local(line.time())),
-                        new Table.Cell(ShortRef.of(line.entry()), Style.DIM),
-                        new Table.Cell(TimeText.local(line.text()), styleOf(line.kind())));
-            }
-        }
-        table.print(screen);
-        explanation.remarks().stream().map(TimeText::local).forEach(out()::println);
-        out().println();
+        new ExplanationText(explanation, all).print(screen, out());
         // Highlight the state, since that is what the user asked about.
         String state = " is " + explanation.status() + " (";
         String painted =
@@ -141,13 +113,5 @@ final class ExplainCommand extends WeftCommand {
         explanation
                 .conclusion()
                 .forEach(sentence -> out().println(TimeText.local(sentence).replace(state, painted)));
-    }
-
-    private static Style styleOf(String kind) {
-        return switch (kind) {
-            case "suspected", "missed-probe" -> Style.YELLOW;
-            case "dead", "revoked" -> Style.RED;
-            default -> Style.PLAIN;
-        };
     }
 }

@@ -315,7 +315,7 @@ public final class AgentLauncher {
         PlaneKeeper keeper = new PlaneKeeper(
                 plane, config.planes(), paths.stateFolder(), uplink, () -> Instant.ofEpochSecond(clock.epochSeconds()));
 
-        hook.follow(keeper.planes());
+        hook.follow(keeper.planes().journal(), keeper.planes()::snapshot);
         RendezvousSource rendezvous = new RendezvousSource(plane, paths.stateFolder(), uplink, health, clock);
         return new AgentDaemon.Parts(
                 keeper.planes(),

@@ -4,39 +4,50 @@ import dev.weft.agent.config.HookSettings;
 import dev.weft.agent.http.json.EventJson;
 import dev.weft.agent.instance.FolderOwner;
 import dev.weft.agent.os.Clock;
-import dev.weft.controlplane.ControlPlane;
-import dev.weft.controlplane.MembershipEvent;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.account.Alerts;
 import dev.weft.controlplane.metrics.MetricsText;
 import dev.weft.controlplane.surroundings.Surroundings;
+import dev.weft.controlplane.time.Backoff;
+import dev.weft.program.json.Json;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.RejectedExecutionException;
+import java.util.NavigableMap;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs a program on events, one run at a time, on a dedicated thread that exists only if a program is configured. */
+/**
+ * Runs a program on the journal's alerts until it has succeeded, one run at a time, on a thread that exists only if a
+ * program is configured.
+ */
 public final class EventHook implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EventHook.class);
 
-    private static final long RECHECK_MILLIS = 1_000;
-    /** Longer than the unit's time limit for a run. */
-    private static final long HAND_OVER_TIMEOUT_MILLIS = 120_000;
+    /** The delay from the first alert to its run, since a cut cable takes down many members at once. */
+    static final long GATHER_MILLIS = 2_000;
+
+    /** The minimum time between the starts of two runs. */
+    static final long MIN_INTERVAL_MILLIS = 10_000;
+
+    /** The pause after a failed run doubles up to this. A new alert does not wait for it. */
+    static final long MAX_RETRY_MILLIS = 3_600_000;
 
     private final @Nullable Starter starter;
     private final Clock clock;
-    private final EventQueue queue = new EventQueue();
+    private final Backoff retries = new Backoff(MIN_INTERVAL_MILLIS, MAX_RETRY_MILLIS);
     private final AtomicLong done = new AtomicLong();
     private final AtomicLong failed = new AtomicLong();
     private final ScheduledExecutorService worker = Surroundings.current().worker("event-hook");
-    private @Nullable Snapshot last;
-    private boolean isCheckScheduled;
-    private long busySinceMillis = Long.MAX_VALUE;
+    private @Nullable Future<?> next;
+    private long dueMillis = Long.MAX_VALUE;
+    private long notBeforeMillis = Long.MIN_VALUE;
 
     EventHook(@Nullable Starter starter, Clock clock) {
         this.starter = starter;
@@ -58,86 +69,54 @@ public final class EventHook implements AutoCloseable {
                 isRoot ? new SetprivStarter(program, settings.user()) : new HandOver(program, handOver), clock);
     }
 
-    /** Subscribes to events until the process exits. */
-    public void follow(ControlPlane controlPlane) {
-        if (starter != null) {
-            controlPlane.subscribe(this::changed);
+    /** Reads the alerts until the process exits. */
+    public void follow(Alerts alerts, Supplier<Snapshot> present) {
+        Starter program = starter;
+        if (program != null) {
+            alerts.follow(
+                    (events, snapshot) -> EventJson.of(events, snapshot).stream()
+                            .map(Json::text)
+                            .toList(),
+                    () -> runWithin(GATHER_MILLIS, () -> run(program, alerts, present)));
         }
     }
 
-    /** Does not block. */
-    void changed(Snapshot snapshot, List<MembershipEvent> events) {
-        List<EventJson> reported = EventJson.of(
-                events.stream().flatMap(event -> event.alert(snapshot).stream()).toList(), snapshot);
-        synchronized (queue) {
-            last = snapshot;
-            reported.forEach(event -> queue.add(event, clock.monotonicMillis()));
-            scheduleCheck();
+    private synchronized void runWithin(long millis, Runnable run) {
+        long now = clock.monotonicMillis();
+        long due = Math.max(now + millis, notBeforeMillis);
+        if (due < dueMillis && !worker.isShutdown()) {
+            if (next != null) {
+                next.cancel(false);
+            }
+            dueMillis = due;
+            next = worker.schedule(run, due - now, TimeUnit.MILLISECONDS);
         }
     }
 
-    /** The caller must hold the queue's lock. */
-    private void scheduleCheck() {
-        if (!isCheckScheduled && !queue.isEmpty()) {
-            isCheckScheduled = true;
-            schedule(queue.waitMillis(clock.monotonicMillis()));
+    private void run(Starter program, Alerts alerts, Supplier<Snapshot> present) {
+        synchronized (this) {
+            next = null;
+            dueMillis = Long.MAX_VALUE;
+            notBeforeMillis = clock.monotonicMillis() + MIN_INTERVAL_MILLIS;
         }
-    }
-
-    private void schedule(long delayMillis) {
-        try {
-            worker.schedule(this::checkQueue, delayMillis, TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            LOG.debug("the agent is shutting down; the event is not reported");
-        }
-    }
-
-    /** Runs on the worker thread. */
-    private void checkQueue() {
-        Starter program = java.util.Objects.requireNonNull(starter);
-        if (!program.isFree()) {
-            warnIfOverdue();
-            schedule(RECHECK_MILLIS);
+        NavigableMap<Long, String> waiting = alerts.waiting();
+        if (waiting.isEmpty()) {
             return;
         }
-        busySinceMillis = Long.MAX_VALUE;
-        EventMessage message;
-        synchronized (queue) {
-            isCheckScheduled = false;
-            message = EventMessage.of(java.util.Objects.requireNonNull(last), queue.take(clock.monotonicMillis()));
-        }
-        run(program, message);
-        synchronized (queue) {
-            scheduleCheck();
-        }
-    }
-
-    private void run(Starter program, EventMessage message) {
         try {
+            EventMessage message = EventMessage.of(present.get(), List.copyOf(waiting.values()));
             program.start(message);
+            alerts.confirm(waiting.lastKey());
+            retries.reset();
             done.incrementAndGet();
             LOG.atInfo().addKeyValue("events", message.events().size()).log("hook.run");
         } catch (IOException | RuntimeException e) {
             failed.incrementAndGet();
             LOG.atWarn()
                     .addKeyValue("reason", e.getMessage())
-                    .addKeyValue("wayOut", "weft config check looks at the program that onEvent names")
+                    .addKeyValue("wayOut", "it is run again; weft config check looks at the program that onEvent names")
                     .log("hook.failed");
-        }
-    }
-
-    private void warnIfOverdue() {
-        long now = clock.monotonicMillis();
-        if (busySinceMillis == Long.MAX_VALUE) {
-            busySinceMillis = now;
-        } else if (now - busySinceMillis > HAND_OVER_TIMEOUT_MILLIS) {
-            // Repeat the warning after the same interval.
-            busySinceMillis = now;
-            failed.incrementAndGet();
-            LOG.atWarn()
-                    .addKeyValue("reason", "nobody runs the program that onEvent names")
-                    .addKeyValue("wayOut", "weft restart")
-                    .log("hook.failed");
+            runWithin(retries.next(), () -> run(program, alerts, present));
         }
     }
 
@@ -149,9 +128,9 @@ public final class EventHook implements AutoCloseable {
         }
     }
 
-    /** A run in progress is stopped with the agent. */
+    /** A run in progress is stopped with the agent, and repeated after its next start. */
     @Override
-    public void close() {
+    public synchronized void close() {
         worker.shutdownNow();
     }
 }

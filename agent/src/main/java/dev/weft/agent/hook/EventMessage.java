@@ -6,6 +6,9 @@ import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.account.AccountEvents;
 import dev.weft.program.json.Json;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -22,19 +25,26 @@ import java.util.stream.Collectors;
 record EventMessage(String network, String node, String text, long missed, List<EventJson> events) {
     static final String TEXT_VARIABLE = "WEFT_TEXT";
 
+    /** A run gets the newest, since they tell the present state. */
+    static final int MAX_EVENTS = 1_000;
+
     private static final int MAX_NAMED = 10;
 
     /** Uses the current names, because a new member announces its name only after joining. */
-    static EventMessage of(Snapshot now, EventQueue.Batch batch) {
+    static EventMessage of(Snapshot now, List<String> alerts) throws IOException {
         Map<String, String> names = now.view().members().stream()
                 .collect(Collectors.toMap(member -> member.id().toString(), Member::name));
-        List<EventJson> events = batch.events();
+        int missed = Math.max(0, alerts.size() - MAX_EVENTS);
+        List<EventJson> events = new ArrayList<>();
+        for (String alert : alerts.subList(missed, alerts.size())) {
+            events.add(Json.read(alert.getBytes(StandardCharsets.UTF_8), EventJson.class));
+        }
         String named = events.stream()
                 .limit(MAX_NAMED)
                 .map(event -> words(
                         names.getOrDefault(event.member().id(), event.member().name()), event))
                 .collect(Collectors.joining(", "));
-        long others = events.size() + batch.missed() - Math.min(events.size(), MAX_NAMED);
+        long others = events.size() + missed - Math.min(events.size(), MAX_NAMED);
         String network = now.view().networkName();
         String text = network + ": " + named + (others > 0 ? ", and " + others + " more changes" : "")
                 + (isAlone(now) ? "; this machine reaches no other member, and may be cut off itself" : "");
@@ -43,7 +53,7 @@ record EventMessage(String network, String node, String text, long missed, List<
                 names.getOrDefault(now.self().toString(), ""),
                 // Names come from other machines: they must not inject line breaks or terminal control codes.
                 text.replaceAll("\\p{C}", "?"),
-                batch.missed(),
+                missed,
                 events);
     }
 

@@ -13,11 +13,6 @@ record SetprivStarter(Path program, String user) implements Starter {
     private static final String PATH = "/usr/local/bin:/usr/bin:/bin";
 
     @Override
-    public boolean isFree() {
-        return true;
-    }
-
-    @Override
     public void start(EventMessage message) {
         CommandRunner local = ProcessRunner.local();
         String group = local.run(List.of("id", "--group", user), "").strip();

@@ -4,9 +4,6 @@ import java.io.IOException;
 
 /** Runs the program as an unprivileged user. */
 interface Starter {
-    /** Whether the previous run has finished. */
-    boolean isFree();
-
-    /** Returns when the program has exited, or has been handed to another process to start. */
+    /** Returns when the program has succeeded, and throws otherwise. */
     void start(EventMessage message) throws IOException;
 }

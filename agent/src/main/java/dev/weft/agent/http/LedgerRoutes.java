@@ -3,6 +3,7 @@ package dev.weft.agent.http;
 import dev.weft.agent.decision.Origins;
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.connection.Times;
+import dev.weft.agent.http.json.ActivityJson;
 import dev.weft.agent.http.json.ExplanationJson;
 import dev.weft.agent.http.json.LedgerJson;
 import dev.weft.agent.http.json.MemberJson;
@@ -15,6 +16,8 @@ import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.account.JournalLine;
+import dev.weft.controlplane.account.JournalPage;
 import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.EntryKinds;
@@ -30,6 +33,7 @@ import io.javalin.http.Context;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -37,8 +41,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the ledger's entries and the state derived from them. All work is done on a copy, off the control plane's
- * thread.
+ * Serves the ledger's entries, the state derived from them, and the journal. All work is done on a copy, off the
+ * control plane's thread.
  */
 final class LedgerRoutes {
     private static final Set<String> PARAMETERS = Set.of(
@@ -55,25 +59,40 @@ final class LedgerRoutes {
 
     void register(RoutesConfig routes) {
         Answers.read(routes, "/v1/ledger", this::ledger);
+        Answers.read(routes, "/v1/activity", this::activity);
         Answers.read(routes, "/v1/members/{idOrName}/explain", this::explain);
     }
 
     private void explain(Context context) throws IOException {
         LedgerCopy ledger = Statements.await(agent.controlPlane().ledger());
         Member member = member(context.pathParam("idOrName"), ledger);
-        Explanation explanation = Explanation.of(
-                        ledger, member.id(), agent.controlPlane().snapshot().accounts())
+        Explanation explanation = Explanation.of(ledger, member.id())
                 .orElseThrow(() -> new Problem(404, "the ledger holds nothing of " + member.name()));
         // Use the current status, which may have changed while the ledger was copied.
         Snapshot snapshot = agent.controlPlane().snapshot();
         Member shown = snapshot.view().member(member.id()).orElse(member);
+        LedgerPage.Filter about = new LedgerPage.Filter(
+                null, null, shown.id().toString(), Set.of(EntryTopic.AVAILABILITY), null, null, true, true);
+        // What it has reported of others says nothing about itself.
+        List<JournalLine> journal = agent.planes().journal().stream()
+                .filter(line -> line.about().isEmpty() || !line.subject().equals(shown.id()))
+                .toList();
+        List<JournalLine> seen = JournalPage.of(
+                        journal, snapshot.view(), about, Long.MAX_VALUE, LedgerPage.DEFAULT_LIMIT)
+                .lines();
         TunnelJson tunnel = shown.id().equals(snapshot.self())
                 ? null
                 : TunnelJson.of(agent.links(snapshot).to(shown));
         Answers.json(
                 context,
                 ExplanationJson.of(
-                        explanation, shown, snapshot, agent.planes().state(), agent.peerChanges(shown.id()), tunnel));
+                        explanation,
+                        seen,
+                        shown,
+                        snapshot,
+                        agent.planes().state(),
+                        agent.peerChanges(shown.id()),
+                        tunnel));
     }
 
     /** A node that is no longer in the view can be looked up by id; the 404 response then gives the reason. */
@@ -87,12 +106,45 @@ final class LedgerRoutes {
         }
     }
 
-    private void ledger(Context context) throws IOException {
+    private void activity(Context context) throws IOException {
+        requireKnown(context, Set.of("about", "topic", "since", "until", "routine", "before", "limit"));
+        String before = context.queryParam("before");
+        if (before != null && !before.matches("[0-9]{1,18}")) {
+            throw Problem.ofField("before", "before is the number of a line, not '" + before + "'");
+        }
+        int limit = limit(context.queryParam("limit"));
+        if (limit < 1 || limit > LedgerPage.MAX_LIMIT) {
+            throw Problem.ofField("limit", "a page has 1 to " + LedgerPage.MAX_LIMIT + " lines, not " + limit);
+        }
+        Snapshot snapshot = agent.controlPlane().snapshot();
+        JournalPage page = JournalPage.of(
+                agent.planes().journal(),
+                snapshot.view(),
+                filter(context, null),
+                before == null ? Long.MAX_VALUE : Long.parseLong(before),
+                limit);
+        List<ActivityJson.LineJson> lines = page.lines().stream()
+                .map(line -> ActivityJson.LineJson.of(
+                        line,
+                        Optional.ofNullable(line.entry())
+                                .filter(entry -> line.content() instanceof JournalLine.Signed)
+                                .flatMap(entry -> origins.deviceOf(entry, snapshot.self()))))
+                .toList();
+        Answers.json(
+                context,
+                new ActivityJson(lines, page.hasEarlier() ? lines.get(0).number() : null));
+    }
+
+    private static void requireKnown(Context context, Set<String> parameters) {
         Set<String> unknown = new TreeSet<>(context.queryParamMap().keySet());
-        unknown.removeAll(PARAMETERS);
+        unknown.removeAll(parameters);
         if (!unknown.isEmpty()) {
             throw Problem.ofField(unknown.iterator().next(), "unknown parameters: " + String.join(", ", unknown));
         }
+    }
+
+    private void ledger(Context context) throws IOException {
+        requireKnown(context, PARAMETERS);
         Instant at = time(context, "at");
         LedgerPage.Filter filter = filter(context, at);
         EntryRef after = entry(context, "after");

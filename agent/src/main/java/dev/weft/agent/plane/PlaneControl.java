@@ -1,6 +1,8 @@
 package dev.weft.agent.plane;
 
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.account.JournalLine;
+import java.util.List;
 
 /**
  * Queries and switches an agent's control plane, on request or on an admin's order. Calls may come from any thread and
@@ -14,6 +16,9 @@ public interface PlaneControl {
 
     /** Returns when the other plane leads, or throws and leaves the old one in place. */
     PlaneJson use(PlaneRequestJson request);
+
+    /** What this machine has seen under all planes, the oldest first. */
+    List<JournalLine> journal();
 
     /** Exports all members as a file signed by this machine. */
     String export();

@@ -6,6 +6,7 @@ import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.account.JournalLine;
 import dev.weft.controlplane.coordinator.CoordinatorAddress;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.nodeplane.NodePlane;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
@@ -68,6 +70,11 @@ public final class PlaneKeeper implements PlaneControl {
     @Override
     public void stopFollowing() {
         follower.close();
+    }
+
+    @Override
+    public List<JournalLine> journal() {
+        return planes.journal().lines();
     }
 
     public PlaneSwitch planes() {

@@ -42,23 +42,23 @@ class LedgerCommandsTest {
 
     @Test
     void anExplanationEndsWithTheStateAndThePeer() {
-        List<String> lines = print("explain", "node2").lines().toList();
+        List<String> lines = print("explain", "node2", "--all").lines().toList();
         String suspicion = agent.controlPlane.ledger.self().shortText() + "/4";
 
-        assertThat(lines).hasSize(11);
-        assertThat(lines.get(0)).matches("TIME +ENTRY +WHAT");
+        assertThat(lines).hasSize(13);
+        assertThat(lines.get(0)).matches("TIME +ENTRY +SIGNED");
         assertThat(lines.get(2)).endsWith("  it joined, invited by node1");
         assertThat(lines.get(4))
                 .startsWith(local("2026-01-02T03:04:09Z  ") + suspicion)
                 .endsWith("  node1 pinged it, and its host refused");
-        assertThat(lines.get(5))
+        assertThat(lines.get(9))
                 .isEqualTo(local("2026-01-02T03:04:09Z  aaaaaaaa/3  this machine recreated its WireGuard peer"));
-        assertThat(lines.get(6))
+        assertThat(lines.get(5))
                 .startsWith(local("2026-01-02T03:04:10Z  ") + suspicion)
                 .endsWith("  node1 could not reach it (host refused for 1000 ms)");
-        assertThat(lines.get(7)).endsWith("  node1 declared it dead, based on one suspicion: " + suspicion);
-        assertThat(lines.get(9)).isEqualTo(local("node2 is dead (since 2026-01-02T03:04:11Z)."));
-        assertThat(lines.get(10)).isEqualTo("Its agent does not answer, and its tunnel still responds.");
+        assertThat(lines.get(6)).endsWith("  node1 declared it dead, based on one suspicion: " + suspicion);
+        assertThat(lines.get(11)).isEqualTo(local("node2 is dead (since 2026-01-02T03:04:11Z)."));
+        assertThat(lines.get(12)).isEqualTo("Its agent does not answer, and its tunnel still responds.");
     }
 
     @Test
@@ -136,8 +136,9 @@ class LedgerCommandsTest {
         assertThat(json.get("unknown")).hasSize(1);
         assertThat(json.get("wholeSince").asText()).isEqualTo("2026-01-02T03:04:14Z");
 
-        assertThat(print("explain", "node2")).contains(local("(the history before 2026-01-02T03:04:14Z is incomplete"));
-        assertThat(print("explain", "node1")).doesNotContain("incomplete");
+        assertThat(print("explain", "node2", "--all"))
+                .contains(local("(the history before 2026-01-02T03:04:14Z is incomplete"));
+        assertThat(print("explain", "node1", "--all")).doesNotContain("incomplete");
     }
 
     @Test

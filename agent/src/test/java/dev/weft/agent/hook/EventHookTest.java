@@ -5,13 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.agent.instance.FolderOwner;
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.CommandException;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
-import dev.weft.controlplane.MembershipEvent;
-import dev.weft.controlplane.MembershipEvent.Kind;
 import dev.weft.controlplane.Prerequisite;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.program.json.Json;
@@ -20,10 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,50 +35,6 @@ class EventHookTest {
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
     }
 
-    /** Each reading advances it by a minute. */
-    private static Clock fastClock() {
-        AtomicLong minutes = new AtomicLong();
-        return new Clock() {
-            @Override
-            public long monotonicMillis() {
-                return minutes.incrementAndGet() * 60_000;
-            }
-
-            @Override
-            public long epochSeconds() {
-                return 0;
-            }
-        };
-    }
-
-    @Test
-    void hookRunsForDeadMembersButNotForSuspects() throws InterruptedException {
-        BlockingQueue<EventMessage> messages = new LinkedBlockingQueue<>();
-        Starter starter = new Starter() {
-            @Override
-            public boolean isFree() {
-                return true;
-            }
-
-            @Override
-            public void start(EventMessage message) {
-                messages.add(message);
-            }
-        };
-        try (EventHook hook = new EventHook(starter, fastClock())) {
-            hook.changed(
-                    SNAPSHOT, List.of(new MembershipEvent(Kind.SUSPECTED, NODE2.withStatus(MemberStatus.SUSPECT))));
-            hook.changed(SNAPSHOT, List.of(new MembershipEvent(Kind.DEAD, NODE2)));
-
-            EventMessage message = messages.poll(10, TimeUnit.SECONDS);
-
-            assertThat(message).isNotNull();
-            assertThat(message.text()).isEqualTo("office: node2 is dead");
-            assertThat(message.node()).isEqualTo("node1");
-            assertThat(messages).isEmpty();
-        }
-    }
-
     private Path program(String... lines) throws IOException {
         Path program = folder.resolve("page-me");
         Files.writeString(program, "#!/bin/sh\n" + String.join("\n", lines) + "\n");
@@ -92,9 +42,8 @@ class EventHookTest {
         return program;
     }
 
-    private static EventMessage message() {
-        return EventMessage.of(
-                SNAPSHOT, new EventQueue.Batch(List.of(EventQueueTest.event("member-dead", "node2; touch x")), 0));
+    private static EventMessage message() throws IOException {
+        return EventMessage.of(SNAPSHOT, List.of(EventMessageTest.event("member-dead", "node2; touch x")));
     }
 
     @Test
@@ -133,22 +82,47 @@ class EventHookTest {
                 .hasMessageContaining("no network");
     }
 
-    /** As systemd does it, which opens the file and removes it afterwards. */
-    @Test
-    void unprivilegedAgentHandsTheEventToTheUnit() throws IOException, InterruptedException {
-        Path program = program("cd " + folder, "cat >input", "echo \"$WEFT_TEXT\" >text");
+    /** Runs the unit's commands as systemd does, and returns the outcome of the agent's call. */
+    private FutureTask<Boolean> handOver(Path program) throws IOException, InterruptedException {
         Path file = folder.resolve("event");
-        HandOver handOver = new HandOver(program, file);
-        assertThat(handOver.isFree()).isTrue();
+        FutureTask<Boolean> call = new FutureTask<>(() -> {
+            new HandOver(program, file).start(message());
+            return true;
+        });
+        new Thread(call).start();
+        while (Files.notExists(file)) {
+            Thread.sleep(10);
+        }
+        boolean hasSucceeded = new ProcessBuilder("src/main/dist/on-event")
+                        .redirectInput(file.toFile())
+                        .start()
+                        .waitFor()
+                == 0;
+        assertThat(call.isDone()).isFalse();
+        for (String line : Files.readAllLines(Path.of("src/main/dist/systemd/weft-event@.service"))) {
+            if (line.startsWith("ExecStopPost=+")) {
+                String command = line.substring(line.indexOf('+') + 1)
+                        .replace("$$", "$")
+                        .replace("/run/weft/%i", folder.toString());
+                assertThat(new ProcessBuilder(
+                                        "sh",
+                                        "-c",
+                                        "SERVICE_RESULT=" + (hasSucceeded ? "success " : "exit-code ") + command)
+                                .start()
+                                .waitFor())
+                        .isZero();
+            }
+        }
+        return call;
+    }
 
-        handOver.start(message());
+    @Test
+    void unprivilegedAgentHandsTheEventToTheUnitAndLearnsHowItWent() throws Exception {
+        assertThatThrownBy(handOver(program("exit 3"))::get).hasMessageContaining("page-me has failed");
 
-        assertThat(handOver.isFree()).isFalse();
-        Process unit = new ProcessBuilder("src/main/dist/on-event")
-                .redirectInput(file.toFile())
-                .redirectErrorStream(true)
-                .start();
-        assertThat(unit.waitFor()).isZero();
+        assertThat(handOver(program("cd " + folder, "cat >input", "echo \"$WEFT_TEXT\" >text"))
+                        .get())
+                .isTrue();
         assertThat(folder.resolve("input")).hasContent(message().json().strip());
         assertThat(folder.resolve("text")).hasContent("office: node2; touch x is dead");
     }

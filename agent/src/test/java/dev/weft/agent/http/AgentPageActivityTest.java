@@ -10,6 +10,8 @@ import dev.weft.agent.testing.Samples;
 import dev.weft.chat.browser.Browser;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Role;
+import dev.weft.controlplane.account.JournalLine;
+import dev.weft.controlplane.ledger.event.EntryTopic;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.Ranges;
@@ -17,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +45,41 @@ class AgentPageActivityTest extends PageInBrowser {
         return mesh;
     }
 
+    private void openTheLedger() {
+        open("?view=activity");
+        browser.click("#activity-source");
+        browser.type("Signed" + Browser.ENTER);
+    }
+
+    @Test
+    void theJournalComesFirstAndKeepsItsOrderWhateverTheClockDid() {
+        MadeUpMesh mesh = office();
+        agent.planes.journal = IntStream.rangeClosed(1, 60)
+                .mapToObj(number -> new JournalLine(
+                        number,
+                        mesh.now().minus(Duration.ofDays(number % 2)),
+                        mesh.id(2),
+                        "mail",
+                        "did <b>" + number,
+                        List.of(EntryTopic.NAMES),
+                        false,
+                        List.of(),
+                        null,
+                        number == 60 ? EXPIRY : null,
+                        new JournalLine.Signed(number, true),
+                        ""))
+                .toList();
+        show(mesh, Map.of());
+        open("?view=activity");
+
+        browser.awaitText(SUMMARY, "50 entries, and earlier ones");
+        assertThat(browser.text(DAYS))
+                .containsSubsequence("mail did <b>60 (at " + TimeText.local(EXPIRY.toString()), "<b>59.", "<b>58.");
+        browser.click("#activity-earlier");
+        browser.awaitText(DAYS + " li:focus", "<b>10.");
+        assertThat(browser.console()).isEmpty();
+    }
+
     private static String focused() {
         return browser.run("return document.activeElement.id + ':' + document.activeElement.value")
                 .asText();
@@ -51,7 +89,7 @@ class AgentPageActivityTest extends PageInBrowser {
     void entriesAreSentencesThatTheKeyboardFiltersWhileNewsArrives() throws Exception {
         MadeUpMesh mesh = busyOffice();
         show(mesh, Map.of());
-        open("?view=activity");
+        openTheLedger();
         browser.awaitText(DAYS + " li", "gate made laptop-ana an admin.");
         assertThat(browser.text(DAYS))
                 .contains("through mail until " + TimeText.local(EXPIRY.toString()), "does not count, because")
@@ -103,7 +141,7 @@ class AgentPageActivityTest extends PageInBrowser {
             mesh.after(Duration.ofSeconds(1)).announce(2, "mail-" + number);
         }
         show(mesh, Map.of());
-        open("?view=activity");
+        openTheLedger();
         for (int shown : List.of(50, 100, 200, 400, 800, 1_000)) {
             browser.awaitText(SUMMARY, shown + " of ");
             assertThat(browser.count(DAYS + " li")).isEqualTo(shown);

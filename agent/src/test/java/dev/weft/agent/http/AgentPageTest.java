@@ -303,13 +303,12 @@ class AgentPageTest extends PageInBrowser {
                         + ".concat([...document.querySelectorAll('.remark')].map(e => e.textContent)).join('\\n')")
                 .asText();
 
-        String command = CommandRun.in(folder, "explain", "build-2").out();
+        String command = CommandRun.in(folder, "explain", "build-2", "--all").out();
 
         assertThat(lines.lines())
                 .hasSizeGreaterThan(6)
                 .containsExactlyElementsOf(command.lines()
-                        .skip(1)
-                        .filter(line -> !line.isBlank())
+                        .filter(line -> !line.isBlank() && !line.startsWith("TIME"))
                         .map(line -> line.replaceAll(" {2,}", "  "))
                         .toList());
         assertThat(browser.address()).startsWith(url + "?member=");

@@ -32,9 +32,11 @@ import dev.weft.controlplane.Observation;
 import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.account.JournalLine;
 import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.RecoveryPhrase;
 import dev.weft.controlplane.identity.SecretFiles;
+import dev.weft.controlplane.ledger.event.EntryTopic;
 import dev.weft.controlplane.routing.Gateway;
 import dev.weft.program.client.HttpReply;
 import dev.weft.program.json.Json;
@@ -46,6 +48,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -306,6 +309,8 @@ class OpenApiTest {
                         "GET|/v1/members/{idOrName}|/v1/members/nobody|",
                         "GET|/v1/members/{idOrName}/explain|/v1/members/node2/explain|",
                         "GET|/v1/members/{idOrName}/explain|/v1/members/%ff/explain|",
+                        "GET|/v1/activity|/v1/activity|",
+                        "GET|/v1/activity|/v1/activity?before=x|",
                         "GET|/v1/ledger|/v1/ledger?limit=2|",
                         "GET|/v1/ledger|/v1/ledger?at=2026-01-02T03:04:09Z|",
                         "GET|/v1/ledger|/v1/ledger?limit=none|",
@@ -470,6 +475,22 @@ class OpenApiTest {
                 plain.view(),
                 plain.reach(),
                 Map.of(member.id(), account));
+        agent.planes.journal = Collections.nCopies(
+                2,
+                new JournalLine(
+                        7,
+                        dead.since(),
+                        member.id(),
+                        "node2",
+                        "became unreachable",
+                        List.of(EntryTopic.AVAILABILITY),
+                        false,
+                        List.of(),
+                        member.cause(),
+                        dead.since(),
+                        new JournalLine.Seen(2, dead, true),
+                        ""));
+        check("GET", "/v1/activity", "a line", http.get("/v1/activity?limit=1"));
         check("GET", explain, "an account", http.get(explain.replace("{idOrName}", "node2")));
         check("GET", "/v1/ledger", "a report", http.get("/v1/ledger"));
         EventJson event = EventJson.of(

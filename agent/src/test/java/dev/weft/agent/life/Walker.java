@@ -60,6 +60,7 @@ public final class Walker {
         add(4, this::split);
         add(2, () -> story.changeSetting(anyActing()));
         add(2, () -> story.restart(anyActing(), "restart"));
+        add(3, this::killObserver);
         add(1, this::rollOut);
         add(2, () -> use(any(PLANES.stream().filter(other -> other != plane).toList())));
     }
@@ -172,6 +173,20 @@ public final class Walker {
             side.add(any(nodes));
         }
         cut(() -> story.split(side), () -> story.split(Set.of()));
+    }
+
+    /** An observer ends while it notices a fault, writes it down, or has an alert waiting. */
+    private void killObserver() {
+        harm(any(List.of(Fault.KILLED, Fault.STOPPED, Fault.UNPLUGGED)));
+        story.pass(random.nextLong(6_000));
+        int observer = anyActing();
+        if (random.nextBoolean()) {
+            story.look(observer);
+        }
+        Fault end = story.now().isOnline(observer) && random.nextBoolean() ? Fault.POWERLESS : Fault.KILLED;
+        story.begin(observer, end);
+        story.pass(random.nextLong(3_000));
+        story.end(observer, end);
     }
 
     /** As an upgrade does, it restarts one agent after the other. */

@@ -16,7 +16,7 @@ import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 
 /** The faults that only the world has: loss, delay, one-way cuts, sleep and wrong clocks. */
-final class Weather {
+public final class Weather {
     private static final Duration WRONG_BY = Duration.ofHours(3);
 
     private final World world;
@@ -130,7 +130,7 @@ final class Weather {
         }
     }
 
-    static void setClock(Story story, int number, Duration ahead) {
+    public static void setClock(Story story, int number, Duration ahead) {
         Node node = WorldStage.node(story.site.machine(number));
         story.note(
                 node + "'s clock is ahead by " + ahead,

@@ -29,7 +29,7 @@ class ComingAndGoingTest {
 
         laptop.set(Fault.KILLED, true);
         stage.await("it is dead", ofSeconds(20), () -> Mesh.allSee(List.of(server), laptop, "dead"));
-        assertThat(server.weft("explain", "laptop"))
+        assertThat(server.weft("explain", "laptop", "--all"))
                 .contains(
                         "server pinged it, and ",
                         "server could not reach it (",

@@ -6,11 +6,18 @@ import dev.weft.agent.plane.PlaneJson;
 import dev.weft.agent.plane.PlaneRequestJson;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.account.JournalLine;
 import java.util.List;
 
 /** Accepts a switch to any control plane except the coordinator, which is unreachable. */
 public final class FakePlanes implements PlaneControl {
+    public volatile List<JournalLine> journal = List.of();
     private volatile String plane = "gossip";
+
+    @Override
+    public List<JournalLine> journal() {
+        return journal;
+    }
 
     @Override
     public PlaneJson state() {

@@ -1,39 +1,42 @@
 package dev.weft.agent.truth;
 
-import static dev.weft.agent.truth.Chronicle.NOTICE_MILLIS;
+import static dev.weft.agent.truth.Chronicle.HOOK_MILLIS;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.weft.controlplane.planes.PlaneKind;
-import java.time.Instant;
-import java.util.Comparator;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
-/** Reads the console's tab Activity as the page does. Its last row about a member must agree with what is so. */
+/**
+ * Reads Activity and {@code explain} again and again, and holds them against what they said before, the list, the
+ * metrics and the hook.
+ */
 public final class ActivityJudge implements Judge {
-    public static final String RETURN = "Activity tells of the return of a member that is there";
-    public static final String ABSENCE = "Activity does not end with the return of a member that is away";
-    public static final String JUST_BEFORE = "just before, it had announced: ";
-
-    /** As in activity.js, with the topic Availability and after "Show earlier". */
-    private static final String REQUEST =
-            "/v1/ledger?routine=false&topic=availability&cutOff=true&newest=true&limit=1000";
-
-    private static final Pattern GONE = Pattern.compile("^(shut its agent down|stopped its agent|was marked as off)");
-    private static final Pattern BACK = Pattern.compile("^(came back|started again|answered|was heard from again)");
-    private static final Pattern LOST = Pattern.compile("^marked (\\S+) as offline|^lost contact with .* once: (.*)");
-    private static final Pattern REACHED = Pattern.compile("^reached (.*) again");
+    /** What a person takes from a row's words. */
+    private static final Map<String, String> MEANINGS = Map.of(
+            "alive",
+                    "(came back online|started again|was heard from again|counted as online again|became a member again|kept restarting).*",
+            "dead", "(went offline|became unreachable|did not come back|kept restarting).*",
+            "stopped", "((had )?shut its agent down|stayed away|kept restarting).*",
+            "restarting", "(stopped its agent in order to restart|kept restarting).*",
+            "unknown", "(went unchecked|kept restarting).*");
 
     private final Site site;
     private final Chronicle truth;
     private final Falsehoods judge;
+    private final Map<Integer, Reading> readings = new HashMap<>();
+    private final List<Alert> owed = new ArrayList<>();
+    private final List<Alert> paged = new ArrayList<>();
 
-    private record Row(long millis, int author, String text) {}
+    private record Reading(long millis, List<JsonNode> rows, Screens screens) {}
+
+    /** A failure or a return, which was told between the two times. */
+    private record Alert(int self, int other, String event, long fromMillis, long untilMillis) {}
 
     public ActivityJudge(Story story) {
         site = story.site;
@@ -42,79 +45,172 @@ public final class ActivityJudge implements Judge {
     }
 
     @Override
+    public void hear(int node, long millis, boolean isHook, JsonNode json) {
+        if (isHook) {
+            json.required("events")
+                    .forEach(event -> paged.add(new Alert(
+                            node,
+                            site.withId(event.at("/member/id")),
+                            event.required("event").asText(),
+                            millis,
+                            millis)));
+        }
+    }
+
+    @Override
     public void look(int node) {
-        Map<Integer, Row> absences = new TreeMap<>();
-        Map<Integer, Row> returns = new TreeMap<>();
-        for (Row row : rows(node)) {
-            if (row.text.matches(".*(ended the outage|was still cut off).*")) {
-                // It replaces its author's list, and does not name those that stay on it.
-                absences.values().removeIf(list -> list.author == row.author && list.text.startsWith("lost contact"));
-            }
-            for (int member : subjects(row, GONE, LOST)) {
-                absences.put(member, row);
-                returns.remove(member);
-            }
-            for (int member : subjects(row, BACK, REACHED)) {
-                returns.put(member, row);
-                absences.remove(member);
+        Reading now = read(node);
+        Reading last = readings.put(node, now);
+        Reading before = last == null || truth.hasLostState(node, last.millis) ? now : last;
+        for (int i = 0; i < before.rows.size(); i++) {
+            judge.require(
+                    i < now.rows.size() && before.rows.get(i).equals(now.rows.get(i)),
+                    "no row of Activity changes or moves",
+                    before.rows.get(i));
+        }
+        now.screens.members().forEach((other, member) -> {
+            judge.about(other, now.millis);
+            List<JsonNode> states = now.rows.stream()
+                    .filter(row -> row.has("state") && site.withId(row.get("id")) == other)
+                    .toList();
+            lastRow(member, states);
+            explanation(other, states, before, now);
+            absences(node, other, states, before, now);
+        });
+        requirePages(node, now.millis);
+    }
+
+    /** A real agent goes on between the requests. */
+    private Reading read(int node) {
+        while (true) {
+            long millis = site.millis();
+            List<JsonNode> rows = rows(node, "");
+            Screens screens = Screens.read(site, node, truth);
+            if (rows.equals(rows(node, ""))) {
+                return new Reading(millis, rows, screens);
             }
         }
-        absences.remove(node);
-        returns.remove(node);
-        absences.forEach((other, row) -> requireNot(
-                node,
-                other,
-                row,
-                RETURN,
-                // One that is still cut off from the member has nothing to take back. A members file carries no news.
-                then -> then.sees(node, other)
-                        && (row.author == other
-                                || row.author == node
-                                || (then.sees(row.author, other) && then.sees(node, row.author)))
-                        && Stream.of(node, other, row.author).noneMatch(each -> then.plane(each) == PlaneKind.STATIC)));
-        returns.forEach((other, row) -> requireNot(node, other, row, ABSENCE, then -> then.misses(node, other)));
     }
 
-    private void requireNot(int self, int other, Row row, String rule, Predicate<Situation> refutation) {
-        boolean holds = !truth.always(NOTICE_MILLIS, site.millis(), refutation);
-        judge.about(other, row.millis)
-                .by(row.author)
-                .require(
-                        holds,
-                        rule,
-                        Instant.ofEpochMilli(row.millis) + " " + site.name(row.author) + " " + row.text,
-                        holds ? "" : announcedJustBefore(self, other, row));
+    private List<JsonNode> rows(int node, String before) {
+        JsonNode page = site.machine(node).get("/v1/activity?limit=200" + before);
+        List<JsonNode> rows = page.has("earlier") ? rows(node, "&before=" + page.get("earlier")) : new ArrayList<>();
+        page.required("lines").forEach(rows::add);
+        return rows;
     }
 
-    /** It helps to tell why a row is the last. */
-    private String announcedJustBefore(int self, int other, Row row) {
-        Instant time = Instant.ofEpochMilli(row.millis);
-        List<String> texts = site.machine(self)
-                .get("/v1/ledger?kind=announced&author=" + site.id(other) + "&since=" + time.minusMillis(NOTICE_MILLIS)
-                        + "&until=" + time)
-                .findValuesAsText("text");
-        return texts.isEmpty() ? "" : JUST_BEFORE + texts;
+    private void lastRow(JsonNode member, List<JsonNode> states) {
+        String status = member.required("status").asText();
+        String reason = member.path("reason").asText();
+        String state = !status.equals("alive") && reason.matches("stopped|restarting") ? reason : status;
+        // A suspicion interrupts nothing.
+        if (status.equals("suspect")) {
+            return;
+        }
+        judge.require(
+                states.isEmpty() ? state.matches("alive|unknown") : means(states.get(states.size() - 1), state),
+                "the last row about a member agrees with its state",
+                member,
+                states);
+        JsonNode shown = states.stream()
+                .filter(row -> !row.get("routine").asBoolean())
+                .reduce((first, second) -> second)
+                .orElse(null);
+        judge.require(
+                (shown != null && means(shown, state))
+                        || (!state.matches("dead|stopped") && (shown == null || means(shown, "alive"))),
+                "the routine hides no absence and no return",
+                member,
+                states);
     }
 
-    private List<Row> rows(int node) {
-        JsonNode page = site.machine(node).get(REQUEST);
-        return Stream.concat(
-                        page.required("entries").valueStream(),
-                        page.path("reports").valueStream())
-                .map(row -> new Row(
-                        Screens.millis(row.required("time")),
-                        site.withId(row.has("author") ? row.get("author") : row.required("id")),
-                        row.required("text").asText()))
-                .sorted(Comparator.comparingLong(Row::millis))
+    private static boolean means(JsonNode row, String state) {
+        return row.get("state").asText().equals(state)
+                && row.get("text").asText().matches(MEANINGS.getOrDefault(state, "ceased to be a member"));
+    }
+
+    private void explanation(int other, List<JsonNode> states, Reading before, Reading now) {
+        JsonNode explanation = now.screens.explanations().get(other);
+        List<JsonNode> seen = explanation
+                .required("journal")
+                .valueStream()
+                .filter(row -> row.has("state"))
                 .toList();
+        judge.require(
+                seen.isEmpty() == states.isEmpty()
+                        && Collections.lastIndexOfSubList(states, seen) == states.size() - seen.size(),
+                "explain has the last rows of Activity",
+                seen,
+                states);
+        Map<String, Set<String>> quoted = verdicts(explanation);
+        verdicts(before.screens.explanations().getOrDefault(other, explanation))
+                .forEach((entry, texts) -> judge.require(
+                        quoted.getOrDefault(entry, texts).containsAll(texts), "no verdict is retold", texts, quoted));
     }
 
-    private List<Integer> subjects(Row row, Pattern ofAuthor, Pattern ofOthers) {
-        Matcher named = ofOthers.matcher(row.text);
-        if (!named.find()) {
-            return ofAuthor.matcher(row.text).find() ? List.of(row.author) : List.of();
+    /** Their words, without the author's present name. The two sides of a fork share a number. */
+    private static Map<String, Set<String>> verdicts(JsonNode explanation) {
+        return explanation
+                .required("entries")
+                .valueStream()
+                .filter(entry -> entry.has("cites"))
+                .collect(Collectors.groupingBy(
+                        entry -> entry.get("entry") + " " + entry.get("cites"),
+                        Collectors.mapping(
+                                entry -> entry.get("text").asText().replaceFirst("^\\S+ ", ""), Collectors.toSet())));
+    }
+
+    private void absences(int node, int other, List<JsonNode> states, Reading before, Reading now) {
+        boolean isMissed = false;
+        for (JsonNode row : states) {
+            String text = row.get("text").asText();
+            boolean wasMissed = isMissed;
+            isMissed = means(row, "dead")
+                    || text.startsWith("stayed away")
+                    || (isMissed && !row.get("state").asText().matches("alive|left|revoked"));
+            if (!before.rows.contains(row)
+                    && !truth.ever(now.millis - before.millis, now.millis, then -> !then.watches(other))) {
+                judge.require(
+                        !text.matches("(went offline|came back|started again).*")
+                                || truth.soFar(then -> !then.runs(other)),
+                        "only who has left comes back",
+                        row);
+                judge.require(
+                        !truth.datesRightly(node) || Screens.millis(row.get("time")) >= before.millis,
+                        "a row is dated by this machine's clock",
+                        row);
+                if (isMissed != wasMissed && site.hasHook(node)) {
+                    owed.add(new Alert(
+                            node, other, isMissed ? "member-dead" : "member-recovered", before.millis, now.millis));
+                }
+            }
         }
-        String names = named.group(1) != null ? named.group(1) : named.group(2);
-        return Stream.of(names.split(", | and ", -1)).map(site::named).toList();
+        judge.require(
+                isMissed == (now.screens.metric("weft_member_missed", '"' + site.id(other) + '"') == 1),
+                "the metrics miss whom Activity misses",
+                states);
+    }
+
+    private void requirePages(int node, long now) {
+        if (!truth.always(HOOK_MILLIS, now, then -> then.acts(node))) {
+            return;
+        }
+        for (Alert alert : List.copyOf(owed)) {
+            if (alert.self == node && now - alert.untilMillis > HOOK_MILLIS + site.slackMillis()) {
+                Optional<Alert> page = paged.stream()
+                        .filter(run -> run.self == node
+                                && run.other == alert.other
+                                && run.event.equals(alert.event)
+                                && run.fromMillis >= alert.fromMillis)
+                        .findFirst();
+                page.ifPresent(paged::remove);
+                owed.remove(alert);
+                judge.about(alert.other, alert.fromMillis)
+                        .require(
+                                page.isPresent() || truth.hasLostState(node, alert.fromMillis),
+                                "the hook tells each failure and each return in Activity",
+                                alert);
+            }
+        }
     }
 }

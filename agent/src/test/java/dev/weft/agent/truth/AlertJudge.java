@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** Holds what the hooks are told against the chronicle, and against the alerts in the event stream. */
 public final class AlertJudge implements Judge {
-    public static final String DELIVERY = "every alert reaches the hook";
+    private static final String DELIVERY = "every alert reaches the hook";
 
     private final Site site;
     private final Chronicle truth;
@@ -66,7 +66,7 @@ public final class AlertJudge implements Judge {
             return;
         }
         new StateJudge(truth, judge, self, other).judge(member, now);
-        // A new run of the agent may repeat the last alert, or follow one that was lost, which is objected to below.
+        // A new run of the agent repeats the alerts that the last one has not noted as delivered.
         judge.require(
                 truth.hasRestarted(self, before == null ? 0 : before.millis, now)
                         || (before == null ? kind.equals("member-dead") : !before.kind.equals(kind))
@@ -96,11 +96,11 @@ public final class AlertJudge implements Judge {
         if (truth.always(HOOK_MILLIS, now, then -> then.acts(node))) {
             for (Alert alert : List.copyOf(owed)) {
                 if (alert.self == node && now - alert.millis > HOOK_MILLIS + site.slackMillis()) {
-                    // What the hook of an unwatched machine is told gets to no judge.
+                    // What the hook of an unwatched machine is told gets to no judge, and a restore replaces the
+                    // journal.
                     judge.about(alert.other, alert.millis)
                             .require(
-                                    isDelivered(alert)
-                                            || truth.ever(now - alert.millis, now, then -> !then.watches(node)),
+                                    isDelivered(alert) || truth.hasForgotten(node, alert.millis),
                                     DELIVERY,
                                     Instant.ofEpochMilli(alert.millis),
                                     alert.member);

@@ -107,6 +107,11 @@ public final class Chronicle {
                 || ever(site.millis() - millis, site.millis(), then -> !then.watches(node));
     }
 
+    /** Whether the machine's state folder may have been replaced since that time. */
+    boolean hasLostState(int node, long millis) {
+        return millis <= restoredAt.getOrDefault(node, 0L) || hasForgotten(node, millis);
+    }
+
     boolean mayHaveRestored() {
         return !restoredAt.isEmpty()
                 || soFar(then -> then.marks().stream().anyMatch(mark -> mark.condition() == Condition.UNWATCHED));

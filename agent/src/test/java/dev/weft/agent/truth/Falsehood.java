@@ -5,12 +5,11 @@ package dev.weft.agent.truth;
  *
  * @param speaker the member that made it
  * @param subject the member that it is about, or else the speaker
- * @param author the member whose entry it renders, or else the speaker
  * @param millis when it was made
  * @param aboutMillis the time that it is about, or else that at which it was made
  * @param text who said what, and when
  */
-public record Falsehood(String rule, int speaker, int subject, int author, long millis, long aboutMillis, String text) {
+public record Falsehood(String rule, int speaker, int subject, long millis, long aboutMillis, String text) {
     @Override
     public String toString() {
         return "FALSE " + rule + ": " + text;

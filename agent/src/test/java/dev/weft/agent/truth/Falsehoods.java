@@ -12,7 +12,7 @@ public final class Falsehoods {
     private final List<Falsehood> found = new ArrayList<>();
     private int speaker;
     private int subject;
-    private int author;
+
     private long millis;
     private long aboutMillis;
     private int statements;
@@ -30,14 +30,8 @@ public final class Falsehoods {
     /** Says of whom and of which time the next statements speak. */
     public Falsehoods about(int member, long time) {
         subject = member;
-        author = speaker;
-        aboutMillis = time;
-        return this;
-    }
 
-    /** Says whose entry they render. */
-    Falsehoods by(int member) {
-        author = member;
+        aboutMillis = time;
         return this;
     }
 
@@ -46,7 +40,7 @@ public final class Falsehoods {
         if (!holds) {
             String text = site.name(speaker) + " at " + Instant.ofEpochMilli(millis) + " about " + site.name(subject)
                     + ": " + Stream.of(said).map(Falsehoods::brief).toList();
-            found.add(new Falsehood(rule, speaker, subject, author, millis, aboutMillis, text));
+            found.add(new Falsehood(rule, speaker, subject, millis, aboutMillis, text));
         }
     }
 

@@ -167,10 +167,6 @@ final class ScreenJudge {
         }
         judge.about(author, time);
         String text = entry.required("text").asText();
-        if (text.contains("came back") || text.contains("started again")) {
-            judge.require(
-                    truth.ever(NOTICE_MILLIS, time, then -> !then.acts(author)), "only who has left comes back", entry);
-        }
         Matcher offline = OFFLINE.matcher(text);
         if (offline.find()) {
             int other = truth.site.named(offline.group(1));

@@ -65,7 +65,7 @@ class TrueStoriesTest {
 
         assertThat(story.pages(1)).containsExactly("node5 is dead", "node5 is alive again");
         assertThat(story.get(1, "/v1/members/node2").required("since")).isEqualTo(since);
-        assertThat(activity()).noneMatch(text -> text.matches(".*(came back|marked node[1-4] as offline).*"));
+        assertThat(activity()).hasSize(2).endsWith("was heard from again");
     }
 
     @Test
@@ -73,7 +73,7 @@ class TrueStoriesTest {
         cutOff(Set.of(1, 2));
         long healed = cutOff(Set.of(1, 2));
 
-        assertThat(activity()).anyMatch(text -> text.contains("3 members at once"));
+        assertThat(activity()).anyMatch(text -> text.contains("with others at once"));
         for (int node = 3; node <= 5; node++) {
             assertThat(Screens.millis(story.get(1, "/v1/members/node" + node).required("since")))
                     .isBetween(healed, healed + VERDICT_MILLIS);
@@ -90,7 +90,7 @@ class TrueStoriesTest {
         story.end(3, Fault.STOPPED);
         story.pass(HOOK_MILLIS);
         assertThat(story.pages(1)).isEmpty();
-        assertThat(activity()).isEmpty();
+        assertThat(activity()).containsExactly("shut its agent down", "started again");
 
         story.begin(4, Fault.STOPPED);
         story.pass(GRACE_MILLIS + HOOK_MILLIS);
@@ -163,6 +163,6 @@ class TrueStoriesTest {
     }
 
     private List<String> activity() {
-        return story.get(1, "/v1/ledger?topic=availability&routine=false").findValuesAsText("text");
+        return story.get(1, "/v1/activity?topic=availability&routine=false").findValuesAsText("text");
     }
 }

@@ -33,6 +33,9 @@ public final class Disk {
     /** While it is, no commit and no sync succeeds. */
     public boolean isFull;
 
+    /** Runs on the writer's thread before each commit and each sync, so that a fault can strike just there. */
+    public Runnable beforeWrite = () -> {};
+
     private final Path folder;
     private final List<Cached> stores = new ArrayList<>();
     private Map<Path, byte[]> durable = Map.of();
@@ -44,6 +47,7 @@ public final class Disk {
 
     /** As a journal does, it makes the other files durable too. */
     void sync() throws IOException {
+        beforeWrite.run();
         if (isFull) {
             throw new IOException("No space left on device");
         }
@@ -125,7 +129,7 @@ public final class Disk {
         @Override
         public void write(List<Entry> entries, List<Pruning> prunings, boolean sync) {
             if (!entries.isEmpty() || !prunings.isEmpty()) {
-                tryWrite();
+                beginCommit();
                 List<Entry> added = List.copyOf(entries);
                 List<Pruning> pruned = List.copyOf(prunings);
                 dirty.add(() -> real.write(added, pruned, false));
@@ -135,6 +139,12 @@ public final class Disk {
 
         @Override
         public void tryWrite() {
+            beginCommit();
+            flush(dirty.size());
+        }
+
+        private void beginCommit() {
+            beforeWrite.run();
             if (isFull) {
                 throw new StoreException("cannot write to the ledger. Is the disk full or read-only?");
             }

@@ -166,6 +166,7 @@ final class HistoryBench extends BenchCommand {
                 new Request("status", null, "/v1/status", null),
                 new Request("list of invites", null, "/v1/invites", null),
                 new Request("page of the ledger", null, "/v1/ledger?newest=true", null),
+                new Request("page of Activity", null, "/v1/activity?routine=false&limit=50", null),
                 new Request("preview, member revoked", MAX_PREVIEW_MILLIS, "/v1/revocations/preview", member),
                 new Request("preview, owner revoked", MAX_PREVIEW_MILLIS, "/v1/revocations/preview", owner),
                 new Request("preview, member promoted", MAX_PREVIEW_MILLIS, "/v1/previews", promotion),

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The events between two snapshots with accounts, each with what has changed. */
@@ -46,6 +47,19 @@ public final class AccountEvents {
         }
         return events.values().stream()
                 .map(event -> withChanges(event, old.get(event.member().id()), before, after))
+                .toList();
+    }
+
+    /** The events between the accounts that the last run has stored and this run's first snapshot. */
+    static List<MembershipEvent> since(Map<NodeId, Account> stored, Snapshot first) {
+        List<Member> known = first.view().members().stream()
+                .flatMap(member -> Stream.ofNullable(stored.get(member.id()))
+                        .map(account -> member.withStatus(account.now().status())))
+                .toList();
+        Snapshot last =
+                new Snapshot(0, first.self(), first.standing(), first.view().withMembers(known), first.reach(), stored);
+        return between(last, first, List.of()).stream()
+                .filter(event -> !stored.isEmpty() && !event.member().id().equals(first.self()))
                 .toList();
     }
 

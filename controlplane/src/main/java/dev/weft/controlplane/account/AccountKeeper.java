@@ -5,6 +5,7 @@ import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Observation;
 import dev.weft.controlplane.Observation.Reason;
 import dev.weft.controlplane.StopNotice;
+import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.time.Moment;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  *   suspect                     any               suspect; the state before resumes if nothing comes of it
  *   dead                        not dead          dead, and missed
  *   dead, after a notice        not dead          dead, and missed once the grace is over
+ *   dead, and a notice arrives  dead and missed   stopped, since now
+ *   alive, long after a notice  alive             suspect, which people read as stopped
  *   alive                       dead              alive, since now or since its agent started
  *   nothing yet                 dead              the same, until there is a new incarnation
  * </pre>
@@ -36,6 +39,12 @@ final class AccountKeeper {
     /** A coordinator sends its statuses and the entries apart, and repeats what is lost after a heartbeat. */
     static final long CATCH_UP_MILLIS = 2_000;
 
+    /** A plane that works has found a stopped member gone by then. */
+    static final long STOPPING_MILLIS = 5_000;
+
+    /** News takes no longer, so an entry that seems older was held up, or has a wrong clock. */
+    static final long LAG_MILLIS = 10_000;
+
     private static final long NEVER = Long.MAX_VALUE;
 
     private final Instant startedAt;
@@ -48,6 +57,10 @@ final class AccountKeeper {
     private long calmAt = NEVER;
     private long graceEndsAt = NEVER;
     private long heldUntil = NEVER;
+    private long stoppedBy = NEVER;
+    private boolean hasStopped;
+    private @Nullable EntryRef accusation;
+    private boolean isFromAfar;
 
     /** @param startedAt since when this machine's own agent runs */
     AccountKeeper(Account first, Instant startedAt) {
@@ -60,16 +73,35 @@ final class AccountKeeper {
     }
 
     long nextWakeMillis() {
-        return Math.min(heldUntil, Math.min(calmAt, graceEndsAt));
+        return Math.min(Math.min(heldUntil, hasStopped ? NEVER : stoppedBy), Math.min(calmAt, graceEndsAt));
+    }
+
+    /**
+     * Whether the accusation comes from behind a split. That is settled when it arrives, whatever befalls its author
+     * later.
+     */
+    boolean isFromAfar(EntryRef entry, Instant signedAt, Account accuser) {
+        if (!entry.equals(accusation)) {
+            accusation = entry;
+            isFromAfar = accuser.wasCutOffAt(signedAt);
+        }
+        return isFromAfar;
     }
 
     /** @param said what the plane says of that incarnation */
     void see(Observation said, long incarnation, StopNotice.@Nullable Purpose notice, Moment at) {
         boolean isRenewed = incarnation > account.incarnation();
         Observation seen = withNotice(unlessOutdated(said, isRenewed, at), notice, isRenewed);
+        stoppedBy = notice == null ? NEVER : Math.min(isRenewed ? NEVER : stoppedBy, at.millis() + STOPPING_MILLIS);
+        hasStopped = at.millis() >= stoppedBy
+                || (notice != null && !isRenewed && account.now().status() != MemberStatus.ALIVE);
+        if (hasStopped && seen.status() == MemberStatus.ALIVE) {
+            seen = new Observation(MemberStatus.SUSPECT, Instant.ofEpochMilli(at.wallMillis()), seen.reason(), null);
+        }
         boolean isAway = seen.status() == MemberStatus.DEAD;
         boolean isExcused = isAway && seen.reason().isPlanned() && !account.isMissed() && at.millis() < graceEndsAt;
-        graceEndsAt = isExcused ? Math.min(graceEndsAt, at.millis() + StopNotice.GRACE.toMillis()) : NEVER;
+        graceEndsAt =
+                !isExcused ? NEVER : graceEndsAt == NEVER ? at.millis() + graceMillis(isRenewed, at) : graceEndsAt;
         if (isAway && !isExcused && seen.reason().isPlanned()) {
             seen = notice == null
                     ? seen.because(said.reason())
@@ -85,6 +117,16 @@ final class AccountKeeper {
             case ALIVE, LEFT, REVOKED -> false;
         };
         account = new Account(incarnation, now, history, isMissed, restarts >= MAX_RESTARTS);
+    }
+
+    /** A grace that an earlier run has begun goes on, but leaves this run the time to hear of a return. */
+    private long graceMillis(boolean isRenewed, Moment at) {
+        List<Observation> history = account.history();
+        Observation last = history.isEmpty() ? null : history.get(history.size() - 1);
+        long passed = isRenewed || last == null || last.status() != MemberStatus.DEAD
+                ? 0
+                : at.wallMillis() - last.since().toEpochMilli();
+        return Math.max(LAG_MILLIS, StopNotice.GRACE.toMillis() - Math.max(0, passed));
     }
 
     /**
@@ -125,31 +167,52 @@ final class AccountKeeper {
             return seen.from(was.status() == MemberStatus.SUSPECT ? was.since() : dated(seen, was, clock));
         }
         Observation last = history.isEmpty() ? null : history.get(history.size() - 1);
-        if (last != null && last.status() == seen.status()) {
-            // It has come and gone again while this machine was not looking.
-            boolean wasUnseen = seen.status() == MemberStatus.DEAD
-                    && isRenewed
-                    && seen.since().isBefore(startedAt)
-                    && seen.since().isAfter(last.since());
-            history.set(history.size() - 1, wasUnseen ? seen : seen.from(last.since()));
-        } else if (last == null) {
-            history.add(seen);
-        } else {
+        Observation now;
+        if (last == null) {
+            now = seen.since().isAfter(clock) ? seen.from(clock) : seen;
+        } else if (last.status() != seen.status()) {
             boolean hasStarted =
                     hasEnded || last.reason().isPlanned() || seen.since().isBefore(startedAt);
             // An announcement from behind a split, or from before it, says nothing of when the split ended.
             boolean isDated = !seen.status().isUndoubted() || (isRenewed && hasStarted);
-            history.add(seen.from(isDated ? dated(seen, last, clock) : clock));
+            now = seen.from(isDated ? dated(seen, last, clock) : clock);
+        } else if (seen.status() != MemberStatus.DEAD) {
+            now = seen.from(last.since());
+        } else if (isRenewed && seen.since().isBefore(startedAt) && seen.since().isAfter(last.since())) {
+            // It has come and gone again while this machine was not looking.
+            now = seen;
+        } else {
+            // It may have run for long after contact was lost.
+            now = seen.from(seen.reason().isPlanned() && !last.reason().isPlanned() ? clock : last.since());
+        }
+        append(history, now);
+        return now;
+    }
+
+    /** Adds the state if it is a new one, or an absence with a new reason. */
+    static void append(List<Observation> history, Observation now) {
+        Observation last = history.isEmpty() ? null : history.get(history.size() - 1);
+        if (now.status() != MemberStatus.SUSPECT
+                && (last == null
+                        || last.status() != now.status()
+                        || !last.since().equals(now.since())
+                        || (now.status() == MemberStatus.DEAD && last.reason() != now.reason()))) {
+            history.add(now);
         }
         if (history.size() > MAX_HISTORY) {
             history.remove(0);
         }
-        return history.get(history.size() - 1);
     }
 
-    /** An entry's time is nearer to the event than its arrival here, unless it contradicts what this machine saw. */
-    private static Instant dated(Observation seen, Observation before, Instant clock) {
-        return seen.since().isAfter(before.since()) && seen.since().isBefore(clock) ? seen.since() : clock;
+    /**
+     * An entry's time is nearer to the event than its arrival here, if it is fresh or of the time when this machine was
+     * off.
+     */
+    private Instant dated(Observation seen, Observation before, Instant clock) {
+        Instant signed = seen.since();
+        boolean isCredible =
+                signed.isAfter(clock.minusMillis(LAG_MILLIS)) || clock.isBefore(startedAt.plus(StopNotice.GRACE));
+        return isCredible && signed.isAfter(before.since()) && signed.isBefore(clock) ? signed : clock;
     }
 
     private void countRestarts(boolean isRenewed, long now) {

@@ -89,7 +89,7 @@ public final class Accounts {
         if (keeper == null
                 || said.witness() == null
                 || accuser == null
-                || !accuser.account().wasCutOffAt(said.since())) {
+                || !keeper.isFromAfar(member.cause(), said.since(), accuser.account())) {
             return said;
         }
         // Whoever is cut off accuses everybody. That counts only from when this machine has found the same.

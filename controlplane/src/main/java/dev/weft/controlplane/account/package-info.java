@@ -1,4 +1,4 @@
-/** What this machine has seen of each member over time, and the events that follow from it. */
+/** What this machine has seen of each member over time, the events that follow from it, and its journal. */
 @NullMarked
 package dev.weft.controlplane.account;
 

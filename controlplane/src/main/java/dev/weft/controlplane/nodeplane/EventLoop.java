@@ -357,6 +357,7 @@ final class EventLoop {
             }
             line.log();
         }
+        publisher.arrivals.accept(step.store());
         statusNews |= step.viewChanged() || !step.store().isEmpty();
         viewNews |= step.viewChanged();
         return true;

@@ -48,6 +48,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -353,6 +354,23 @@ public final class NodePlane implements ControlPlane, MemberCaller {
                     return publisher;
                 })
                 .thenApply(Publisher::snapshot);
+    }
+
+    /** Sets who is handed the entries that each step adds, on the core's thread. */
+    public void onArrival(Consumer<List<Entry>> listener) {
+        publisher.arrivals = listener;
+    }
+
+    /** Completes with whether the entries that are stored would now outlast a power cut. */
+    public CompletableFuture<Boolean> syncLedger() {
+        return submit(now -> {
+            try {
+                store.tryWrite();
+                return true;
+            } catch (StoreException e) {
+                return false;
+            }
+        });
     }
 
     /** Runs the reader on the core's thread; it must not modify or retain any part of the ledger. */

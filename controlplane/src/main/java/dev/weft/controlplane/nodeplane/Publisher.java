@@ -9,31 +9,28 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.Snapshot.Standing;
 import dev.weft.controlplane.TunnelProbe;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Contradictions;
 import dev.weft.controlplane.nodeplane.core.NodeCore;
 import dev.weft.controlplane.time.SystemTime;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Publishes the core's state to other threads. Only the core's thread calls {@link #publish}. */
 final class Publisher {
-    static final int MAX_LISTENERS = 256;
-
-    private static final Logger LOG = LoggerFactory.getLogger(Publisher.class);
 
     private final Supplier<NodeCore> core;
     private final AuthorityNotes notes = new AuthorityNotes();
-    private final List<Listener> listeners = new ArrayList<>();
+    private final Listeners listeners = new Listeners(this);
     private volatile Snapshot snapshot;
     private volatile Map<NodeId, TunnelProbe> tunnelProbes = Map.of();
     private volatile Set<NodeId> closedPorts = Set.of();
+    volatile Consumer<List<Entry>> arrivals = entries -> {};
     private volatile ControlPlaneStatus status;
 
     Publisher(Supplier<NodeCore> core) {
@@ -58,16 +55,7 @@ final class Publisher {
     }
 
     synchronized Subscription subscribe(Listener listener) {
-        if (listeners.size() >= MAX_LISTENERS) {
-            throw new IllegalStateException("more than " + MAX_LISTENERS + " listeners");
-        }
-        listeners.add(listener);
-        listener.changed(snapshot, List.of());
-        return () -> remove(listener);
-    }
-
-    private synchronized void remove(Listener listener) {
-        listeners.remove(listener);
+        return listeners.add(listener, snapshot);
     }
 
     /**
@@ -116,16 +104,7 @@ final class Publisher {
                 view,
                 reach,
                 LedgerEvidence.of(view, core.get().ledger()));
-        for (Listener listener : List.copyOf(listeners)) {
-            try {
-                listener.changed(snapshot, events);
-            } catch (OutOfMemoryError e) {
-                throw e;
-            } catch (Throwable e) {
-                // Also a failed assertion or a missing class, which harm the listener alone.
-                LOG.error("listener.failed", e);
-            }
-        }
+        listeners.tell(snapshot, events);
     }
 
     private ControlPlaneStatus currentStatus(String failure, String storeTrouble) {

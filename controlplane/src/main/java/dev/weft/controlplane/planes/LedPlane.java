@@ -20,6 +20,7 @@ import dev.weft.controlplane.TunnelReport;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.nodeplane.Listeners;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.ViewDiff;
 import java.util.ArrayList;
@@ -30,8 +31,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Base class of the control planes that lead a passive node. The node's ledger defines the members, their keys and
@@ -39,13 +38,10 @@ import org.slf4j.LoggerFactory;
  * one.
  */
 abstract class LedPlane implements ControlPlane {
-    static final int MAX_LISTENERS = 256;
-
-    private static final Logger LOG = LoggerFactory.getLogger(LedPlane.class);
 
     final NodePlane node;
     private final PlaneKind kind;
-    private final List<Listener> listeners = new ArrayList<>();
+    private final Listeners listeners = new Listeners(this);
     private volatile Snapshot shown;
 
     LedPlane(NodePlane node, PlaneKind kind) {
@@ -110,13 +106,7 @@ abstract class LedPlane implements ControlPlane {
                 view,
                 snapshot.reach(),
                 accounts);
-        for (Listener listener : List.copyOf(listeners)) {
-            try {
-                listener.changed(shown, events);
-            } catch (RuntimeException e) {
-                LOG.error("listener.failed", e);
-            }
-        }
+        listeners.tell(shown, events);
     }
 
     private Observation stateOf(Member member, Snapshot snapshot) {
@@ -135,16 +125,7 @@ abstract class LedPlane implements ControlPlane {
 
     @Override
     public final synchronized Subscription subscribe(Listener listener) {
-        if (listeners.size() >= MAX_LISTENERS) {
-            throw new IllegalStateException("more than " + MAX_LISTENERS + " listeners");
-        }
-        listeners.add(listener);
-        listener.changed(shown, List.of());
-        return () -> remove(listener);
-    }
-
-    private synchronized void remove(Listener listener) {
-        listeners.remove(listener);
+        return listeners.add(listener, shown);
     }
 
     @Override

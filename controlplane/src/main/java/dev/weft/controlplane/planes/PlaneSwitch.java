@@ -13,7 +13,7 @@ import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.TunnelProbe;
 import dev.weft.controlplane.TunnelReport;
-import dev.weft.controlplane.account.AccountFile;
+import dev.weft.controlplane.account.JournalKeeper;
 import dev.weft.controlplane.coordinator.CoordinatorAddress;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
@@ -23,6 +23,7 @@ import dev.weft.controlplane.time.SystemTime;
 import dev.weft.controlplane.underlay.Underlay;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -69,6 +70,7 @@ public final class PlaneSwitch implements ControlPlane {
     private final InstantSource clock;
     private final Duration readyLimit;
     private final Comparer comparer;
+    private final JournalKeeper journal;
     private final SnapshotForwarder relay;
     private final ReentrantLock changing = new ReentrantLock();
     private final ScheduledExecutorService worker;
@@ -92,8 +94,9 @@ public final class PlaneSwitch implements ControlPlane {
         this.readyLimit = readyLimit;
         this.comparer = new Comparer(node, underlay);
         ControlPlane plane = make(first);
-        this.relay =
-                new SnapshotForwarder(plane.snapshot(), new AccountFile(node.stateFolder()), SystemTime::now, worker);
+        this.journal = new JournalKeeper(
+                node, () -> Instant.ofEpochMilli(SystemTime.now().wallMillis()), worker);
+        this.relay = new SnapshotForwarder(plane.snapshot(), journal, SystemTime::now, worker);
         this.leader = lead(first, plane);
     }
 
@@ -142,6 +145,7 @@ public final class PlaneSwitch implements ControlPlane {
 
     /** Starts the node, and has the leading plane start following its source. */
     public void start(LocalFacts facts) {
+        relay.start();
         node.start(facts);
         if (leader.plane() instanceof LedPlane led) {
             // The ledger's contents are enough to start with.
@@ -152,6 +156,11 @@ public final class PlaneSwitch implements ControlPlane {
     /** Sets the listener that announces a switch of planes. It is called before the previous plane ends. */
     public void onChange(Consumer<PlaneKind> listener) {
         announcer = listener;
+    }
+
+    /** What this machine has seen, under whichever plane. */
+    public JournalKeeper journal() {
+        return journal;
     }
 
     /** The leading plane and how current its data is. */
@@ -351,6 +360,7 @@ public final class PlaneSwitch implements ControlPlane {
     @Override
     public void close() {
         relay.close();
+        journal.close();
         worker.shutdownNow();
         leader.plane().close();
         node.close();

@@ -5,34 +5,27 @@ import dev.weft.controlplane.ControlPlane.Subscription;
 import dev.weft.controlplane.MembershipEvent;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.account.AccountEvents;
-import dev.weft.controlplane.account.AccountFile;
 import dev.weft.controlplane.account.Accounts;
+import dev.weft.controlplane.account.JournalKeeper;
+import dev.weft.controlplane.nodeplane.Listeners;
 import dev.weft.controlplane.time.Moment;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Forwards the leading plane's snapshots as one continuous series, across switches, and with the accounts. */
 final class SnapshotForwarder {
-    /** Changes that come together share one write. */
-    private static final long SAVE_MILLIS = 2_000;
 
-    private static final Logger LOG = LoggerFactory.getLogger(SnapshotForwarder.class);
-
-    private final List<Listener> listeners = new ArrayList<>();
+    private final Listeners listeners = new Listeners(this);
     private int sources;
     private int leading;
     private final Accounts accounts;
-    private final AccountFile file;
+    private final JournalKeeper journal;
     private final Supplier<Moment> clock;
     private final ScheduledExecutorService worker;
     private long wakeAt = Long.MAX_VALUE;
-    private boolean isSaveDue;
     private boolean isClosed;
 
     private final InheritedStatuses inheritedDoubts = new InheritedStatuses();
@@ -40,11 +33,11 @@ final class SnapshotForwarder {
 
     private volatile Snapshot shown;
 
-    SnapshotForwarder(Snapshot first, AccountFile file, Supplier<Moment> clock, ScheduledExecutorService worker) {
-        this.file = file;
+    SnapshotForwarder(Snapshot first, JournalKeeper journal, Supplier<Moment> clock, ScheduledExecutorService worker) {
+        this.journal = journal;
         this.clock = clock;
         this.worker = worker;
-        this.accounts = new Accounts(file.read(), clock.get());
+        this.accounts = new Accounts(journal.storedAccounts(), clock.get());
         this.shown = accounts.see(first, Set.of(), clock.get());
         this.latest = first;
     }
@@ -78,16 +71,7 @@ final class SnapshotForwarder {
     }
 
     synchronized Subscription subscribe(Listener listener) {
-        if (listeners.size() >= LedPlane.MAX_LISTENERS) {
-            throw new IllegalStateException("more than " + LedPlane.MAX_LISTENERS + " listeners");
-        }
-        listeners.add(listener);
-        listener.changed(shown, List.of());
-        return () -> remove(listener);
-    }
-
-    private synchronized void remove(Listener listener) {
-        listeners.remove(listener);
+        return listeners.add(listener, shown);
     }
 
     private synchronized void pass(int source, Snapshot snapshot, List<MembershipEvent> events) {
@@ -118,32 +102,20 @@ final class SnapshotForwarder {
         show(List.of());
     }
 
-    private void save() {
-        synchronized (this) {
-            isSaveDue = false;
-        }
-        file.write(shown);
+    /** Call it just before the node starts. */
+    synchronized void start() {
+        journal.start(shown);
     }
 
     /** Call it before the worker ends. */
-    void close() {
-        synchronized (this) {
-            if (isClosed) {
-                return;
-            }
-            isClosed = true;
-        }
-        save();
+    synchronized void close() {
+        isClosed = true;
     }
 
-    private void schedule(boolean hasNews, long now) {
+    private void schedule(long now) {
         if (accounts.nextWakeMillis() < wakeAt) {
             wakeAt = accounts.nextWakeMillis();
             worker.schedule(this::wake, wakeAt - now, TimeUnit.MILLISECONDS);
-        }
-        if (hasNews && !isSaveDue) {
-            isSaveDue = true;
-            worker.schedule(this::save, SAVE_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -155,7 +127,7 @@ final class SnapshotForwarder {
         Moment now = clock.get();
         Snapshot seen = accounts.see(latest, inheritedDoubts.in(latest.view()), now);
         boolean hasNews = !seen.accounts().equals(before.accounts());
-        schedule(hasNews, now.millis());
+        schedule(now.millis());
         boolean same = !hasNews && seen.view().equals(before.view()) && seen.standing() == before.standing();
         if (same && seen.reach().equals(before.reach())) {
             return;
@@ -168,14 +140,11 @@ final class SnapshotForwarder {
                 seen.reach(),
                 seen.accounts());
         List<MembershipEvent> reported = same ? List.of() : AccountEvents.between(before, next, events);
+        if (!same) {
+            journal.see(next, reported);
+        }
         shown = next;
         reported.forEach(event -> MemberLog.write(event, next));
-        for (Listener listener : List.copyOf(listeners)) {
-            try {
-                listener.changed(next, reported);
-            } catch (RuntimeException e) {
-                LOG.error("listener.failed", e);
-            }
-        }
+        listeners.tell(next, reported);
     }
 }

@@ -86,7 +86,7 @@ class ExplanationTest extends LedgerStory {
         take(next(anna).announce("anna"));
 
         assertThat(explain(anna).member().status()).isEqualTo(MemberStatus.ALIVE);
-        assertThat(texts(anna)).endsWith("it came back online");
+        assertThat(texts(anna)).endsWith("it announced itself");
     }
 
     @Test
@@ -109,7 +109,7 @@ class ExplanationTest extends LedgerStory {
                         time(verdict) + " founder dead " + verdict.ref(),
                         time(back) + " anna announced " + back.ref());
         assertThat(lines.get(5).cites()).containsExactly(second.ref(), first.ref());
-        assertThat(texts(anna)).endsWith("it answered, after founder had lost contact with it");
+        assertThat(texts(anna)).endsWith("it announced itself");
         assertThat(explain(anna).wholeSince()).isNull();
     }
 
@@ -123,8 +123,7 @@ class ExplanationTest extends LedgerStory {
         take(next(boris).suspect(life(anna)));
         take(next(anna).announce("anna"));
 
-        assertThat(texts(anna))
-                .endsWith("boris could not reach it (no answer)", "it answered, which cleared the suspicion");
+        assertThat(texts(anna)).endsWith("boris could not reach it (no answer)", "it announced itself");
     }
 
     @Test
@@ -175,7 +174,7 @@ class ExplanationTest extends LedgerStory {
         assertThat(explain(anna).member().status()).isEqualTo(MemberStatus.SUSPECT);
         assertThat(texts(anna)).last().asString().contains("does not count");
         take(next(anna).announce("anna"));
-        assertThat(texts(anna)).last().asString().startsWith("it answered");
+        assertThat(texts(anna)).last().asString().startsWith("it announced itself");
     }
 
     /** Its first suspicion may have been released by the time it probed the same life again. */
@@ -190,7 +189,7 @@ class ExplanationTest extends LedgerStory {
         assertThat(texts(anna)).last().asString().startsWith("founder declared it dead");
         assertThat(texts(anna)).noneMatch(text -> text.contains("does not count"));
         take(next(anna).announce("anna"));
-        assertThat(texts(anna)).last().asString().startsWith("it answered, after founder had lost contact");
+        assertThat(texts(anna)).last().asString().startsWith("it announced itself");
     }
 
     @Test
@@ -297,7 +296,7 @@ class ExplanationTest extends LedgerStory {
 
         assertThat(texts)
                 .hasSize(9)
-                .contains("it came back online")
+                .contains("it announced itself")
                 .anyMatch(text -> text.startsWith("founder declared it dead"))
                 .endsWith("it announced itself");
         assertThat(explain(anna).leftOut()).isEqualTo(8);

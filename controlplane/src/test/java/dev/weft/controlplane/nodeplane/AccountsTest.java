@@ -15,7 +15,6 @@ import dev.weft.controlplane.StopNotice;
 import dev.weft.controlplane.StopNotice.Purpose;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.account.AccountEvents;
-import dev.weft.controlplane.account.AccountFile;
 import dev.weft.controlplane.account.Accounts;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
@@ -24,9 +23,6 @@ import dev.weft.controlplane.ledger.LedgerStory;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.Evidence;
 import dev.weft.controlplane.time.Moment;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,12 +32,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** From the entries that reach the founder to what it tells of the others. */
 class AccountsTest extends LedgerStory {
     private long now = Author.START_MILLIS + 1_000;
-    private Accounts accounts = new Accounts(Map.of(), new Moment(now, now));
+    private final Accounts accounts = new Accounts(Map.of(), new Moment(now, now));
     private final List<MembershipEvent> events = new ArrayList<>();
     private final List<Kind> alerts = new ArrayList<>();
     private Snapshot shown;
@@ -195,42 +190,5 @@ class AccountsTest extends LedgerStory {
         MembershipEvent last = events.get(events.size() - 1);
         assertThat(last.kind()).isEqualTo(Kind.RECOVERED);
         assertThat(last.changes()).isEqualTo(Map.of("endpoints", "changed its addresses to 192.0.2.9:51820"));
-    }
-
-    @Test
-    void theAccountsOutlastARestartOfThisMachine(@TempDir Path folder) {
-        stopAnna(Purpose.SHUTDOWN);
-        pass(60_000);
-        arrive(boris.at(now).announce("boris"));
-        Snapshot before = shown;
-        new AccountFile(folder).write(shown);
-
-        accounts = new Accounts(new AccountFile(folder).read(), new Moment(now, now));
-        shown = look();
-        pass(60_000);
-
-        assertThat(List.of(member(anna), member(boris)))
-                .allMatch(member -> shown.account(member).equals(before.account(member)));
-        assertThat(alerts).containsExactly(Kind.DEAD);
-    }
-
-    @Test
-    void aDamagedFileIsNeitherUsedNorOverwritten(@TempDir Path folder) throws IOException {
-        new AccountFile(folder).write(shown);
-        Path file = folder.resolve(AccountFile.NAME);
-        String whole = Files.readString(file);
-        for (String damaged : List.of(
-                "",
-                whole.replace("end\n", ""),
-                whole.replace("ALIVE", "?"),
-                whole.replace(',', ' '),
-                "x".repeat((16 << 20) + 1))) {
-            Files.writeString(file, damaged);
-            AccountFile refused = new AccountFile(folder);
-
-            assertThat(refused.read()).isEmpty();
-            refused.write(shown);
-            assertThat(Files.readString(file)).isEqualTo(damaged);
-        }
     }
 }

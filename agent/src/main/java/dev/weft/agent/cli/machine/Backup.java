@@ -5,7 +5,7 @@ import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.diagnosis.RestoreMark;
 import dev.weft.agent.os.CommandException;
 import dev.weft.agent.os.ProcessRunner;
-import dev.weft.controlplane.account.AccountFile;
+import dev.weft.controlplane.account.JournalFile;
 import dev.weft.controlplane.feed.SqliteFeedStore;
 import dev.weft.controlplane.feed.SqliteLibrary;
 import dev.weft.controlplane.feed.StoreException;
@@ -37,7 +37,7 @@ final class Backup implements AutoCloseable {
 
     /** What belongs to a running agent. A session of the console that was ended since must not come back. */
     private static final List<String> LEFT_OUT =
-            List.of("lock", "console-sessions", AccountFile.NAME, RestoreMark.FILE);
+            List.of("lock", "console-sessions", JournalFile.NAME, JournalFile.FORMER_NAME, RestoreMark.FILE);
 
     private static final long TAR_WITHIN_MILLIS = 300_000;
     private static final long FULL_BYTES = 1 << 20;

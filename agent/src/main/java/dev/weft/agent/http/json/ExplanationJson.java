@@ -9,6 +9,7 @@ import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Observation;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.account.JournalLine;
 import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.ledger.event.Event.Evidence;
 import dev.weft.controlplane.ledger.inquiry.Explanation;
@@ -16,6 +17,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param reason as in {@link MemberJson}
  * @param detail as in {@link MemberJson}
  * @param history the latest changes of its status as this machine saw them, oldest first
+ * @param journal the latest lines of this machine's journal about its availability, oldest first
  * @param note why the status differs from the ledger's, or may be old; left out otherwise
  * @param entries the chain of entries, starting with the invite
  * @param leftOut how many entries about the member are omitted
@@ -57,6 +61,7 @@ public record ExplanationJson(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String reason,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String detail,
         List<SeenJson> history,
+        List<ActivityJson.LineJson> journal,
         @Nullable String note,
         List<LineJson> entries,
         int leftOut,
@@ -71,6 +76,7 @@ public record ExplanationJson(
         reason = Objects.requireNonNullElse(reason, "");
         detail = Objects.requireNonNullElse(detail, "");
         history = Objects.requireNonNullElse(history, List.of());
+        journal = Objects.requireNonNullElse(journal, List.of());
         path = Objects.requireNonNullElse(path, List.of());
     }
 
@@ -184,6 +190,7 @@ public record ExplanationJson(
      */
     public static ExplanationJson of(
             Explanation explanation,
+            List<JournalLine> journal,
             Member member,
             Snapshot snapshot,
             PlaneJson plane,
@@ -206,9 +213,17 @@ public record ExplanationJson(
                 seen.reason().word(),
                 seen.detail(snapshot),
                 // The first state is where the account begins, and no change.
-                history.stream()
-                        .skip(Math.max(1, history.size() - MAX_HISTORY))
+                IntStream.range(Math.max(1, history.size() - MAX_HISTORY), history.size())
+                        .filter(i ->
+                                history.get(i).status() != history.get(i - 1).status()
+                                        || !history.get(i)
+                                                .since()
+                                                .equals(history.get(i - 1).since()))
+                        .mapToObj(history::get)
                         .map(state -> SeenJson.of(state, snapshot, lines))
+                        .toList(),
+                journal.stream()
+                        .map(line -> ActivityJson.LineJson.of(line, Optional.empty()))
                         .toList(),
                 member.id().equals(snapshot.self()) ? null : note(ledger, shown, plane),
                 lines.stream().map(LineJson::of).toList(),

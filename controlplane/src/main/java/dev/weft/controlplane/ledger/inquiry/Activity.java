@@ -1,6 +1,5 @@
 package dev.weft.controlplane.ledger.inquiry;
 
-import dev.weft.controlplane.Account;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
@@ -35,8 +34,7 @@ final class Activity {
     private final EntryTimes times;
     private final Set<Entry> cutOff;
     private final List<Line> lines = new ArrayList<>();
-    private final Announcements announcements;
-    private final Absences absences;
+    private final Announcements announcements = new Announcements();
     private final RulesHistory rules;
     private final OutageHistory outages;
     private final Map<Slot, Stated> facts = new HashMap<>();
@@ -61,10 +59,6 @@ final class Activity {
             Happening happening,
             @Nullable Stated fact,
             @Nullable String objection) {
-        Line asRoutine() {
-            return new Line(entry, new Happening(happening.topics(), true, happening.sentence()), fact, objection);
-        }
-
         /** The name of the guest or of the host that it is about. */
         @Nullable
         String givenName() {
@@ -72,11 +66,9 @@ final class Activity {
         }
     }
 
-    Activity(LedgerCopy ledger, Map<NodeId, Account> accounts) {
+    Activity(LedgerCopy ledger) {
         this.ledger = ledger;
         this.times = EntryTimes.of(ledger.entries());
-        this.absences = new Absences(accounts, times);
-        this.announcements = new Announcements(absences);
         this.outages = new OutageHistory(ledger.entries(), times);
         this.cutOff = new HashSet<>(ledger.uncounted().cutOff());
         this.rules = new RulesHistory(ledger.view().owners().founder());
@@ -84,7 +76,6 @@ final class Activity {
                 .sorted(times.order())
                 .forEachOrdered(entry -> lines.add(
                         read(entry, announcements.repeatedBy(entry).orElseGet(() -> EventCodec.decode(entry)))));
-        lines.replaceAll(line -> line.fact() != null && absences.wasBrief(line.entry()) ? line.asRoutine() : line);
         ledger.view().members().forEach(member -> name(member.id(), member.name()));
     }
 
@@ -123,7 +114,9 @@ final class Activity {
             throw new LedgerPage.NotHeldException(
                     "about", "the ledger knows no member, guest or host called '" + typed + "'");
         }
-        return line -> nodes.contains(line.entry().author()) || word.equals(line.givenName()) || mentions(line, nodes);
+        return line -> nodes.contains(line.entry().author())
+                || word.equals(line.givenName())
+                || mentioned(line).stream().anyMatch(nodes::contains);
     }
 
     private String label(String typed) {
@@ -142,13 +135,13 @@ final class Activity {
         return nodes;
     }
 
-    private static boolean mentions(Line line, Set<NodeId> nodes) {
+    static List<NodeId> mentioned(Line line) {
         List<NodeId> mentioned = new ArrayList<>();
         String unused = line.happening().sentence().with(node -> {
             mentioned.add(node);
             return "";
         });
-        return mentioned.stream().anyMatch(nodes::contains);
+        return mentioned;
     }
 
     private void name(NodeId node, String name) {
@@ -204,10 +197,14 @@ final class Activity {
                 name(entry.author(), announced.name());
                 yield announcements.announced(entry, announced);
             }
-            case SUSPECTED -> absences.suspected((Event.Suspected) event, counts);
-            case DEAD -> absences.dead(entry, (Event.Dead) event, counts);
+            case SUSPECTED -> Happening.routine(EntryTopic.AVAILABILITY, plain);
+            case DEAD -> announcements.dead((Event.Dead) event, counts);
             case OUTAGE ->
-                outages.of(entry).map(absences::outage).orElse(Happening.notable(EntryTopic.AVAILABILITY, plain));
+                Happening.notable(
+                        EntryTopic.AVAILABILITY,
+                        outages.of(entry)
+                                .<Happening.Sentence>map(change -> change::sentence)
+                                .orElse(plain));
             case GENESIS, ADMISSION, INVITE_ISSUED, INVITE_TERMS, TERMS_MET, LEFT, FORGOTTEN ->
                 Happening.notable(EntryTopic.MACHINES, plain);
             // A long decision takes several entries, of which the first tells it all.
@@ -226,7 +223,7 @@ final class Activity {
         Stated last = counts ? facts.put(slot, fact) : facts.get(slot);
         // The statements in between may have been pruned, or were made without knowledge of each other.
         Stated before = last != null && fact.followsVersion(last.version()) ? last : null;
-        if (counts && Absences.isNotice(fact)) {
+        if (counts && Announcements.isNotice(fact)) {
             announcements.stopped(entry);
         }
         FactKind kind = FactKind.of(fact);

@@ -8,9 +8,11 @@ import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.Announced;
 import dev.weft.controlplane.ledger.event.Event.Incarnation;
 import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.event.FactKind;
 import dev.weft.controlplane.ledger.event.Phrases;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +21,9 @@ import java.util.Set;
 /** Follows announcements in time order, to tell what is new in each. */
 final class Announcements {
     private final Map<NodeId, Life> latest = new HashMap<>();
-    private final Absences absences;
+
+    /** By a notice or a verdict. */
+    private final Set<Incarnation> ended = new HashSet<>();
 
     private record Life(Entry entry, Announced announced) {
         Incarnation incarnation() {
@@ -27,14 +31,30 @@ final class Announcements {
         }
     }
 
-    Announcements(Absences absences) {
-        this.absences = absences;
+    static boolean isNotice(Event event) {
+        return event instanceof Event.Stated fact && FactKind.of(fact) == FactKind.STOP && !fact.isRemoval();
+    }
+
+    /** Whether the second announcement changes more than routine does. */
+    static boolean differ(Entry before, Entry now) {
+        return !before.bodyView().equals(now.bodyView())
+                && EventCodec.decode(before) instanceof Announced was
+                && EventCodec.decode(now) instanceof Announced is
+                && !changed(AnnouncedChange.between(was, is)).isRoutine();
+    }
+
+    /** Only the first word on the end of an incarnation is news. */
+    Happening dead(Event.Dead verdict, boolean counts) {
+        return new Happening(
+                Set.of(EntryTopic.AVAILABILITY),
+                counts && !ended.add(verdict.target()),
+                names -> "marked " + names.apply(verdict.target().node()) + " as offline");
     }
 
     void stopped(Entry notice) {
         Life life = latest.get(notice.author());
         if (life != null) {
-            absences.stopped(notice, life.incarnation());
+            ended.add(life.incarnation());
         }
     }
 
@@ -58,19 +78,9 @@ final class Announcements {
         }
         Happening change =
                 changed(before.announced().equals(now) ? List.of() : AnnouncedChange.between(before.announced(), now));
-        return absences.answered(entry, before.incarnation())
-                .map(answer -> change.isRoutine() ? answer : both(answer, change))
-                .orElse(change);
-    }
-
-    private static Happening both(Happening answer, Happening change) {
-        Set<EntryTopic> topics = EnumSet.copyOf(change.topics());
-        topics.addAll(answer.topics());
-        return new Happening(
-                topics,
-                false,
-                names -> answer.sentence().with(names) + ", and "
-                        + change.sentence().with(names));
+        return change.isRoutine() && ended.contains(before.incarnation())
+                ? Happening.notable(EntryTopic.AVAILABILITY, names -> "announced itself again")
+                : change;
     }
 
     private static Happening changed(List<AnnouncedChange> changes) {

@@ -30,10 +30,10 @@ public final class CoordinatorReports {
             boolean wasReported = false;
             for (Observation state : account.history()) {
                 boolean isReported = state.reason() == Observation.Reason.COORDINATOR;
-                if (isReported || (wasReported && state.status() == MemberStatus.ALIVE)) {
+                if ((isReported && !wasReported) || (wasReported && state.status() == MemberStatus.ALIVE)) {
                     reports.add(new Report(state.since(), member, state.status()));
                 }
-                wasReported = isReported;
+                wasReported = isReported || (wasReported && state.status() == MemberStatus.DEAD);
             }
         });
         return reports.stream().sorted(Comparator.comparing(Report::time).thenComparing(Report::member));

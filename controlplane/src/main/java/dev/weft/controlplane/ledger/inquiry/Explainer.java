@@ -1,6 +1,5 @@
 package dev.weft.controlplane.ledger.inquiry;
 
-import dev.weft.controlplane.Account;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
@@ -30,9 +29,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the explanation of one node. */
@@ -49,22 +46,21 @@ final class Explainer {
     private final IncarnationHistory incarnationHistory;
     private final OutageHistory outages;
     private final Deque<Entry> asides;
-    private final Absences absences;
+
     private final List<Entry> notices;
     private final List<Line> lines = new ArrayList<>();
 
-    Explainer(LedgerCopy ledger, Member member, Map<NodeId, Account> accounts) {
+    Explainer(LedgerCopy ledger, Member member) {
         this.ledger = ledger;
         this.member = member;
         this.text = new EntryText(node -> node.equals(member.id()) ? "it" : ledger.nameOf(node));
         this.times = EntryTimes.of(ledger.entries());
         this.outages = new OutageHistory(ledger.entries(), times);
         this.incarnationHistory = IncarnationHistory.of(ledger, member.id(), times);
-        this.absences = new Absences(accounts, times);
         this.notices = ledger.entries().stream()
                 .filter(entry -> entry.kind() == EventCodec.STATED
                         && entry.author().equals(member.id())
-                        && Absences.isNotice(EventCodec.decode(entry)))
+                        && Announcements.isNotice(EventCodec.decode(entry)))
                 .toList();
         this.asides = new ArrayDeque<>(incarnationHistory.otherContradictions());
     }
@@ -90,10 +86,7 @@ final class Explainer {
                 reportBeginning(incarnationRecord, incarnationHistory.before(i));
             }
             if (i >= firstReported && isReported) {
-                noticeOf(incarnationRecord).ifPresent(notice -> {
-                    absences.stopped(notice, incarnationRecord.incarnation());
-                    add(notice, EventCodec.decode(notice));
-                });
+                noticeOf(incarnationRecord).ifPresent(notice -> add(notice, EventCodec.decode(notice)));
                 reportFirstProbe(incarnationRecord);
                 incarnationRecord.reported().forEach(charge -> report(incarnationRecord, charge));
                 leftOut += incarnationRecord.unreported();
@@ -118,25 +111,6 @@ final class Explainer {
         return notices.stream()
                 .filter(notice -> notice.sequence() > begin && notice.sequence() < end)
                 .findFirst();
-    }
-
-    /** Only what was written before the announcement can have led to it. */
-    private String meaningOf(Entry announcement, IncarnationRecord ended) {
-        Predicate<Entry> isEarlier = entry -> times.hybrid(entry) < times.hybrid(announcement);
-        noticeOf(ended).ifPresent(notice -> absences.stopped(notice, ended.incarnation()));
-        for (Charge charge : ended.reported()) {
-            if (charge.accusation() instanceof Suspected suspicion) {
-                absences.suspected(suspicion, isEarlier.test(charge.entry()));
-            } else if (charge.accusation() instanceof Dead verdict) {
-                absences.dead(charge.entry(), verdict, isEarlier.test(charge.entry()) && ended.counts(charge));
-            }
-        }
-        outagesOf(ended).stream()
-                .filter(change -> isEarlier.test(change.entry()))
-                .forEach(absences::outage);
-        return absences.answered(announcement, ended.incarnation())
-                .map(answer -> answer.sentence().with(this::subject))
-                .orElse("announced itself");
     }
 
     /** Reports both sides of a contradiction, even if they do not begin an incarnation. */
@@ -166,8 +140,10 @@ final class Explainer {
         if (before == null || !(incarnationRecord.event() instanceof Announced announced)) {
             add(entry, "it " + text.of(incarnationRecord.event()) + incarnationHistory.contradiction(entry), List.of());
         } else {
-            String what = "it " + meaningOf(entry, before);
-            add(entry, what + changes(before, announced) + incarnationHistory.contradiction(entry), List.of());
+            add(
+                    entry,
+                    "it announced itself" + changes(before, announced) + incarnationHistory.contradiction(entry),
+                    List.of());
         }
     }
 
@@ -215,10 +191,7 @@ final class Explainer {
             String hearsay = incarnationRecord.counts(charge)
                     ? ""
                     : "; does not count, as its author had no suspicion of its own";
-            String meaning = absences.noFailure(charge.entry(), dead)
-                    .map(other -> subject(charge.accuser()) + " " + other.with(this::subject))
-                    .orElse(sentence);
-            add(charge.entry(), meaning + hearsay, dead.suspicions());
+            add(charge.entry(), sentence + hearsay, dead.suspicions());
         } else {
             Evidence evidence = charge.accusation() instanceof Suspected suspected ? suspected.evidence() : null;
             add(charge.entry(), sentence, evidence, probedAt(charge), List.of());

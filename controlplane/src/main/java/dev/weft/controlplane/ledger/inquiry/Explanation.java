@@ -1,6 +1,5 @@
 package dev.weft.controlplane.ledger.inquiry;
 
-import dev.weft.controlplane.Account;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
@@ -14,7 +13,6 @@ import dev.weft.controlplane.ledger.event.Event.Evidence;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -97,11 +95,6 @@ public record Explanation(
 
     /** Empty when the ledger has no such member. */
     public static Optional<Explanation> of(LedgerCopy ledger, NodeId node) {
-        return of(ledger, node, Map.of());
-    }
-
-    /** The same, told as the machine with these accounts saw it. */
-    public static Optional<Explanation> of(LedgerCopy ledger, NodeId node, Map<NodeId, Account> accounts) {
-        return ledger.view().member(node).map(member -> new Explainer(ledger, member, accounts).explain());
+        return ledger.view().member(node).map(member -> new Explainer(ledger, member).explain());
     }
 }

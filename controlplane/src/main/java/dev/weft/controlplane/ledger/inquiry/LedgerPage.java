@@ -149,9 +149,9 @@ public record LedgerPage(
         return of(ledger, query, Map.of());
     }
 
-    /** The same, told as the machine with these accounts saw it. */
+    /** The same, with the coordinator's reports in these accounts. */
     public static LedgerPage of(LedgerCopy ledger, Query query, Map<NodeId, Account> accounts) {
-        Activity activity = new Activity(ledger, accounts);
+        Activity activity = new Activity(ledger);
         List<Line> lines = activity.lines();
         Filter filter = query.filter;
         Predicate<Line> about = filter.about == null ? line -> true : activity.about(filter.about);
@@ -185,7 +185,7 @@ public record LedgerPage(
                         .toList());
     }
 
-    private static Item item(Line line, Activity activity) {
+    static Item item(Line line, Activity activity) {
         Entry entry = line.entry();
         Event.Stated fact = line.fact();
         return new Item(

@@ -187,12 +187,12 @@ class ActivityTest extends LedgerStory {
                 .containsExactly(
                         "anya changed its name from anna to anya and began to offer web on port 80",
                         "boris marked anya as offline",
-                        "anya answered, after boris had lost contact with it, and began to run Weft 0.9.1 and stopped offering web on port 80");
+                        "anya began to run Weft 0.9.1 and stopped offering web on port 80");
         assertThat(story())
                 .contains(
                         "anya changed its addresses to 192.0.2.9:51820",
-                        "anya answered, which cleared the suspicion",
-                        "founder marked anya as offline too");
+                        "anya reported its state to the other members",
+                        "founder marked anya as offline");
         assertThat(items(null, Set.of(EntryTopic.SERVICES), true, true)).hasSize(2);
         assertThat(about("anna")).isEqualTo(story());
     }

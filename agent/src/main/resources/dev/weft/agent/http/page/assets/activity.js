@@ -1,4 +1,4 @@
-// Who did what and when. The agent words and filters the entries, as it does for 'weft ledger'.
+// Who did what and when, from this machine's journal or from the ledger. The agent words and filters the rows.
 
 import { button, el, isolated, say } from './dom.js';
 import { read } from './live.js';
@@ -18,6 +18,7 @@ const TOPICS = {
   services: 'Services',
   availability: 'Availability',
 };
+const SOURCES = { '': 'Seen by this machine', ledger: 'Signed in the ledger' };
 const PERIODS = { '': 'Any time', 1: 'Today', 7: 'Last 7 days', 30: 'Last 30 days', dates: 'Between dates' };
 const DAY = new Intl.DateTimeFormat('en-GB', { weekday: 'long' });
 
@@ -47,6 +48,7 @@ function dayTitle(day) {
 class Filters {
   #about = Object.assign(input('activity-about', 'search'), { placeholder: 'Any name', autocomplete: 'off', spellcheck: false });
   #names = Object.assign(el('datalist'), { id: 'activity-names' });
+  #source = select('activity-source', SOURCES);
   #topic = select('activity-topic', TOPICS);
   #period = select('activity-period', PERIODS);
   #from = Object.assign(input('activity-from', 'date'), { max: '9999-12-31' });
@@ -59,9 +61,9 @@ class Filters {
   constructor(changed) {
     const dates = [field('From', this.#from), field('To', this.#to)];
     const routine = el('label', 'routine', this.#routine, 'Show routine entries');
-    routine.title = "Suspicions, changes of address and the agents' bookkeeping";
+    routine.title = "Brief restarts; in the ledger, suspicions, changes of address and the agents' bookkeeping";
     this.#about.setAttribute('list', this.#names.id);
-    this.element = el('div', 'activity-filters', field('By or about', this.#about), field('Topic', this.#topic),
+    this.element = el('div', 'activity-filters', field('Source', this.#source), field('By or about', this.#about), field('Topic', this.#topic),
       field('Time', this.#period), ...dates, routine, this.#names);
     this.element.role = 'search';
     const showDates = () => dates.forEach((date) => { date.hidden = this.#period.value !== 'dates'; });
@@ -101,7 +103,7 @@ class Filters {
     } else if (this.#period.value) {
       query.set('since', midnight(new Date(), 1 - this.#period.value).toISOString());
     }
-    return query.toString();
+    return this.#source.value ? `/v1/ledger?${query}&cutOff=true&newest=true` : `/v1/activity?${query}`;
   }
 }
 
@@ -131,7 +133,7 @@ class Activity {
   show({ members, status, guests }) {
     this.#members = new Set(members.map((member) => member.id));
     this.#filters.suggest([...members, ...guests]);
-    this.#digest = [status.ledger.digest, ...members.map((member) => member.status)].join();
+    this.#digest = [status.ledger.digest, ...members.map((member) => [member.status, member.since, member.reason, member.tunnel?.cause])].join();
     this.#refresh();
   }
 
@@ -157,12 +159,13 @@ class Activity {
   async #refresh() {
     const query = this.#filters.query();
     if (query !== this.#query) [this.#query, this.#limit, this.#before] = [query, STEP, null];
-    const path = `/v1/ledger?${query}&cutOff=true&newest=true&limit=${this.#limit}${this.#before ? `&before=${this.#before}` : ''}`;
+    const path = `${query}&limit=${this.#limit}${this.#before ? `&before=${this.#before}` : ''}`;
     const asked = `${path} ${this.#digest} ${dayOf(new Date())}`;
     if (asked === this.#asked) return;
     this.#asked = asked;
     try {
-      const answer = await read(path);
+      const page = await read(path);
+      const answer = page.lines ? { entries: page.lines.map(asRow), earlier: page.earlier } : page;
       if (asked !== this.#asked) return;
       this.#draw(answer);
       say(this.#summary, this.#told(answer), 'soft');
@@ -175,9 +178,9 @@ class Activity {
     }
   }
 
-  #told({ total, entries, reports }) {
-    if (total === 0 && reports) return words.count(reports.length, 'report', 'reports');
-    if (total === 0) return this.#filters.withRoutine ? 'No entry matches.' : 'No entry matches, unless it is a routine one.';
+  #told({ total, entries, earlier }) {
+    if (entries.length === 0) return this.#filters.withRoutine ? 'No entry matches.' : 'No entry matches, unless it is a routine one.';
+    if (total === undefined) return `${words.count(entries.length, 'entry', 'entries')}${earlier ? ', and earlier ones' : ''}`;
     const all = words.count(total, 'entry', 'entries');
     return entries.length === total ? all : `${entries.length} of ${all}`;
   }
@@ -193,14 +196,15 @@ class Activity {
       while (this.#drawn.has(key)) key += '+'; // a forked feed can hold twins
       return this.#drawn.set(key, before.get(key) ?? make()).get(key);
     };
-    const days = new Map();
-    for (const entry of withReports(answer).toReversed()) {
+    // A clock that was set back can show a day twice.
+    const days = [];
+    for (const entry of answer.entries.toReversed()) {
       const day = dayOf(entry.time);
       const isMember = this.#members.has(entry.author);
-      if (!days.has(day)) days.set(day, []);
-      days.get(day).push(kept([entry, isMember], () => this.#row(entry, isMember)));
+      if (days.at(-1)?.[0] !== day) days.push([day, []]);
+      days.at(-1)[1].push(kept([entry, isMember], () => this.#row(entry, isMember)));
     }
-    arrange(this.#days, [...days].map(([day, rows]) => {
+    arrange(this.#days, days.map(([day, rows]) => {
       const section = kept(day, () => el('section', '', el('h2', '', el('span'), ' ', el('time', 'soft', day)), el('ol')));
       say(section.querySelector('span'), dayTitle(day));
       arrange(section.lastChild, rows);
@@ -221,10 +225,12 @@ class Activity {
   }
 }
 
-/** The coordinator's reports are no entries, but belong among them. */
-function withReports({ entries, reports = [] }) {
-  const rows = reports.map(({ time, id, name, text }) => ({ time, author: id, authorName: name, text, entry: '', counts: true, topics: ['availability'] }));
-  return [...entries, ...rows].sort((one, other) => Date.parse(one.time) - Date.parse(other.time));
+/**
+ * A line of the journal in the form of an entry.
+ * @param {{number: number, id: string, name: string, text: string, time: string, signedAt?: string}} line
+ */
+function asRow(line) {
+  return { ...line, entry: String(line.number), author: line.id, authorName: line.name, text: words.seen(line) };
 }
 
 /** Leaves the children that stay where they are, because a moved element loses the focus and a selection. */

@@ -32,7 +32,7 @@ export class Detail {
     this.#title.tabIndex = -1;
     const close = button('close', () => this.close(), 'Close');
     this.#dialog.append(el('header', '', this.#title, close), this.#warnings, this.#cause, this.#facts, this.#actions,
-      el('h3', '', 'Details'), this.#more, el('details', 'signed', el('summary', '', 'Signed history'), this.#chain));
+      el('h3', '', 'Details'), this.#more, el('details', 'signed', el('summary', '', 'History'), this.#chain));
     this.#dialog.addEventListener('close', () => this.#end());
     document.addEventListener('keydown', (event) => {
       if (event.key === 'Escape' && this.#dialog.open && !event.defaultPrevented && !byId('sheet').open) this.close();
@@ -167,13 +167,17 @@ function cause(member, { entries, ledgerStatus }, told) {
 }
 
 function chain(explanation, told) {
-  const entries = explanation.entries.filter((entry) => told === null || Date.parse(entry.time) <= Date.parse(told));
+  const until = (lines) => lines.filter((line) => told === null || Date.parse(line.time) <= Date.parse(told));
+  const entries = until(explanation.entries);
   const later = explanation.entries.length - entries.length;
-  const done = [...explanation.history ?? [], ...explanation.peerChanges].sort((a, b) => Date.parse(a.time) - Date.parse(b.time))
-    .filter((change) => told === null || Date.parse(change.time) <= Date.parse(told));
-  const doneAfter = (place) => done.filter((change) => Math.min(change.after, entries.length) === place).map(peerLine);
+  const seen = until(explanation.journal).map((line) => ({
+    time: line.time, cause: line.entry && words.shortEntry(line.entry), text: `${line.id === explanation.id ? 'it' : line.name} ${words.seen(line)}`,
+  }));
+  const list = (title, rows) => (rows.length === 0 ? [] : [el('p', 'soft', el('strong', '', title)), el('ol', 'chain', ...rows)]);
   return [
-    el('ol', 'chain', ...doneAfter(0), ...entries.flatMap((entry, place) => [entryLine(entry), ...doneAfter(place + 1)])),
+    ...list('Seen by this machine', seen.map(peerLine)),
+    ...list('Signed', entries.map(entryLine)),
+    ...list('Done to its peer', until(explanation.peerChanges).map(peerLine)),
     ...(later > 0
       ? [el('p', 'remark', `(${words.count(later, 'later entry', 'later entries')} not shown)`)]
       : [...explanation.remarks, ...explanation.conclusion].map((text) => el('p', 'remark', isolated(words.dated(text))))),

@@ -38,15 +38,15 @@ export function spell(member) {
 export const isPlanned = (member) => member.status !== 'alive' && member.reason in PLANNED;
 const capital = (text) => text[0].toUpperCase() + text.slice(1);
 
-/** How much attention a member needs: `bad`, `doubt`, `fine` or `gone`, and why. The agent has judged its link; the past has none. */
+/** The past has no verdicts on links, so it goes by the status. */
+const PAST_LEVELS = { dead: 'bad', suspect: 'doubt' };
+
+/** How much attention a member needs: `bad`, `doubt`, `fine` or `gone`, and why. The agent has judged that. */
 export function concern(member) {
   const why = label(member).toLowerCase();
-  const { level = 'fine', summary } = member.tunnel ?? {};
+  const { level = PAST_LEVELS[member.status] ?? 'fine', summary = why } = member.tunnel ?? {};
   if (isGone(member)) return { level: 'gone', why };
-  if (level !== 'fine') return { level, why: summary };
-  if (isPlanned(member)) return { level, why };
-  if (member.status === 'dead' && !summary) return { level: 'bad', why };
-  if (member.status === 'suspect') return { level: 'doubt', why };
+  if (level !== 'fine' || isPlanned(member)) return { level, why: summary };
   if (member.lagging) return { level: 'doubt', why: 'does not confirm the decisions' };
   if (member.forked) return { level: 'doubt', why: 'forked' };
   if (member.self && member.status === 'unknown' && moment !== null) return { level: 'doubt', why: 'off or disconnected' };
@@ -86,6 +86,15 @@ export function lastSeen(member) {
 
 /** A sentence from the agent, with its times in the local form. */
 export const dated = (text) => text.replace(TIMESTAMP, time);
+
+/**
+ * The text of a line of the journal. Hearsay has its author's time.
+ * @param {{text: string, time: string, signedAt?: string}} line
+ */
+export function seen(line) {
+  if (!line.signedAt) return dated(line.text);
+  return dated(`${line.text} (${line.signedAt === line.time ? 'dated' : `at ${line.signedAt}`} by the signer's clock)`);
+}
 
 /** A ledger entry's text in the page's terms, without the references to other entries. */
 export function plain(text) {

@@ -1,0 +1,239 @@
+package dev.weft.controlplane.account;
+
+import dev.weft.controlplane.Account;
+import dev.weft.controlplane.MembershipEvent;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.inquiry.Arrivals;
+import dev.weft.controlplane.nodeplane.NodePlane;
+import dev.weft.controlplane.surroundings.Mutex;
+import dev.weft.controlplane.surroundings.Surroundings;
+import dev.weft.controlplane.time.Loops;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+
+/**
+ * Keeps the {@link Journal} of a running node. The control plane's threads only leave their news here. A turn words it,
+ * syncs the ledger and then the journal's file, and only after that can a line be read. A disk that fails holds no line
+ * back.
+ */
+public final class JournalKeeper implements Alerts {
+    /** News without an alert shares one write with what follows in this time. */
+    static final long GATHER_MILLIS = 2_000;
+
+    private static final long ANSWER_MILLIS = 5_000;
+
+    private final NodePlane node;
+    private final InstantSource clock;
+    private final ScheduledExecutorService worker;
+    private final Map<NodeId, Account> stored;
+    private final Loops.Loop loop = Loops.ofProcess().open("journal");
+
+    /** Guards the four fields below. This object's monitor guards the news. */
+    private final Mutex turns = new Mutex();
+
+    private final Journal journal = new Journal();
+    private final JournalFile file;
+    private boolean isUnsaved;
+    private long rungFor;
+
+    private final Sightings sightings;
+    private final Deque<JournalLine> sighted = new ArrayDeque<>();
+    private final Set<Entry> arrived = new HashSet<>();
+    private Snapshot shown;
+    private long turnWithinMillis = Long.MAX_VALUE;
+    private volatile boolean isOpen;
+
+    private BiFunction<List<MembershipEvent>, Snapshot, List<String>> writer =
+            (alerts, snapshot) -> Collections.nCopies(alerts.size(), "");
+    private volatile Runnable bell = () -> {};
+
+    /** Reads the node's folder, and writes nothing before {@link #start}. */
+    public JournalKeeper(NodePlane node, InstantSource clock, ScheduledExecutorService worker) {
+        this.node = node;
+        this.clock = clock;
+        this.worker = worker;
+        shown = node.snapshot();
+        file = new JournalFile(node.stateFolder());
+        journal.add(file.read());
+        List<JournalLine> lines = journal.whole().lines();
+        sightings = new Sightings(lines);
+        stored = lines.isEmpty() ? file.readFormer() : Sightings.accounts(lines);
+        if (lines.isEmpty()) {
+            sighted.addAll(sightings.takeOver(stored, shown));
+        }
+    }
+
+    /** The accounts with which the last run ended. */
+    public Map<NodeId, Account> storedAccounts() {
+        return stored;
+    }
+
+    /** Call it just before the node starts. It enters what the last run had stored in the ledger, and not yet here. */
+    public synchronized void start(Snapshot first) {
+        isOpen = true;
+        node.onArrival(this::arrived);
+        enter(first, AccountEvents.since(stored, first));
+        turnWithin(GATHER_MILLIS);
+    }
+
+    /** Takes a snapshot with accounts and its events. It does not block. */
+    public synchronized void see(Snapshot snapshot, List<MembershipEvent> events) {
+        if (isOpen && enter(snapshot, events)) {
+            turnWithin(0);
+        } else if (!sighted.isEmpty()) {
+            turnWithin(GATHER_MILLIS);
+        }
+    }
+
+    /** Returns whether a reader is to be alerted. */
+    private boolean enter(Snapshot snapshot, List<MembershipEvent> events) {
+        shown = snapshot;
+        Instant now = clock.instant();
+        List<MembershipEvent> alerts =
+                events.stream().flatMap(event -> event.alert(snapshot).stream()).toList();
+        List<String> texts = writer.apply(alerts, snapshot);
+        for (int i = 0; i < alerts.size(); i++) {
+            MembershipEvent alert = alerts.get(i);
+            sighted.add(sightings
+                    .see(alert.member(), alert, snapshot, now)
+                    .orElseThrow()
+                    .with(0, texts.get(i)));
+        }
+        snapshot.view()
+                .members()
+                .forEach(member -> sightings.see(member, null, snapshot, now).ifPresent(sighted::add));
+        sightings.retain(snapshot.accounts().keySet());
+        while (sighted.size() > Journal.MAX_LINES) {
+            sighted.removeFirst();
+        }
+        return texts.stream().anyMatch(text -> !text.isEmpty());
+    }
+
+    private synchronized void arrived(List<Entry> entries) {
+        if (!entries.isEmpty()) {
+            // The others are found by their numbers.
+            entries.stream().limit(Journal.MAX_LINES - arrived.size()).forEach(arrived::add);
+            turnWithin(GATHER_MILLIS);
+        }
+    }
+
+    private synchronized void turnWithin(long millis) {
+        if (isOpen && millis < turnWithinMillis) {
+            turnWithinMillis = millis;
+            worker.schedule(() -> loop.run(() -> turns.run(this::turn)), millis, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void turn() {
+        List<JournalLine> drafts;
+        Set<Entry> entries;
+        Snapshot snapshot;
+        synchronized (this) {
+            boolean hasNews = turnWithinMillis != Long.MAX_VALUE;
+            turnWithinMillis = Long.MAX_VALUE;
+            // A newcomer's ledger is not whole yet, so its entries would be worded wrongly.
+            if (!isOpen || !hasNews || shown.standing() == Snapshot.Standing.JOINING) {
+                return;
+            }
+            drafts = List.copyOf(sighted);
+            entries = Set.copyOf(arrived);
+            snapshot = shown;
+            sighted.clear();
+            arrived.clear();
+        }
+        Instant now = clock.instant();
+        Map<NodeId, Long> read = journal.whole().read();
+        try {
+            Optional<Arrivals> arrivals = await(node.read(ledger -> new Arrivals(ledger, read, entries)));
+            if (arrivals.isPresent()) {
+                drafts = journal.draft(arrivals.get(), drafts, snapshot, now);
+                // The next run would take a verdict that it reads again for a late one.
+                isUnsaved |= arrivals.get().hasVerdict();
+            }
+        } finally {
+            // No entry, whatever it holds, may cost an alert.
+            journal.append(drafts, snapshot.accounts().keySet());
+            isUnsaved |= !drafts.isEmpty();
+            save();
+            Long newest = waiting().floorKey(Long.MAX_VALUE);
+            if (newest != null && newest > rungFor) {
+                rungFor = newest;
+                bell.run();
+            }
+        }
+    }
+
+    private void save() {
+        if (isOpen && isUnsaved && await(node.syncLedger()).orElse(false)) {
+            isUnsaved = !file.save(journal.whole());
+        }
+    }
+
+    /** Empty if the node has failed or is overloaded, which it reports itself. The next turn catches up. */
+    private static <T> Optional<T> await(CompletableFuture<T> answer) {
+        try {
+            return Optional.of(Surroundings.current().join(answer, ANSWER_MILLIS));
+        } catch (CompletionException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** All lines up to now, the oldest first. It may wait for the disk. */
+    public List<JournalLine> lines() {
+        return turns.get(() -> {
+            turn();
+            return journal.whole().lines();
+        });
+    }
+
+    @Override
+    public synchronized void follow(BiFunction<List<MembershipEvent>, Snapshot, List<String>> writer, Runnable bell) {
+        this.writer = writer;
+        this.bell = bell;
+    }
+
+    @Override
+    public NavigableMap<Long, String> waiting() {
+        NavigableMap<Long, String> alerts = new TreeMap<>();
+        turns.get(journal::whole).lines().stream()
+                .filter(line -> !line.alert().isEmpty())
+                .forEach(line -> alerts.put(line.number(), line.alert()));
+        return alerts;
+    }
+
+    @Override
+    public void confirm(long number) {
+        turns.run(() -> {
+            journal.add(new Journal.Batch(List.of(), Map.of(), number));
+            isUnsaved = true;
+            save();
+        });
+    }
+
+    /** Call it before the worker and the node end. */
+    public void close() {
+        turns.run(() -> {
+            loop.run(this::turn);
+            synchronized (this) {
+                isOpen = false;
+            }
+        });
+    }
+}
