@@ -54,22 +54,20 @@ record ExplanationText(ExplanationJson explanation, boolean isWhole) {
         out.println();
     }
 
-    /** From the line after the return before it. */
-    private List<ActivityJson.LineJson> latestEpisode() {
-        List<ActivityJson.LineJson> lines = explanation.journal();
-        int first = Math.max(0, lines.size() - 1);
-        boolean isAway = !explanation.status().equals("alive");
-        while (first > 0
-                && !"alive".equals(lines.get(first - 1).state())
-                && (lines.get(first - 1).state() != null
-                        || (isAway && lines.get(first).state() == null)
-                        || "alive".equals(lines.get(first).state()))) {
-            first--;
-        }
-        return lines.subList(first, lines.size());
-    }
+    /** What follows the return before it. Of the hearsay, it has only a line that is the last of all. */
+private List<ActivityJson.LineJson> latestEpisode() {
+List<ActivityJson.LineJson> episode = new ArrayList<>();
+for (ActivityJson.LineJson line : explanation.journal()) {
+episode.removeIf(earlier -> earlier.state() == null);
+if (episode.stream().anyMatch(earlier -> "alive".equals(earlier.state()))) {
+episode.clear();
+}
+episode.add(line);
+}
+return episode;
+}
 
-    /**
+/**
      * The entries that the lines rest on, and those that these cite. A state that has no line rests on the last entry.
      */
     private List<ExplanationJson.LineJson> behind(List<ActivityJson.LineJson> seen) {

@@ -89,7 +89,7 @@ import org.slf4j.LoggerFactory;
  * weft-answers             completes the futures of the core's commands
  * weft-planning            rehearses a decision on a copy of the ledger
  * weft-signatures          verifies a newcomer's entries on the spare processors
- * weft-planes              the accounts' timers and file; reads a static plane's file
+ * weft-planes              the accounts' timers and the journal; reads a static plane's file
  * weft-coordinator-client  the core of a coordinator's client, and its datagrams
  * weft-coordinator-https   that client's requests
  * plane-follower           follows the owners' order to change the plane

@@ -44,7 +44,7 @@ record EventMessage(String network, String node, String text, long missed, List<
                 .map(event -> words(
                         names.getOrDefault(event.member().id(), event.member().name()), event))
                 .collect(Collectors.joining(", "));
-        long others = events.size() + missed - Math.min(events.size(), MAX_NAMED);
+        int others = alerts.size() - Math.min(events.size(), MAX_NAMED);
         String network = now.view().networkName();
         String text = network + ": " + named + (others > 0 ? ", and " + others + " more changes" : "")
                 + (isAlone(now) ? "; this machine reaches no other member, and may be cut off itself" : "");

@@ -53,7 +53,7 @@ public final class JournalKeeper implements Alerts {
     private boolean isUnsaved;
     private long rungFor;
 
-    private final Sightings sightings;
+    private final StateLines states;
     private final Deque<JournalLine> sighted = new ArrayDeque<>();
     private final Set<Entry> arrived = new HashSet<>();
     private Snapshot shown;
@@ -73,10 +73,10 @@ public final class JournalKeeper implements Alerts {
         file = new JournalFile(node.stateFolder());
         journal.add(file.read());
         List<JournalLine> lines = journal.whole().lines();
-        sightings = new Sightings(lines);
-        stored = lines.isEmpty() ? file.readFormer() : Sightings.accounts(lines);
+        states = new StateLines(lines);
+        stored = lines.isEmpty() ? file.readFormer() : StateLines.accounts(lines);
         if (lines.isEmpty()) {
-            sighted.addAll(sightings.takeOver(stored, shown));
+            sighted.addAll(states.takeOver(stored, shown));
         }
     }
 
@@ -111,15 +111,15 @@ public final class JournalKeeper implements Alerts {
         List<String> texts = writer.apply(alerts, snapshot);
         for (int i = 0; i < alerts.size(); i++) {
             MembershipEvent alert = alerts.get(i);
-            sighted.add(sightings
+            sighted.add(states
                     .see(alert.member(), alert, snapshot, now)
                     .orElseThrow()
                     .with(0, texts.get(i)));
         }
         snapshot.view()
                 .members()
-                .forEach(member -> sightings.see(member, null, snapshot, now).ifPresent(sighted::add));
-        sightings.retain(snapshot.accounts().keySet());
+                .forEach(member -> states.see(member, null, snapshot, now).ifPresent(sighted::add));
+        states.retain(snapshot.accounts().keySet());
         while (sighted.size() > Journal.MAX_LINES) {
             sighted.removeFirst();
         }

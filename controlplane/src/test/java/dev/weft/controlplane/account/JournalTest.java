@@ -107,7 +107,7 @@ class JournalTest extends LedgerStory {
                 .startsWith(2L, 15_003L)
                 .endsWith(20_002L);
         assertThat(Files.readAllLines(path)).hasSizeLessThan(8_100);
-        assertThat(Sightings.accounts(new JournalFile(folder).read().lines()))
+        assertThat(StateLines.accounts(new JournalFile(folder).read().lines()))
                 .hasEntrySatisfying(
                         anna.id, account -> assertThat(account.isMissed()).isTrue());
     }

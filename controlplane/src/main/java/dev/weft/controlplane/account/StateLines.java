@@ -24,11 +24,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the changes of the accounts into lines. A mere suspicion makes none. A plain object for one thread. */
-final class Sightings {
+final class StateLines {
     /** At most one for each member. */
     private final Map<NodeId, JournalLine> latest = new HashMap<>();
 
-    Sightings(List<JournalLine> earlier) {
+    StateLines(List<JournalLine> earlier) {
         earlier.stream()
                 .filter(line -> line.content() instanceof Seen)
                 .forEach(line -> latest.put(line.subject(), line));
@@ -94,7 +94,7 @@ final class Sightings {
     }
 
     private static boolean isSame(Seen was, Seen now) {
-        return now.state().status().isUndoubted() && !now.isMissed()
+        return (now.state().status().isUndoubted() && !now.isMissed())
                 ? was.word().equals(now.word())
                         && was.state().since().equals(now.state().since())
                         && !was.isMissed()
