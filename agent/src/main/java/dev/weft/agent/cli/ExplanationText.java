@@ -55,19 +55,19 @@ record ExplanationText(ExplanationJson explanation, boolean isWhole) {
     }
 
     /** What follows the return before it. Of the hearsay, it has only a line that is the last of all. */
-private List<ActivityJson.LineJson> latestEpisode() {
-List<ActivityJson.LineJson> episode = new ArrayList<>();
-for (ActivityJson.LineJson line : explanation.journal()) {
-episode.removeIf(earlier -> earlier.state() == null);
-if (episode.stream().anyMatch(earlier -> "alive".equals(earlier.state()))) {
-episode.clear();
-}
-episode.add(line);
-}
-return episode;
-}
+    private List<ActivityJson.LineJson> latestEpisode() {
+        List<ActivityJson.LineJson> episode = new ArrayList<>();
+        for (ActivityJson.LineJson line : explanation.journal()) {
+            episode.removeIf(earlier -> earlier.state() == null);
+            if (episode.stream().anyMatch(earlier -> "alive".equals(earlier.state()))) {
+                episode.clear();
+            }
+            episode.add(line);
+        }
+        return episode;
+    }
 
-/**
+    /**
      * The entries that the lines rest on, and those that these cite. A state that has no line rests on the last entry.
      */
     private List<ExplanationJson.LineJson> behind(List<ActivityJson.LineJson> seen) {

@@ -28,6 +28,7 @@ record EventMessage(String network, String node, String text, long missed, List<
     /** A run gets the newest, since they tell the present state. */
     static final int MAX_EVENTS = 1_000;
 
+    /** The newest too, or a program that keeps failing would never name a new alert. */
     private static final int MAX_NAMED = 10;
 
     /** Uses the current names, because a new member announces its name only after joining. */
@@ -40,7 +41,7 @@ record EventMessage(String network, String node, String text, long missed, List<
             events.add(Json.read(alert.getBytes(StandardCharsets.UTF_8), EventJson.class));
         }
         String named = events.stream()
-                .limit(MAX_NAMED)
+                .skip(Math.max(0, events.size() - MAX_NAMED))
                 .map(event -> words(
                         names.getOrDefault(event.member().id(), event.member().name()), event))
                 .collect(Collectors.joining(", "));

@@ -2,12 +2,12 @@ package dev.weft.agent.http;
 
 import dev.weft.agent.decision.Origins;
 import dev.weft.agent.http.connection.Answers;
-import dev.weft.agent.http.connection.Times;
 import dev.weft.agent.http.json.ActivityJson;
 import dev.weft.agent.http.json.ExplanationJson;
 import dev.weft.agent.http.json.LedgerJson;
 import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.NamedNodeJson;
+import dev.weft.agent.http.json.Times;
 import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.http.view.Views;
@@ -33,7 +33,6 @@ import io.javalin.http.Context;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -50,10 +49,9 @@ final class LedgerRoutes {
             "cutOff");
 
     private final AgentNode agent;
-    private final Origins origins;
 
-    LedgerRoutes(AgentNode agent, Origins origins) {
-        this.origins = origins;
+    LedgerRoutes(AgentNode agent) {
+
         this.agent = agent;
     }
 
@@ -123,13 +121,8 @@ final class LedgerRoutes {
                 filter(context, null),
                 before == null ? Long.MAX_VALUE : Long.parseLong(before),
                 limit);
-        List<ActivityJson.LineJson> lines = page.lines().stream()
-                .map(line -> ActivityJson.LineJson.of(
-                        line,
-                        Optional.ofNullable(line.entry())
-                                .filter(entry -> line.content() instanceof JournalLine.Signed)
-                                .flatMap(entry -> origins.deviceOf(entry, snapshot.self()))))
-                .toList();
+        List<ActivityJson.LineJson> lines =
+                page.lines().stream().map(ActivityJson.LineJson::of).toList();
         Answers.json(
                 context,
                 new ActivityJson(lines, page.hasEarlier() ? lines.get(0).number() : null));
@@ -202,8 +195,9 @@ final class LedgerRoutes {
         String next = last == null ? null : last.toString();
         EntryRef first = page.earlier();
         String earlier = first == null ? null : first.toString();
+        Origins origins = new Origins(copy);
         List<LedgerJson.EntryJson> entries = page.items().stream()
-                .map(item -> LedgerJson.EntryJson.of(item, origins.deviceOf(item.entry(), copy.self())))
+                .map(item -> LedgerJson.EntryJson.of(item, origins.deviceOf(item.entry())))
                 .toList();
         List<LedgerJson.ReportJson> reports = page.reports().stream()
                 .map(report -> LedgerJson.ReportJson.of(report, copy))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weft.agent.http.Await;
 import dev.weft.agent.instance.FolderOwner;
 import dev.weft.agent.os.CommandException;
 import dev.weft.agent.testing.Samples;
@@ -90,9 +91,7 @@ class EventHookTest {
             return true;
         });
         new Thread(call).start();
-        while (Files.notExists(file)) {
-            Thread.sleep(10);
-        }
+        Await.until("the event is handed over", () -> Files.exists(file));
         boolean hasSucceeded = new ProcessBuilder("src/main/dist/on-event")
                         .redirectInput(file.toFile())
                         .start()

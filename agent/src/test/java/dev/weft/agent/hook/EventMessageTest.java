@@ -39,7 +39,9 @@ class EventMessageTest {
         assertThat(message.missed()).isEqualTo(5);
         assertThat(message.events()).hasSize(1_000);
         assertThat(message.json()).contains(event("member-dead", "n6"));
-        assertThat(message.text()).startsWith("office: n6 is dead, n7 is dead").endsWith(", and 995 more changes");
+        assertThat(message.text())
+                .startsWith("office: n996 is dead, n997 is dead")
+                .endsWith(", and 995 more changes");
     }
 
     @Test

@@ -206,6 +206,8 @@ class PastStoriesTest {
         story.begin(2, Fault.POWERLESS);
         story.end(2, Fault.POWERLESS);
 
+        assertThat(story.get(1, "/v1/activity?topic=machines").findValuesAsText("name"))
+                .containsOnly("node1", "node2", "node3", "node4");
         assertThat(told.findValuesAsText("text")).containsExactly("gave the name tv to 192.168.1.5");
         assertThat(story.get(2, "/v1/activity?about=tv")).isEqualTo(told);
     }

@@ -106,7 +106,7 @@ final class Journal {
                     time,
                     item.entry().author(),
                     item.authorName(),
-                    item.text().replaceFirst("(?s)^(.{" + MAX_TEXT_CHARS + "}).+", "$1…"),
+                    quote.text().replaceFirst("(?s)^(.{" + MAX_TEXT_CHARS + "}).+", "$1…"),
                     item.topics(),
                     false,
                     quote.about(),

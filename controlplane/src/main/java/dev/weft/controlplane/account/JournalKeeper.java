@@ -37,6 +37,9 @@ public final class JournalKeeper implements Alerts {
     /** News without an alert shares one write with what follows in this time. */
     static final long GATHER_MILLIS = 2_000;
 
+    /** So many turns in a row may leave a newcomer untold, whose line would lack its name for good. */
+    static final int MAX_WAITING_TURNS = 10;
+
     private static final long ANSWER_MILLIS = 5_000;
 
     private final NodePlane node;
@@ -45,12 +48,13 @@ public final class JournalKeeper implements Alerts {
     private final Map<NodeId, Account> stored;
     private final Loops.Loop loop = Loops.ofProcess().open("journal");
 
-    /** Guards the four fields below. This object's monitor guards the news. */
+    /** Guards the five fields below. This object's monitor guards the news. */
     private final Mutex turns = new Mutex();
 
     private final Journal journal = new Journal();
     private final JournalFile file;
     private boolean isUnsaved;
+    private int waitingTurns;
     private long rungFor;
 
     private final StateLines states;
@@ -111,8 +115,7 @@ public final class JournalKeeper implements Alerts {
         List<String> texts = writer.apply(alerts, snapshot);
         for (int i = 0; i < alerts.size(); i++) {
             MembershipEvent alert = alerts.get(i);
-            sighted.add(states
-                    .see(alert.member(), alert, snapshot, now)
+            sighted.add(states.see(alert.member(), alert, snapshot, now)
                     .orElseThrow()
                     .with(0, texts.get(i)));
         }
@@ -160,12 +163,17 @@ public final class JournalKeeper implements Alerts {
         }
         Instant now = clock.instant();
         Map<NodeId, Long> read = journal.whole().read();
+        boolean mayWait = waitingTurns < MAX_WAITING_TURNS;
         try {
-            Optional<Arrivals> arrivals = await(node.read(ledger -> new Arrivals(ledger, read, entries)));
+            Optional<Arrivals> arrivals = await(node.read(ledger -> new Arrivals(ledger, read, entries, mayWait)));
             if (arrivals.isPresent()) {
                 drafts = journal.draft(arrivals.get(), drafts, snapshot, now);
                 // The next run would take a verdict that it reads again for a late one.
                 isUnsaved |= arrivals.get().hasVerdict();
+                waitingTurns = arrivals.get().awaitsName() ? waitingTurns + 1 : 0;
+                if (waitingTurns > 0) {
+                    turnWithin(GATHER_MILLIS);
+                }
             }
         } finally {
             // No entry, whatever it holds, may cost an alert.

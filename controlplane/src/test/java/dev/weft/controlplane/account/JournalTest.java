@@ -58,8 +58,8 @@ class JournalTest extends LedgerStory {
 
     private List<String> read(Entry... stored) {
         Snapshot snapshot = new Snapshot(0, founder.id, Snapshot.Standing.MEMBER, ledger.view());
-        List<JournalLine> drafts =
-                journal.draft(new Arrivals(ledger, journal.whole().read(), Set.of(stored)), List.of(), snapshot, NOW);
+        List<JournalLine> drafts = journal.draft(
+                new Arrivals(ledger, journal.whole().read(), Set.of(stored), false), List.of(), snapshot, NOW);
         journal.append(drafts, Set.of());
         return drafts.stream().map(JournalLine::text).toList();
     }
@@ -77,6 +77,19 @@ class JournalTest extends LedgerStory {
                 .anyMatch(text -> text.startsWith("changed its name from anna to anya; this does not count"));
         take(boris.announce("bob"));
         assertThat(read()).containsExactly("changed its name from boris to bob");
+    }
+
+    @Test
+    void aDecisionNamesItsDeviceEvenIfThatIsLearntLater() {
+        read();
+        Entry first = take(founder.write(new Event.Revoked(anna.id, 2)));
+        take(founder.write(new Event.Origin(boris.id, "phone", List.of(first.shortHash()))));
+        assertThat(read()).containsExactly("revoked anna (from phone)");
+
+        Entry second = take(founder.write(new Event.Revoked(boris.id, 2)));
+        assertThat(read()).containsExactly("revoked boris");
+        take(founder.write(new Event.Origin(boris.id, "phone", List.of(second.shortHash()))));
+        assertThat(read()).singleElement().asString().contains("phone");
     }
 
     @Test

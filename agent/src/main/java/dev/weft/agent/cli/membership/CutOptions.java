@@ -21,7 +21,7 @@ final class CutOptions {
             names = "--since",
             paramLabel = "TIME",
             converter = TimeConverter.class,
-            description = "Its last entry that counts is the last one not later than this, by its own clock: "
+            description = "Void what it signed later, by its own clock, and undo what it decided in a console: "
                     + TimeText.EXAMPLES + ".")
     private TimeConverter.@Nullable Moment since;
 
@@ -37,6 +37,10 @@ final class CutOptions {
         return cut != null || since != null || restore != null;
     }
 
+    boolean hasTime() {
+        return since != null;
+    }
+
     RevocationRequestJson request(String node, WeftCommand command) {
         if (cut != null && since != null) {
             throw new ParameterException(command.commandLine(), "--cut and --since exclude each other");
@@ -49,6 +53,6 @@ final class CutOptions {
     String text() {
         return since == null || since.shown().isEmpty()
                 ? ""
-                : "\nThis voids everything that it signed after " + since.shown() + ".";
+                : "\nThis voids everything that it decided after " + since.shown() + ".";
     }
 }

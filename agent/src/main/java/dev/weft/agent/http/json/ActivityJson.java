@@ -5,7 +5,6 @@ import dev.weft.controlplane.account.JournalLine;
 import dev.weft.controlplane.ledger.event.EntryTopic;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,14 +35,13 @@ public record ActivityJson(List<LineJson> lines, @Nullable Long earlier) {
             @Nullable String entry,
             @Nullable String signedAt) {
 
-        /** @param device in whose session its entry was signed */
-        public static LineJson of(JournalLine line, Optional<String> device) {
+        public static LineJson of(JournalLine line) {
             return new LineJson(
                     line.number(),
                     line.time().toString(),
                     line.subject().toString(),
                     line.name(),
-                    line.text() + device.map(name -> " (from " + name + ")").orElse(""),
+                    line.text(),
                     line.topics().stream().map(EntryTopic::word).toList(),
                     line.isRoutine(),
                     !(line.content() instanceof JournalLine.Signed signed) || signed.counts(),

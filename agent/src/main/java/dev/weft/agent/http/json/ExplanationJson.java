@@ -17,7 +17,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -222,9 +221,7 @@ public record ExplanationJson(
                         .mapToObj(history::get)
                         .map(state -> SeenJson.of(state, snapshot, lines))
                         .toList(),
-                journal.stream()
-                        .map(line -> ActivityJson.LineJson.of(line, Optional.empty()))
-                        .toList(),
+                journal.stream().map(ActivityJson.LineJson::of).toList(),
                 member.id().equals(snapshot.self()) ? null : note(ledger, shown, plane),
                 lines.stream().map(LineJson::of).toList(),
                 explanation.leftOut(),

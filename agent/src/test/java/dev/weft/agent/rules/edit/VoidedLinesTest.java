@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.TrustChange;
+import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.ledger.Revocation;
 import dev.weft.controlplane.ledger.RulesVersion;
 import dev.weft.controlplane.ledger.inquiry.Reversal;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,11 +25,15 @@ class VoidedLinesTest {
 
     VoidedLinesTest() {
         team.sign(1, HONEST);
-        cut = new TrustChange.Revoke(
+        cut = cutNow(new Readmissions(Map.of(), Set.of(), Set.of("rules")));
+        team.sign(2, HONEST + STOLEN);
+    }
+
+    private TrustChange cutNow(Readmissions restored) {
+        return new TrustChange.Revoke(
                 team.mesh.id(2),
                 Revocation.lastEntryUntil(team.mesh.copy(), team.mesh.id(2), team.mesh.now()),
-                new Readmissions(Map.of(), Set.of(), Set.of("rules")));
-        team.sign(2, HONEST + STOLEN);
+                restored);
     }
 
     private List<String> notes() {
@@ -56,6 +62,56 @@ class VoidedLinesTest {
 
         assertThat(notes()).isEmpty();
         assertThat(rulesAfterTheCut()).isEqualTo(HONEST + STOLEN);
+    }
+
+    @Test
+    void lineThatAnOwnerHasRemovedStaysAwayAlthoughTheThiefHadOnceRemovedItToo() {
+        team.sign(2, STOLEN);
+        team.sign(1, STOLEN + "deny nas to laptop");
+        team.sign(2, HONEST + STOLEN + "deny nas to laptop");
+        team.sign(1, STOLEN + "deny nas to laptop");
+
+        assertThat(rulesAfterTheCut()).isEqualTo("deny nas to laptop\n");
+    }
+
+    @Test
+    void formerRulesOfTheStolenOwnerDoNotReturnBesideThoseThatAnOwnerHasCleanedByHand() {
+        TrustChange later = cutNow(Readmissions.NONE);
+        team.sign(2, HONEST + STOLEN + "allow node2 to all");
+        team.sign(1, HONEST + STOLEN + "allow node1 to server");
+
+        team.mesh.sign(later);
+
+        assertThat(team.rulebook().ruleSets()).hasSize(1);
+        assertThat(team.text(team.on(1).present())).isEqualTo(HONEST + STOLEN + "allow node1 to server\n");
+    }
+
+    @Test
+    void versionsThatStillCountAreTakenOutFromBetweenTheHonestOnesOfTheirSigner() {
+        Set<Entry> disowned = new HashSet<>(Set.of(newest()));
+        team.sign(2, HONEST + STOLEN + "deny nas to laptop");
+        team.sign(2, STOLEN + "deny nas to laptop");
+        disowned.add(newest());
+        assertThat(without(disowned)).containsExactly(HONEST + "deny nas to laptop\n");
+
+        team.sign(1, STOLEN + "allow node1 to server");
+        assertThat(without(disowned)).containsExactly("allow node1 to server\n" + HONEST);
+
+        team.sign(2, "allow node1 to server\n" + HONEST);
+        assertThat(Reversal.without(team.mesh.copy(), team.mesh.id(1), disowned::contains))
+                .singleElement()
+                .matches(outcome -> !outcome.differs());
+        assertThat(without(Set.copyOf(team.mesh.copy().entries()))).containsExactly("");
+    }
+
+    private Entry newest() {
+        return team.on(1).log().items().get(0).version().last();
+    }
+
+    private List<String> without(Set<Entry> disowned) {
+        return Reversal.without(team.mesh.copy(), team.mesh.id(1), disowned::contains).stream()
+                .map(outcome -> team.on(1).names().write(team.on(1).editable(outcome.without())))
+                .toList();
     }
 
     @Test

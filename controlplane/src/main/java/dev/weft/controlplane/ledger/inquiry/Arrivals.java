@@ -33,6 +33,7 @@ public final class Arrivals {
     private final Set<Entry> fresh = new HashSet<>();
     private final Map<NodeId, Long> heads = new HashMap<>();
     private final Map<Incarnation, Absence> absences = new LinkedHashMap<>();
+    private boolean awaitsName;
     private boolean hasVerdict;
 
     /** Its cost grows with the ledger, so routine entries do without it. */
@@ -44,16 +45,18 @@ public final class Arrivals {
     /**
      * An entry that is more than routine, in words.
      *
+     * @param text the item's, and from which device's console it came
      * @param hash tells the two sides of a fork apart
      * @param about the ids of the members and guests that it mentions, and the name that it gives
      */
-    public record Quote(LedgerPage.Item item, long hash, List<String> about) {}
+    public record Quote(LedgerPage.Item item, String text, long hash, List<String> about) {}
 
     /**
      * @param read for each author, the highest number that the reader has had
      * @param stored what has come lately, which in a fork or a gap may be below that number
+     * @param mayWait whether to leave a newcomer unread until it has announced its name
      */
-    public Arrivals(Ledger ledger, Map<NodeId, Long> read, Set<Entry> stored) {
+    public Arrivals(Ledger ledger, Map<NodeId, Long> read, Set<Entry> stored, boolean mayWait) {
         Set<NodeId> active = stored.stream().map(Entry::author).collect(Collectors.toSet());
         Set<NodeId> authors = new TreeSet<>(ledger.feeds().authors());
         authors.addAll(active);
@@ -62,7 +65,10 @@ public final class Arrivals {
         for (NodeId author : authors) {
             long from = read.getOrDefault(author, 0L);
             long head = ledger.feeds().heldSequence(author);
-            if (head > 0) {
+            if (mayWait && head == 1 && from == 0) {
+                awaitsName = true;
+                continue;
+            } else if (head > 0) {
                 heads.put(author, head);
             }
             Entry announced = null;
@@ -107,6 +113,10 @@ public final class Arrivals {
         return heads;
     }
 
+    public boolean awaitsName() {
+        return awaitsName;
+    }
+
     public boolean hasVerdict() {
         return hasVerdict;
     }
@@ -140,14 +150,31 @@ public final class Arrivals {
         Activity activity = new Activity(excerpt(copy, wanted));
         List<Activity.Line> lines = activity.lines().stream()
                 .filter(line -> wanted.contains(line.entry())
-                        && !line.happening().isRoutine()
+                        // An origin that comes after its decision was quoted needs a line of its own.
+                        && (!line.happening().isRoutine()
+                                || origin(line.entry())
+                                        .anyMatch(origin ->
+                                                origin.entries().stream().anyMatch(counted::containsKey)))
                         && !line.happening().topics().contains(EntryTopic.AVAILABILITY)
                         && !Objects.equals(counted.get(line.entry().shortHash()), line.objection() == null))
                 .toList();
+        Map<List<Object>, String> devices = new HashMap<>();
+        for (Activity.Line line : activity.lines()) {
+            origin(line.entry())
+                    .forEach(origin -> origin.entries()
+                            .forEach(hash -> devices.putIfAbsent(
+                                    List.of(line.entry().author(), hash), " (from " + origin.name() + ")")));
+        }
         return lines.stream()
                 .skip(Math.max(0, lines.size() - limit))
                 .map(line -> new Quote(
                         LedgerPage.item(line, activity),
+                        activity.text(line)
+                                + devices.getOrDefault(
+                                        List.of(
+                                                line.entry().author(),
+                                                line.entry().shortHash()),
+                                        ""),
                         line.entry().shortHash(),
                         Stream.concat(
                                         Activity.mentioned(line).stream().map(NodeId::toString),
@@ -155,6 +182,12 @@ public final class Arrivals {
                                 .distinct()
                                 .toList()))
                 .toList();
+    }
+
+    private static Stream<Event.Origin> origin(Entry entry) {
+        return entry.kind() == EventCodec.ORIGIN && EventCodec.decode(entry) instanceof Event.Origin origin
+                ? Stream.of(origin)
+                : Stream.empty();
     }
 
     /** Leaves out the bulk that the words for these entries do not depend on. */

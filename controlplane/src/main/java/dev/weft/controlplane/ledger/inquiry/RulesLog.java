@@ -222,14 +222,14 @@ public final class RulesLog {
     }
 
     /** A text names the latest one of every other owner, so one step is enough. */
-    private boolean knows(Item later, Item earlier) {
+    boolean knows(Item later, Item earlier) {
         return follows(later, earlier)
                 || later.edition().replaces().stream()
                         .flatMap(hash -> Stream.ofNullable(byHash.get(hash)))
                         .anyMatch(named -> named.equals(earlier) || follows(named, earlier));
     }
 
-    private boolean follows(Item later, Item earlier) {
+    boolean follows(Item later, Item earlier) {
         return later.signer().equals(earlier.signer())
                 && earlier.number() < later.number()
                 && !later.isBeside()
