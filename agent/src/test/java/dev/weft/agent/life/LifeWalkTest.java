@@ -8,9 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,7 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class LifeWalkTest {
     private final Path folder;
-    private final Map<KnownFault, Integer> walksWithFault = new EnumMap<>(KnownFault.class);
 
     LifeWalkTest(@TempDir(factory = InMemory.class) Path folder) {
         this.folder = folder;
@@ -58,9 +55,7 @@ class LifeWalkTest {
             }
             seed++;
         } while (Instant.now().isBefore(end));
-        System.out.printf(
-                "%d walks from seed %d, %d red; walks that met a known fault: %s%n",
-                seed - from, from, red.size(), walksWithFault);
+        System.out.printf("%d walks from seed %d, %d red%n", seed - from, from, red.size());
         assertThat(red).as("red seeds").isEmpty();
     }
 
@@ -74,10 +69,9 @@ class LifeWalkTest {
                 System.out.println(life.story.truth);
                 throw e;
             } finally {
-                life.walker.knownFaults.forEach(fault -> walksWithFault.merge(fault, 1, Integer::sum));
                 System.out.printf(
-                        "seed %d: %d statements were judged; packets %08x; known faults: %s%n",
-                        seed, life.story.falsehoods.statements(), life.fingerprint(), life.walker.knownFaults);
+                        "seed %d: %d statements were judged; packets %08x%n",
+                        seed, life.story.falsehoods.statements(), life.fingerprint());
             }
         } finally {
             Folders.delete(own);

@@ -3,12 +3,10 @@ package dev.weft.agent.life;
 import static dev.weft.agent.truth.Chronicle.HOOK_MILLIS;
 import static dev.weft.agent.truth.Chronicle.MENDING_MILLIS;
 import static dev.weft.agent.truth.Chronicle.TUNNEL_MILLIS;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.story.Machine.Fault;
 import dev.weft.agent.truth.ActivityJudge;
 import dev.weft.agent.truth.Condition;
-import dev.weft.agent.truth.Falsehood;
 import dev.weft.agent.truth.Site;
 import dev.weft.agent.truth.Situation;
 import dev.weft.agent.truth.Story;
@@ -35,7 +33,6 @@ public final class Walker {
             List.of(PlaneKind.GOSSIP, PlaneKind.GOSSIP, PlaneKind.COORDINATOR, PlaneKind.COORDINATOR, PlaneKind.STATIC);
 
     final SplittableRandom random;
-    final Set<KnownFault> knownFaults = new TreeSet<>();
 
     private final Story story;
     private final IntPredicate mayRestore;
@@ -124,21 +121,8 @@ public final class Walker {
         requireTruth();
     }
 
-    /** Fails on any falsehood that is no known fault. */
     void requireTruth() {
-        Map<String, Falsehood> unknown = new LinkedHashMap<>();
-        for (Falsehood falsehood : story.falsehoods.take()) {
-            KnownFault.behind(falsehood, story.truth)
-                    .ifPresentOrElse(
-                            known -> {
-                                if (knownFaults.add(known)) {
-                                    System.out.println("KNOWN " + known + ": " + falsehood);
-                                }
-                            },
-                            () -> unknown.putIfAbsent(falsehood.rule(), falsehood));
-        }
-
-        assertThat(unknown.values()).isEmpty();
+        story.requireTruth();
     }
 
     private void harm(Fault fault) {

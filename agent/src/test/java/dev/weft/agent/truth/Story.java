@@ -277,6 +277,11 @@ public final class Story implements AutoCloseable {
     @Override
     public void close() {
         listen();
+        requireTruth();
+    }
+
+    /** Fails if anything false was said since the last call. */
+    public void requireTruth() {
         Map<String, Falsehood> firstOfEachRule = new LinkedHashMap<>();
         falsehoods.take().forEach(falsehood -> firstOfEachRule.putIfAbsent(falsehood.rule(), falsehood));
         assertThat(firstOfEachRule.values()).as(truth::toString).isEmpty();
