@@ -90,7 +90,7 @@ import org.slf4j.LoggerFactory;
  * weft-planning            rehearses a decision on a copy of the ledger
  * weft-tunnel-report       judges the links when somebody asks for the map of tunnels
  * weft-signatures          verifies a newcomer's entries on the spare processors
- * weft-planes              the accounts' timers and file; reads a static plane's file
+ * weft-planes              the accounts' timers and the journal; reads a static plane's file
  * weft-coordinator-client  the core of a coordinator's client, and its datagrams
  * weft-coordinator-https   that client's requests
  * plane-follower           follows the owners' order to change the plane
@@ -316,7 +316,7 @@ public final class AgentLauncher {
         PlaneKeeper keeper = new PlaneKeeper(
                 plane, config.planes(), paths.stateFolder(), uplink, () -> Instant.ofEpochSecond(clock.epochSeconds()));
 
-        hook.follow(keeper.planes());
+        hook.follow(keeper.planes().journal(), keeper.planes()::snapshot);
         RendezvousSource rendezvous = new RendezvousSource(plane, paths.stateFolder(), uplink, health, clock);
         return new AgentDaemon.Parts(
                 keeper.planes(),

@@ -3,12 +3,10 @@ package dev.weft.agent.life;
 import static dev.weft.agent.truth.Chronicle.HOOK_MILLIS;
 import static dev.weft.agent.truth.Chronicle.MENDING_MILLIS;
 import static dev.weft.agent.truth.Chronicle.TUNNEL_MILLIS;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.story.Machine.Fault;
 import dev.weft.agent.truth.ActivityJudge;
 import dev.weft.agent.truth.Condition;
-import dev.weft.agent.truth.Falsehood;
 import dev.weft.agent.truth.Site;
 import dev.weft.agent.truth.Situation;
 import dev.weft.agent.truth.Story;
@@ -35,7 +33,6 @@ public final class Walker {
             List.of(PlaneKind.GOSSIP, PlaneKind.GOSSIP, PlaneKind.COORDINATOR, PlaneKind.COORDINATOR, PlaneKind.STATIC);
 
     final SplittableRandom random;
-    final Set<KnownFault> knownFaults = new TreeSet<>();
 
     private final Story story;
     private final IntPredicate mayRestore;
@@ -60,6 +57,7 @@ public final class Walker {
         add(4, this::split);
         add(2, () -> story.changeSetting(anyActing()));
         add(2, () -> story.restart(anyActing(), "restart"));
+        add(3, this::killObserver);
         add(1, this::rollOut);
         add(2, () -> use(any(PLANES.stream().filter(other -> other != plane).toList())));
     }
@@ -123,21 +121,8 @@ public final class Walker {
         requireTruth();
     }
 
-    /** Fails on any falsehood that is no known fault. */
     void requireTruth() {
-        Map<String, Falsehood> unknown = new LinkedHashMap<>();
-        for (Falsehood falsehood : story.falsehoods.take()) {
-            KnownFault.behind(falsehood, story.truth)
-                    .ifPresentOrElse(
-                            known -> {
-                                if (knownFaults.add(known)) {
-                                    System.out.println("KNOWN " + known + ": " + falsehood);
-                                }
-                            },
-                            () -> unknown.putIfAbsent(falsehood.rule(), falsehood));
-        }
-
-        assertThat(unknown.values()).isEmpty();
+        story.requireTruth();
     }
 
     private void harm(Fault fault) {
@@ -172,6 +157,20 @@ public final class Walker {
             side.add(any(nodes));
         }
         cut(() -> story.split(side), () -> story.split(Set.of()));
+    }
+
+    /** An observer ends while it notices a fault, writes it down, or has an alert waiting. */
+    private void killObserver() {
+        harm(any(List.of(Fault.KILLED, Fault.STOPPED, Fault.UNPLUGGED)));
+        story.pass(random.nextLong(6_000));
+        int observer = anyActing();
+        if (random.nextBoolean()) {
+            story.look(observer);
+        }
+        Fault end = story.now().isOnline(observer) && random.nextBoolean() ? Fault.POWERLESS : Fault.KILLED;
+        story.begin(observer, end);
+        story.pass(random.nextLong(3_000));
+        story.end(observer, end);
     }
 
     /** As an upgrade does, it restarts one agent after the other. */
