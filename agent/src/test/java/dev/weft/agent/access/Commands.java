@@ -34,7 +34,6 @@ final class Commands {
     private static final Pattern DEVICE = Pattern.compile("@(\\S+)");
     private static final Pattern INVITE = Pattern.compile("Invite (\\w+):");
     private static final Pattern ALLOW = Pattern.compile("\\+allow (tag:)?(\\S+) to (\\S+) port (\\d+)");
-    private static final Pattern KEPT = Pattern.compile("'(\\S+)' stays as an owner has changed it");
 
     private final Walk walk;
     private List<String> inGit = List.of();
@@ -209,7 +208,7 @@ final class Commands {
                 decision.losses.remove(Access.place(typed.place()));
             }
         } else if (typed.is("take-back")) {
-            noteWhatIsTakenBack(typed, printed.all());
+            decidedFrom(typed.named().get(0), decision).forEach(decision.undoes::add);
         } else if (typed.is("tag set") || typed.is("guest set")) {
             for (String tag : Cast.TAGS) {
                 (typed.tags().contains(tag) ? decision.gains : decision.losses).add(Access.tag(typed.place(), tag));
@@ -252,18 +251,6 @@ final class Commands {
         }
     }
 
-    /** All that the device has decided, unless a note says that it stays. */
-    private void noteWhatIsTakenBack(Typed typed, String printed) {
-        decidedFrom(typed.named().get(0), typed.decision())
-                .filter(earlier -> earlier.signer.equals(typed.decision().signer))
-                .filter(earlier -> !(earlier.signsRules && printed.contains("of the rules is not taken back")))
-                .filter(earlier -> KEPT.matcher(printed)
-                        .results()
-                        .noneMatch(kept -> earlier.step.contains(kept.group(1))
-                                || earlier.named.stream().anyMatch(device -> device.name.equals(kept.group(1)))))
-                .forEach(typed.decision().undoes::add);
-    }
-
     private Stream<Decision> decidedFrom(Device device, Decision later) {
         return later.knew.stream()
                 .filter(earlier -> !earlier.from.isEmpty()
@@ -283,14 +270,21 @@ final class Commands {
                         .filter(invited -> earlier.equals(invited.admission) && invited.id.isEmpty())
                         .filter(invited -> walk.hearsay.areConnected(removal.signer, earlier.signer))
                         .forEach(invited -> removal.losses.add(Access.key(invited.label)));
-                if (earlier.signer.equals(removal.signer)
-                        && !(earlier.granted.isEmpty() && !earlier.isInvite)
+                if (isInEffect(earlier, removal)
                         && removal.step.contains("@" + earlier.from + " ")
                         && !printed.contains("decided from " + walk.cast.get(earlier.from).name)) {
                     walk.fault(earlier.from, removal + " does not mention " + earlier);
                 }
             }
         }
+    }
+
+    /** Whether somebody has an access that no command but this one has given since. */
+    private boolean isInEffect(Decision earlier, Decision removal) {
+        return (earlier.isInvite ? earlier.gains : earlier.granted).stream()
+                .filter(walk::has)
+                .anyMatch(access -> removal.knew.stream()
+                        .noneMatch(later -> later.number > earlier.number && later.gains.contains(access)));
     }
 
     private void invite(Typed typed, Printed printed) {

@@ -143,6 +143,23 @@ class RegainedAccessTest {
         assertThat(recovery.err()).contains("carry on what dora changed");
     }
 
+    @Test
+    void ownerThatARecoveryBringsBackDoesNotRepeatItsOutdatedRules() {
+        network.add("dora", "anna", "--owner");
+        network.add("eve", "anna", "--owner");
+        String theft = network.moment();
+        network.run("anna", "rules apply --yes " + network.fileWith("anna", "allow bob to server"));
+        network.run("eve", "tag set server carl");
+        network.run("anna", "revoke eve --yes");
+        network.run("dora", "rules apply --yes " + network.fileWith("dora", "allow eve to server"));
+
+        network.run("dora", "recover anna --since " + theft + " --yes");
+        network.pass(Duration.ofSeconds(5));
+
+        require(network.comesToReach("eve", SERVER, SSH));
+        assertThat(network.get(SERVER, "/v1/rules").path("rules")).hasSize(1);
+    }
+
     private void takeFamilyFromBob() {
         network.add("dora", "anna", "--owner");
         network.run("anna", "tag set bob family --declare");

@@ -42,7 +42,13 @@ record TwinJudge(Set<Access> twin, Set<Access> before, List<String> misdeeds, St
         } else if (access.isRole()) {
             return thiefTyped("role set " + who) && stays(who);
         }
-        return thiefTyped("(rules|tag)") && stays("rules");
+        return (thiefTyped("(rules|tag)") && stays("rules")) || (access.isPort() && isClosedByOwnRules(access));
+    }
+
+    /** Only its signer can change an owner's own rules. Those of anna bind the machines that she has invited. */
+    private boolean isClosedByOwnRules(Access port) {
+        String signers = port.isPortOf(Machines.ROUTER) ? "(anna|router)" : "anna";
+        return thiefTyped("rules apply --yes --own") && shows("Note: it has changed the own rules of " + signers + ",.*");
     }
 
     private boolean thiefTyped(String beginning) {

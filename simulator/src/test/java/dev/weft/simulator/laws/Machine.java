@@ -157,6 +157,7 @@ final class Machine {
 
     void upkeep() {
         if (isRunning() && members.isSynced()) {
+            caretaker.caughtUp();
             caretaker.ledgerChanged();
         }
     }

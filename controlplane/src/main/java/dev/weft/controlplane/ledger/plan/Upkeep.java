@@ -43,9 +43,24 @@ public final class Upkeep {
     /** The rules and the former owners when they were last compared, which takes a copy of the ledger. */
     private List<?> comparedRules = List.of();
 
+    /** The length of the recovery key's feed when this node last held all that another did. */
+    private long recoveriesAtSync;
+
     public Upkeep(Ledger ledger) {
         this.self = ledger.self();
         this.ledger = ledger;
+    }
+
+    /** Notes that this node holds all that another does, and returns whether a duty may have waited for that. */
+    public boolean caughtUp() {
+        long former = recoveriesAtSync;
+        recoveriesAtSync = recoveries();
+        return former != recoveriesAtSync;
+    }
+
+    private long recoveries() {
+        NodeId key = ledger.recoveryKeys().signer();
+        return key == null ? 0 : ledger.feeds().headSequence(key);
     }
 
     /**
@@ -164,6 +179,10 @@ public final class Upkeep {
 
     /** Whoever removed an owner may not have heard of the rules that this node had built on that owner's. */
     private Stream<Event> rulesBuiltOnVoidOnes(long wallMillis) {
+        // A recovery travels ahead of all other entries. A copy of rules that those replace would block the newer ones.
+        if (recoveriesAtSync != recoveries()) {
+            return Stream.empty();
+        }
         List<?> formerOwners = ledger.rights().appointed().stream()
                 .filter(owner -> !ledger.rights().may(owner, Act.GOVERN))
                 .map(owner -> List.of(

@@ -29,6 +29,15 @@ public final class Caretaker {
         this.upkeep = new Upkeep(ledger);
     }
 
+    /** Notes that this node holds all that another does, and returns whether {@link #ledgerChanged} is due. */
+    public boolean caughtUp() {
+        boolean hasWaited = upkeep.caughtUp();
+        if (hasWaited) {
+            seenDecisions = -1;
+        }
+        return hasWaited;
+    }
+
     /** Call this only once the node holds all that the members hold. */
     public void ledgerChanged() {
         if (isSigning) {

@@ -433,6 +433,9 @@ public final class NodeCore {
     /** See {@code LedgerMembership#holdsAllOf}. */
     public void holdsAllOf(@Nullable NodeId source) {
         retention.feedConfirmed();
+        if (caretaker.caughtUp() && phase == Phase.RUNNING && members.isSynced()) {
+            caretaker.ledgerChanged();
+        }
         if (members.holdsAllOf(source)) {
             intake.reportIfDue();
             outbox.flush();
@@ -782,6 +785,10 @@ public final class NodeCore {
         sweeper.ledgerChanged();
         if (!isCatchingUp()) {
             successors.ledgerChanged();
+        }
+        if (activeRole.isPassive()) {
+            // It compares its ledger with no member's, so it would wait for ever.
+            caretaker.caughtUp();
         }
         if (members.isSynced()) {
             caretaker.ledgerChanged();
