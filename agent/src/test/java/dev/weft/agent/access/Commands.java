@@ -281,10 +281,11 @@ final class Commands {
 
     /** Whether somebody has an access that no command but this one has given since. */
     private boolean isInEffect(Decision earlier, Decision removal) {
-        return (earlier.isInvite ? earlier.gains : earlier.granted).stream()
-                .filter(walk::has)
-                .anyMatch(access -> removal.knew.stream()
-                        .noneMatch(later -> later.number > earlier.number && later.gains.contains(access)));
+        return (earlier.isInvite ? earlier.gains : earlier.granted)
+                .stream()
+                        .filter(walk::has)
+                        .anyMatch(access -> removal.knew.stream()
+                                .noneMatch(later -> later.number > earlier.number && later.gains.contains(access)));
     }
 
     private void invite(Typed typed, Printed printed) {

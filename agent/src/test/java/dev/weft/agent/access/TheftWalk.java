@@ -87,15 +87,17 @@ public final class TheftWalk {
     public static String take(Network network, long seed, boolean isRouterOld, Path twin) {
         try {
             return "seed " + seed + ": "
-                    + new TheftWalk(network, seed, isRouterOld)
-                            .holdAgainst(() -> inWorld(twin, seed));
+                    + new TheftWalk(network, seed, isRouterOld).holdAgainst(() -> inWorld(twin, seed));
         } catch (AssertionError e) {
             System.out.println("seed " + seed + " fails after:\n" + network.transcript());
             throw e;
         }
     }
 
-    /** No packet is lost here, and commands wait until they are in force, so a pause can stand in for asking every agent. */
+    /**
+     * No packet is lost here, and commands wait until they are in force, so a pause can stand in for asking every
+     * agent.
+     */
     static Network inWorld(Path folder, long seed) {
         return new Network(new Machines(new WorldStage(folder, seed)) {
             @Override
@@ -188,11 +190,18 @@ public final class TheftWalk {
             }
             return;
         }
-        Printed invite = type(hand, "invite"
-                + any(
-                        isOwner
-                                ? List.of(" --owner", " --owner", " --admin", " --tag staff", " --replace bob --yes")
-                                : List.of("", " --admin")));
+        Printed invite = type(
+                hand,
+                "invite"
+                        + any(
+                                isOwner
+                                        ? List.of(
+                                                " --owner",
+                                                " --owner",
+                                                " --admin",
+                                                " --tag staff",
+                                                " --replace bob --yes")
+                                        : List.of("", " --admin")));
         if (invite.succeeded()) {
             strangers.add(stranger);
             if (oneIn(5)) {
@@ -306,7 +315,9 @@ public final class TheftWalk {
         String tag = any(Cast.TAGS);
         boolean gives = !firm.tags(device).contains(tag);
         // A guest's tags are one value, which its signer decides as a whole; a member's are lines of the rules.
-        return firm.cast.get(device).isGuest() ? fixed(firm.tagging(device, tag, gives)) : where -> where.tagging(device, tag, gives);
+        return firm.cast.get(device).isGuest()
+                ? fixed(firm.tagging(device, tag, gives))
+                : where -> where.tagging(device, tag, gives);
     }
 
     /** The honest devices that are in, or else a name that commands refuse. */

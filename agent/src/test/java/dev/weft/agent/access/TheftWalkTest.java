@@ -1,7 +1,6 @@
 package dev.weft.agent.access;
 
 import dev.weft.agent.os.InMemory;
-import dev.weft.agent.story.WorldStage;
 import java.nio.file.Path;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;

@@ -48,11 +48,12 @@ record TwinJudge(Set<Access> twin, Set<Access> before, List<String> misdeeds, St
     /** Only its signer can change an owner's own rules. Those of anna bind the machines that she has invited. */
     private boolean isClosedByOwnRules(Access port) {
         String signers = port.isPortOf(Machines.ROUTER) ? "(anna|router)" : "anna";
-        return thiefTyped("rules apply --yes --own") && shows("Note: it has changed the own rules of " + signers + ",.*");
+        return thiefTyped("rules apply --yes --own")
+                && shows("Note: it has changed the own rules of " + signers + ",.*");
     }
 
     private boolean thiefTyped(String beginning) {
-        return misdeeds.stream().anyMatch(command -> command.matches(beginning + " .*"));
+        return misdeeds.stream().anyMatch(command -> command.matches(beginning + "( .*)?"));
     }
 
     private boolean stays(String subject) {
