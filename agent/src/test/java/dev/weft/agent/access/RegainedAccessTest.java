@@ -151,12 +151,12 @@ class RegainedAccessTest {
         network.run("anna", "rules apply --yes " + network.fileWith("anna", "allow bob to server"));
         network.run("eve", "tag set server carl");
         network.run("anna", "revoke eve --yes");
-        network.run("dora", "rules apply --yes " + network.fileWith("dora", "allow eve to server"));
+        network.run("dora", "rules apply --yes " + network.fileWith("dora", "allow dora to server"));
 
         network.run("dora", "recover anna --since " + theft + " --yes");
         network.pass(Duration.ofSeconds(5));
 
-        require(network.comesToReach("eve", SERVER, SSH));
+        require(network.comesToReach("eve", "bob", SSH) && network.reaches("dora", SERVER, SSH));
         assertThat(network.get(SERVER, "/v1/rules").path("rules")).hasSize(1);
     }
 
