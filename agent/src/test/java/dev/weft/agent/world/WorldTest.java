@@ -88,11 +88,10 @@ class WorldTest {
             List<Runnable> ends = List.of(home::killAgent, home::cutPower);
             for (Runnable end : ends) {
                 world.run(ofSeconds(5));
-                for (int port = 1; port <= 3; port++) {
-                    Map<String, Integer> service = Map.of("port", port + 10 * lost.size());
-                    cloud.ask(agent -> agent.put("/v1/services/web", service, JsonNode.class));
-                    world.run(ofSeconds(1));
-                }
+                Map<String, Integer> service = Map.of("port", 1 + lost.size());
+                cloud.ask(agent -> agent.put("/v1/services/web", service, JsonNode.class));
+                // The journal would sync the entry after two seconds.
+                world.run(ofSeconds(1));
                 long known =
                         cloud.get("/v1/members/cloud").required("incarnation").asLong();
                 assertThat(home.get("/v1/members/cloud").required("incarnation").asLong())
