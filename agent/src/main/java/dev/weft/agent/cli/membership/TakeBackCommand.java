@@ -21,8 +21,9 @@ import picocli.CommandLine.Parameters;
         description = "Take back what was decided from a device in an owner's console.",
         footer = {
             "",
-            "Its invites close, and whoever came in through them is out, with all that they decided. Rules, roles, guests, routes",
-            "and names become what they were, unless an owner has changed them since. Whom it removed or demoted stays so.",
+            "Its invites close, and whoever came in through them is out, with all that they decided. Rules, roles,",
+            "guests, routes and names become what they were, unless an owner has changed them since.",
+            "Whom it removed or demoted stays so.",
             "The command first shows all that would change, and on a terminal it asks. The device itself is not removed.",
             "",
             "Examples:",
