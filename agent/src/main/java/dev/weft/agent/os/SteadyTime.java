@@ -35,9 +35,7 @@ public final class SteadyTime implements Clock {
 
     /** How far the system clock has been set ahead since the agent started, ignoring rounding errors. */
     public synchronized long clockOffsetSeconds() {
-        long now = machine.epochSeconds();
-        latestSeconds = Math.max(latestSeconds, now);
-        long ahead = now - epochSeconds();
+        long ahead = readSystemClock() - epochSeconds();
         return Math.abs(ahead) <= 1 ? 0 : ahead;
     }
 
@@ -46,6 +44,13 @@ public final class SteadyTime implements Clock {
      * handshake initiations as replays.
      */
     public synchronized boolean isCatchingUp() {
-        return clockOffsetSeconds() < 0 && machine.epochSeconds() < latestSeconds;
+        // The offset cannot tell, since it is 0 again once a clock that was ahead has been put right.
+        return readSystemClock() < latestSeconds;
+    }
+
+    private long readSystemClock() {
+        long now = machine.epochSeconds();
+        latestSeconds = Math.max(latestSeconds, now);
+        return now;
     }
 }

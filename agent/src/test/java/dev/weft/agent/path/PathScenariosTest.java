@@ -245,6 +245,20 @@ class PathScenariosTest extends PathScenario {
         assertThat(world.lostPings(pair.get(0), pair.get(1), ofMinutes(7))).isLessThanOrEqualTo(1);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 1", "1, 0"})
+    void tunnelOutlivesAClockThatWasAheadAndIsPutRight(int wrong, int right) {
+        List<Node> pair = List.of(add("one", Kind.PUBLIC), add("two", Kind.PUBLIC));
+        pair.get(wrong).setClock(Duration.ofHours(3));
+        assertThat(world.lostPings(pair.get(wrong), pair.get(right), ofMinutes(3)))
+                .isZero();
+
+        pair.get(wrong).setClock(Duration.ZERO);
+
+        assertThat(world.lostPings(pair.get(wrong), pair.get(right), ofMinutes(7)))
+                .isLessThanOrEqualTo(1);
+    }
+
     @Test
     void newKeyCostsLessThanASecond() {
         Node one = add("one", Kind.PUBLIC);
