@@ -76,12 +76,17 @@ final class NewsJudge {
                     "a brief planned stop alerts nobody",
                     member);
         } else if (status.equals("alive")) {
+            // A return that this machine has missed is told late, with the time at which it happened.
+            long since = Screens.millis(member.required("since"));
+            boolean wasMissed = truth.hasRestarted(self, since, now);
+            long signed = wasMissed && truth.datesRightly(self) && truth.datesRightly(other) ? since : now;
             // Its announcement may come by way of another member, which has not missed it yet.
             judge.require(
                     IntStream.rangeClosed(Site.COORDINATOR, truth.site.size())
                             .filter(via -> via != other)
-                            .anyMatch(via -> truth.ever(NOTICE_MILLIS, now, then -> then.mayTalk(via, other))
-                                    && truth.ever(NOTICE_MILLIS, now, then -> then.mayTalk(self, via))),
+                            .anyMatch(via ->
+                                    truth.ever(now - signed + NOTICE_MILLIS, now, then -> then.mayTalk(via, other))
+                                            && truth.ever(NOTICE_MILLIS, now, then -> then.mayTalk(self, via))),
                     "nobody is alive again without a sign of life",
                     member);
         }

@@ -236,6 +236,30 @@ class PastStoriesTest {
         assertThat(story.pages(1)).containsExactly("node3 is dead");
     }
 
+    @Test
+    void aReturnThatTheObserverHasMissedIsPagedWithItsOwnTime() {
+        story.begin(3, Fault.KILLED);
+        story.pass(HOOK_MILLIS);
+        story.begin(1, Fault.STOPPED);
+        story.end(3, Fault.KILLED);
+        story.pass(5_000);
+        // Under a members file, nobody notices that it fails again.
+        story.use(PlaneKind.STATIC);
+        story.pass(2_000);
+        long lastRunning = stage.millis();
+        story.begin(3, Fault.POWERLESS);
+        story.pass(NOTICE_MILLIS + 5_000);
+        story.use(PlaneKind.GOSSIP);
+        story.end(1, Fault.STOPPED);
+        story.pass(HOOK_MILLIS);
+
+        assertThat(String.join(", ", story.pages(1))).startsWith("node3 is dead, node3 is alive again");
+        assertThat(story.get(1, "/v1/activity?about=node3").required("lines"))
+                .filteredOn(line -> line.path("text").asText().equals("came back online"))
+                .singleElement()
+                .matches(line -> Screens.millis(line.required("signedAt")) < lastRunning);
+    }
+
     private void away(Fault fault) {
         story.begin(3, fault);
         story.pass(20_000);
