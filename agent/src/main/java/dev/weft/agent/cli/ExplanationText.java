@@ -12,6 +12,7 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -84,7 +85,18 @@ record ExplanationText(ExplanationJson explanation, boolean isWhole) {
                 cited.addAll(line.cites());
             }
         }
+        firstFork(entries).ifPresent(cited::add);
         return entries.stream().filter(line -> cited.contains(line.entry())).toList();
+    }
+
+    /** The list of members shows a fork beside the state, so its evidence belongs to every episode. */
+    private Optional<String> firstFork(List<ExplanationJson.LineJson> entries) {
+        Set<String> numbers = new HashSet<>();
+        return entries.stream()
+                .filter(line -> line.author().equals(explanation.id()))
+                .map(ExplanationJson.LineJson::entry)
+                .filter(entry -> !numbers.add(entry))
+                .findFirst();
     }
 
     private String sentence(ActivityJson.LineJson line) {
