@@ -39,8 +39,9 @@ public final class Falsehoods {
         statements++;
         if (!holds) {
             String text = site.name(speaker) + " at " + Instant.ofEpochMilli(millis) + " about " + site.name(subject)
-                    + ": " + Stream.of(said).map(Falsehoods::brief).toList();
-            found.add(new Falsehood(rule, speaker, subject, millis, aboutMillis, text));
+                    + " as of " + Instant.ofEpochMilli(aboutMillis) + ": "
+                    + Stream.of(said).map(Falsehoods::brief).toList();
+            found.add(new Falsehood(rule, text));
         }
     }
 
