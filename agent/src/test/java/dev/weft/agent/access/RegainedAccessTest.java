@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -128,6 +129,25 @@ class RegainedAccessTest {
 
         require(network.reaches("dora", SERVER, SSH) && network.reaches("bob", SERVER, WEB));
         never(network.reaches("bob", SERVER, SSH), "the thief's line has stayed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"recover, false", "recover, true", "revoke, false", "revoke, true"})
+    void rulesFromBeforeTheTheftHoldAlthoughTheirSignerWasDemotedFirst(String remedy, boolean isEditedSince) {
+        network.add("dora", "anna", "--owner");
+        network.run("dora", "rules apply --yes " + network.fileWith("dora", "deny bob to anna"));
+        String theft = network.moment();
+        network.run("dora", "rules apply --yes " + network.fileWith("dora", "allow bob to server"));
+        network.run("anna", "role set dora member --yes");
+        if (isEditedSince) {
+            network.run("anna", "tag set server carl");
+        }
+
+        network.run("anna", remedy + " dora --since " + theft + " --yes");
+
+        require(network.reaches("bob", SERVER, WEB));
+        never(network.reaches("bob", SERVER, SSH), "the thief's line has stayed");
+        never(network.reaches("bob", "anna", SSH), "a line from before the theft is lost");
     }
 
     @Test

@@ -107,11 +107,33 @@ public final class Reversal {
                 .toList();
     }
 
+    /** The texts that a cut would bring back into force, if their signers had not been demoted before it. */
+    public static List<String> lapsed(LedgerCopy ledger) {
+        Set<NodeId> signers = RulesLog.upheldBeyondCut(ledger);
+        NodeId founder = ledger.view().owners().founder();
+        if (signers.isEmpty() || founder == null) {
+            return List.of();
+        }
+        RulesLog log = new Reversal(ledger, founder, entry -> false).log;
+        return log.latest(log.items()).stream()
+                .filter(item -> signers.contains(item.signer()) && isLapsed(item, ledger))
+                .flatMap(item -> item.version().text().stream())
+                .map(RulesText::withoutPlace)
+                .toList();
+    }
+
+    private static boolean isLapsed(Item item, LedgerCopy ledger) {
+        return ledger.uncounted().withoutRight().contains(item.version().last());
+    }
+
     private Stream<Outcome> inPlaceOf(Item disowned) {
         RuleFile file = log.file(disowned).orElseGet(() -> RuleFile.parseSigned("deny all to all"));
         String signer = ledger.nameOf(disowned.signer());
-        List<Item> honest =
-                log.latest(log.items().stream().filter(isDisowned.negate()).toList());
+        // A text that lapsed with a cut was signed again then.
+        Set<NodeId> repeated = RulesLog.upheldBeyondCut(ledger);
+        List<Item> honest = log.latest(log.items().stream()
+                .filter(item -> !isDisowned.test(item) && !(repeated.contains(item.signer()) && isLapsed(item, ledger)))
+                .toList());
         List<Outcome> outcomes = new ArrayList<>();
         honest.stream()
                 .flatMap(item -> outcomeOf(item).stream())

@@ -8,6 +8,8 @@ import dev.weft.controlplane.feed.HybridTime;
 import dev.weft.controlplane.identity.Hashes;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.RulesVersion;
+import dev.weft.controlplane.ledger.event.Event;
+import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.RulesText;
 import dev.weft.controlplane.ledger.trust.Replacements;
 import dev.weft.controlplane.rules.AuthorRules;
@@ -22,6 +24,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -76,6 +79,7 @@ public final class RulesLog {
         this.view = ledger.view();
         NodeId founder = view.owners().founder();
         boolean ofNetwork = author.equals(founder);
+        Set<NodeId> upheldBeyondCut = upheldBeyondCut(ledger);
         ledger.entries().stream()
                 .filter(entry -> ofNetwork || entry.author().equals(author))
                 .collect(Collectors.groupingBy(Entry::author))
@@ -89,6 +93,7 @@ public final class RulesLog {
                     List<RulesVersion> versions = RulesVersion.in(feed);
                     List<RulesVersion> late = versions.stream()
                             .takeWhile(version -> ofNetwork
+                                    && !upheldBeyondCut.contains(signer)
                                     && ledger.uncounted().withoutRight().contains(version.last()))
                             .toList();
                     withoutRight.addAll(late);
@@ -105,6 +110,24 @@ public final class RulesLog {
                 .thenComparing(Item::since)
                 .thenComparingLong(Item::number)
                 .reversed());
+    }
+
+    /**
+     * The former owners whose demotion upholds a text that a cut has voided since. Their texts before the cut count no
+     * longer, but were signed with the right to it.
+     */
+    static Set<NodeId> upheldBeyondCut(LedgerCopy ledger) {
+        Map<Long, NodeId> signers = new HashMap<>();
+        ledger.uncounted().cutOff().stream()
+                .filter(entry -> entry.kind() == EventCodec.ACCESS_RULES)
+                .forEach(entry -> signers.put(entry.shortHash(), entry.author()));
+        return ledger.entries().stream()
+                .filter(entry -> entry.kind() == EventCodec.ROLE_SET
+                        && !ledger.uncounted().withoutRight().contains(entry))
+                .flatMap(entry -> EventCodec.decode(entry) instanceof Event.RoleSet set
+                        ? set.upheld().stream().map(signers::get).filter(set.target()::equals)
+                        : Stream.empty())
+                .collect(Collectors.toSet());
     }
 
     /** The versions beyond a cut, and those that a demotion has not upheld. They are not listed, but can be named. */

@@ -85,6 +85,7 @@ public final class RecoveryPlan {
         if (heir.equals(ledger.self()) && ledger.trust().isMember(heir)) {
             ReversalPlan reversal = new ReversalPlan(trial, wallMillis);
             byHeir.addAll(reversal.replacing());
+            byHeir.addAll(reversal.lapsing(ledger));
             reversal.guests(ledger).values().forEach(byHeir::addAll);
             losses.stream()
                     .flatMap(loss -> trial.record(loss.machine()).stream())

@@ -128,6 +128,23 @@ final class ReversalPlan {
                 .toList();
     }
 
+    /**
+     * Repeats a demoted owner's rules from before the cut. Its demotion upholds only the text that is void now, so all
+     * that they closed would open.
+     *
+     * @param before without the cut
+     */
+    List<Event> lapsing(Ledger before) {
+        if (Restatements.networkRules(ledger).containsAll(Restatements.networkRules(before))) {
+            return List.of();
+        }
+        List<String> texts = new ArrayList<>(Reversal.lapsed(ledger.copy()));
+        if (!texts.isEmpty()) {
+            texts.removeAll(Reversal.lapsed(before.copy()));
+        }
+        return RulesPlan.beside(ledger, texts);
+    }
+
     private List<String> cleanTexts() {
         Map<Set<String>, String> texts = new LinkedHashMap<>();
         standing.stream()

@@ -150,7 +150,8 @@ final class RevocationPlan {
     /**
      * @param byWord the entries that keep closed what an owner has closed beyond its cut, by the word that would
      *     restore each
-     * @param cleanRules the other owners' rules without its changes, where these take the place of all others
+     * @param cleanRules the other owners' rules without its changes, where these take the place of all others, and its
+     *     own from before the cut, where these would lapse
      */
     private record Closings(Map<String, List<Event>> byWord, List<Event> cleanRules) {}
 
@@ -177,7 +178,9 @@ final class RevocationPlan {
             closings.put(Restatements.RULES, kept);
         }
         closings.values().removeIf(List::isEmpty);
-        return new Closings(closings, replaces ? reversal.replacing() : List.of());
+        List<Event> clean = new ArrayList<>(replaces ? reversal.replacing() : List.of());
+        clean.addAll(reversal.lapsing(ledger));
+        return new Closings(closings, clean);
     }
 
     private void requireRoom(int entries) {
