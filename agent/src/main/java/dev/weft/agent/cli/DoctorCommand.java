@@ -116,7 +116,7 @@ final class DoctorCommand extends WeftCommand {
         }
         List<Check> findings = fix ? new RepairDialog(this, this::findings).run(yes, dryRun) : findings();
         long troubles = findings.stream()
-                .filter(finding -> finding.state() == Check.State.TROUBLE)
+                .filter(finding -> finding.state() == Check.State.TROUBLE && finding.follows() == null)
                 .count();
         if (json) {
             printJson(new Page(troubles == 0, findings));
@@ -140,9 +140,7 @@ final class DoctorCommand extends WeftCommand {
                 case TROUBLE -> Style.RED;
             };
             facts.print(
-                    finding.topic(),
-                    style,
-                    (finding.topic().equals(Doctor.WARNING)
+                    finding.follows() == null ? finding.topic() : StatusDetails.CONSEQUENCE, style, (finding.follows() != null || finding.topic().equals(Doctor.WARNING)
                                     ? ""
                                     : finding.state().word() + ": ")
                             + finding.text()

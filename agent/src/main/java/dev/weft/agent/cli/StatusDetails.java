@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The status with everything in it. Scripts read these lines. */
 final class StatusDetails {
+/** The label of a finding that stands beneath its cause. */
+static final String CONSEQUENCE = "so";
+
     private final FieldPrinter facts;
     private final boolean withSudo;
 
@@ -53,8 +56,7 @@ final class StatusDetails {
                 "agent",
                 status.version() + ",",
                 "control plane " + status.controlPlane().kind().replace("nodeplane", "gossip"));
-        status.findings().stream()
-                .filter(finding -> !finding.has(Severity.ERROR))
+        FindingJson.byCause(status.findings()).stream().filter(finding -> !finding.has(Severity.ERROR))
                 .forEach(this::print);
         if (!status.findings().isEmpty()) {
             facts.print("help", Style.PLAIN, DoctorCommand.CODES_HELP);
@@ -63,7 +65,7 @@ final class StatusDetails {
     }
 
     void print(FindingJson finding) {
-        String label = finding.severity();
+        String label = finding.follows() == null ? finding.severity() : CONSEQUENCE;
         String evidence = finding.evidence();
         if (finding.has(Code.INTERFACE_BROKEN)) {
             label = "problem";

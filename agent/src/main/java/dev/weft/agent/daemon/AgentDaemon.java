@@ -200,6 +200,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         subscription = controlPlane().subscribe((snapshot, events) -> changes.run(() -> changed(snapshot)));
         parts.hints().start(controlPlane()::snapshot);
         parts.health().register(this::diagnose);
+        parts.health().traceWith((snapshot, found) -> AgentFindings.traced(found, parts, links(snapshot)));
         server = AgentServer.start(this, listen);
         every("checks", PERIODIC_CHECK_SECONDS, this::runPeriodicChecks);
         every("network-poll", ADDRESSES_SECONDS, () -> {

@@ -1,5 +1,12 @@
 package dev.weft.agent.daemon;
 
+import dev.weft.agent.diagnosis.Causes;
+import dev.weft.agent.diagnosis.ClockFindings;
+import dev.weft.agent.finding.Finding;
+import java.time.Instant;
+import dev.weft.agent.os.network.InterfaceNames;
+import dev.weft.agent.os.MachineException;
+import java.util.stream.Stream;
 import dev.weft.agent.announcement.FactsSource;
 import dev.weft.agent.diagnosis.CloneWatch;
 import dev.weft.agent.diagnosis.Diagnosis;
@@ -61,7 +68,21 @@ final class AgentFindings {
                 links));
     }
 
-    static void ofFiles(Diagnosis diagnosis, RunningSettings settings) {
+    static List<Finding> traced(List<Finding> findings, AgentDaemon.Parts parts, Links links) {
+List<NodeId> exits = Stream.ofNullable(parts.reconciler().settings().exit().in(links.snapshot().view())).toList();
+String mesh = parts.facts().config().interfaceName();
+// A route with several next hops names no device, and counts.
+List<String> own = List.of(mesh, InterfaceNames.forGuests(mesh));
+try {
+return new Causes(links, exits, findings, Clock.system().epochSeconds())
+.trace(() -> parts.machine().routes().stream().filter(route -> !own.contains(route.device())).toList());
+} catch (MachineException e) {
+// The status must answer even if the kernel does not.
+return findings;
+}
+}
+
+static void ofFiles(Diagnosis diagnosis, RunningSettings settings) {
         diagnosis.add(settings.findings());
         diagnosis.restored(settings.paths().stateFolder(), Clock.system().epochSeconds());
         Path phrase = settings.paths().recoveryPhraseFile().toAbsolutePath();
@@ -97,7 +118,8 @@ final class AgentFindings {
                     Code.RELAYS_BY_DEFAULT,
                     "this machine relays for members without a direct path, and cannot read their traffic");
         }
-        diagnosis.hostsFile(parts.names().problem());
+        diagnosis.add(ClockFindings.of(links.snapshot(), Instant.ofEpochSecond(Clock.system().epochSeconds())));
+diagnosis.hostsFile(parts.names().problem());
 
         ofRouting(diagnosis, controlPlane.snapshot(), parts.reconciler(), links);
         diagnosis.add(Code.PLANE_STALE, parts.planes().state().trouble());

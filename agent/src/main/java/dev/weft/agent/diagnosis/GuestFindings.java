@@ -1,5 +1,6 @@
 package dev.weft.agent.diagnosis;
 
+import dev.weft.controlplane.Member;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.routing.GatewayChoice;
@@ -53,12 +54,14 @@ public final class GuestFindings {
                         .or(() -> snapshot.view()
                                 .member(guest.gateway())
                                 .filter(gateway -> snapshot.account(gateway).isMissed())
-                                .map(gateway -> "the guest " + guest.name() + " depends on its gateway "
-                                        + gateway.name() + ", whose agent does not answer"));
+                                .map(gateway -> "the guest " + guest.name() + dependsOn(gateway)));
         };
     }
 
-    /** Empty while no member could receive the guest. */
+    /** How the finding of each guest ends whose gateway is away. */
+static String dependsOn(Member gateway) { return " depends on its gateway " + gateway.name() + ", whose agent does not answer"; }
+
+/** Empty while no member could receive the guest. */
     private static Optional<String> renewal(Guest guest, Snapshot snapshot) {
         View view = snapshot.view();
         String command = "weft guest renew " + guest.name();

@@ -1,5 +1,10 @@
 package dev.weft.agent.diagnosis;
 
+import java.util.List;
+import java.util.Comparator;
+import dev.weft.controlplane.rules.MemberNames;
+import java.util.Optional;
+import java.util.function.Predicate;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
@@ -17,10 +22,18 @@ final class Names {
         return member.id().equals(snapshot.self()) ? "" : member.name();
     }
 
-    /** The word by which a command finds the member: its name, unless another has that too. */
+    /** Where to sign an owner's decision: here if possible, or else on an owner that answers, or else on any. */
+static Optional<String> owner(Snapshot snapshot, Predicate<Member> isEligible) {
+return snapshot.view().owners().bySeniority().stream().flatMap(id -> snapshot.view().member(id).stream())
+.filter(isEligible)
+.min(Comparator.comparing((Member owner) -> !owner.id().equals(snapshot.self())).thenComparing(owner -> !owner.status().isPresent()))
+.map(owner -> where(owner, snapshot));
+}
+
+/** The word by which a command finds the member: its name, unless another has that too. */
     static String argument(Member member, View view) {
         return view.members().stream()
-                                .filter(other -> other.name().equals(member.name()))
+                                .filter(other -> other.name().equals(member.name()) && (other.equals(member) || MemberNames.isCurrent(other) || !MemberNames.isCurrent(member)))
                                 .count()
                         == 1
                 ? member.name()
@@ -29,7 +42,10 @@ final class Names {
 
     /** {@code a, b, c, d and 3 more} */
     static String of(Collection<Member> members) {
-        return members.stream().limit(MAX_NAMED).map(Member::name).collect(Collectors.joining(", "))
-                + (members.size() > MAX_NAMED ? " and " + (members.size() - MAX_NAMED) + " more" : "");
+        return some(members.stream().map(Member::name).toList());
+}
+
+static String some(List<String> names) {
+return names.stream().limit(MAX_NAMED).collect(Collectors.joining(", ")) + (names.size() > MAX_NAMED ? " and " + (names.size() - MAX_NAMED) + " more" : "");
     }
 }

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 /** Finds control plane ports that do not respond. Firewall rules need the address and port, so both are given. */
 final class PortFindings {
     private static final int MAX_NAMED = 4;
+private static final String GUESSES = ": they may be off or have new addresses, this machine may be offline, or a firewall may block ";
 
     private PortFindings() {}
 
@@ -33,7 +34,7 @@ final class PortFindings {
         if (alive.isEmpty() && dead.size() > 1) {
             return List.of(
                     Code.MEMBERS_UNREACHABLE.found("none of " + dead.size() + " members answers" + tried(dead.stream())
-                            + ": they may be off or have new addresses, this machine may be offline, or a firewall may block "
+                            + GUESSES
                             + ownPort(snapshot) + ". If you know where one is now: weft locate NODE HOST"));
         }
         List<Member> inside =
@@ -53,7 +54,10 @@ final class PortFindings {
                 .toList();
     }
 
-    /** Neither a notice nor a coordinator's report has to do with these ports. */
+    /** What is left of the finding that nobody answers once its cause is known. */
+static String withoutGuesses(Finding unreachable) { return unreachable.evidence().split(GUESSES, 2)[0]; }
+
+/** Neither a notice nor a coordinator's report has to do with these ports. */
     private static boolean mayBeBlocked(Observation.Reason reason) {
         return !reason.isPlanned() && reason != Observation.Reason.COORDINATOR;
     }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param text the details, with a remedy unless the state is fine
  * @param code the kind of finding; null if the state is fine
  * @param commands what ends it; without any, a person must act or nothing is needed
+ * @param follows as in {@link FindingJson}
  * @param repair null if Weft cannot repair it; the changes are worked out on demand, since they depend on earlier
  *     repairs
  */
@@ -27,8 +28,7 @@ public record Check(
         State state,
         String text,
         @Nullable String code,
-        List<Remedy.Step> commands,
-        @JsonIgnore @Nullable Supplier<Repair> repair) {
+        List<Remedy.Step> commands, @Nullable String follows, @JsonIgnore @Nullable Supplier<Repair> repair) {
     /** The outcome of a check. */
     public enum State {
         FINE,
@@ -46,7 +46,7 @@ public record Check(
 
     /** A check that found nothing. */
     public static Check fine(String topic, String text) {
-        return new Check(topic, State.FINE, text, null, List.of(), null);
+        return new Check(topic, State.FINE, text, null, List.of(), null, null);
     }
 
     /** A check that found something. */
@@ -61,16 +61,16 @@ public record Check(
                 finding.needsAction() ? State.TROUBLE : State.NOTE,
                 finding.evidence(),
                 finding.code(),
-                finding.commands(),
+                finding.commands(), finding.follows(),
                 null);
     }
 
     /** With another remedy than that of its kind. */
     public Check mendedBy(Remedy remedy) {
-        return new Check(topic, state, text, code, remedy.steps(), repair);
+        return new Check(topic, state, text, code, remedy.steps(), follows, repair);
     }
 
     Check with(Supplier<Repair> offered) {
-        return new Check(topic, state, text, code, Remedies.REPAIR.steps(), offered);
+        return new Check(topic, state, text, code, Remedies.REPAIR.steps(), follows, offered);
     }
 }

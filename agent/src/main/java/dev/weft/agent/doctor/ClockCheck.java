@@ -1,5 +1,6 @@
 package dev.weft.agent.doctor;
 
+import dev.weft.agent.diagnosis.ClockFindings;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.MachineException;
@@ -12,8 +13,7 @@ import java.util.List;
 /** Checks that this machine's clock is plausible; token expiry and WireGuard handshakes depend on it. */
 final class ClockCheck {
     private static final String TOPIC = "clock";
-    /** Even the clocks of unmaintained machines differ by less. */
-    static final Duration TOLERATED = Duration.ofMinutes(1);
+    
 
     private final CommandRunner runner;
     private final Instant now;
@@ -32,7 +32,7 @@ final class ClockCheck {
 
         String synchronised = property("NTPSynchronized");
         String says = "it says " + text(now);
-        if (newest.isAfter(now.plus(TOLERATED))) {
+        if (newest.isAfter(now.plus(ClockFindings.TOLERATED))) {
             String evidence = says + ", and another member wrote at " + text(newest) + ": one of the two is wrong";
             return synchronised.equals("yes")
                     ? forPerson(

@@ -83,7 +83,7 @@ public final class Doctor {
         ranges(ranges);
         checks.add(names(NetworkId.parse(status.network().id())));
         checks.add(members(status));
-        status.findings().forEach(this::addFinding);
+        FindingJson.byCause(status.findings()).forEach(this::addFinding);
         return List.copyOf(checks);
     }
 
@@ -91,7 +91,7 @@ public final class Doctor {
     private void addFinding(FindingJson finding) {
         if (finding.has(Code.NOT_A_MEMBER)
                 || finding.has(Code.INTERFACE_BROKEN)
-                || (PREFER_OWN_CHECK.stream().anyMatch(finding::has)
+                || ((finding.has(Code.CLOCK_WRONG) || PREFER_OWN_CHECK.stream().anyMatch(finding::has))
                         && checks.stream().anyMatch(check -> finding.code().equals(check.code())))) {
             // These have their lines already.
             return;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class LinkText {
     private LinkText() {}
 
-    static String of(Cause cause, Link.State state, Member member, @Nullable Member relay, Snapshot snapshot) {
+    static String of(Cause cause, Link.State state, Member member, @Nullable Member relay, Links links) {
         String through = relay == null ? "a relay" : "the relay " + relay.name();
         return switch (cause) {
             case WORKS ->
@@ -22,7 +22,9 @@ final class LinkText {
                         : "there is no direct path, so its traffic goes through " + through;
             case UNUSED, UNCHECKED, GONE, NO_PEER -> of(state);
             case CONNECTING -> "a handshake with it has just begun";
-            case RESTARTING -> "its agent is restarting, and " + of(state);
+            case UNSTEADY -> "its tunnel has lost several probes in a row";
+case NO_RELAY -> "there is no direct path to it, and " + (relay == null ? "no relay answers" : through + " does not answer");
+case RESTARTING -> "its agent is restarting, and " + of(state);
             case STOPPED, STAYS_STOPPED -> "its agent was shut down, and " + of(state);
             case AGENT_DOWN ->
                 "its agent does not answer, and "
@@ -36,7 +38,7 @@ final class LinkText {
             case NO_HANDSHAKE ->
                 "its WireGuard does not answer" + tried(member)
                         + ": a firewall may block that UDP port, or both machines are behind NATs that allow no direct path"
-                        + relayAdvice(member, snapshot);
+                        + relayAdvice(member, links);
             case SILENT ->
                 "nothing comes back through its tunnel although there is a session: its firewall may drop"
                         + " what comes from the mesh, or its WireGuard port has been blocked since";
@@ -70,7 +72,8 @@ final class LinkText {
                         .collect(Collectors.joining(", ", " (tried: ", ")"));
     }
 
-    private static String relayAdvice(Member peer, Snapshot snapshot) {
+    private static String relayAdvice(Member peer, Links links) {
+Snapshot snapshot = links.snapshot();
         NodeId relay = snapshot.reach().relays().get(peer.id());
         if (relay != null && !RelayPorts.canNest(snapshot.view(), snapshot.self(), peer.id(), relay)) {
             return "; their relay could read the traffic, which both ends must allow with 'readableRelays = true'"
@@ -81,10 +84,11 @@ final class LinkText {
         }
         boolean hasRelay = snapshot.view().members().stream()
                 .anyMatch(member -> member.status().isPresent()
-                        && member.services().stream()
-                                .anyMatch(service -> service.name().equals(Service.RELAY)));
+                        && Relays.isRelay(member));
         return hasRelay
                 ? "; no relay that both have a tunnel with was found"
-                : "; a member that both reach can carry their traffic ('weft config set relay true' there)";
+                : new Relays(links).spareFor(peer)
+.map(spare -> "; " + spare.name() + " can carry their traffic ('weft config set relay true' on " + spare.name() + ")")
+.orElse("; no other member that answers is known to have a public address, so add one, or run 'weft config set relay true' on a member that both reach");
     }
 }

@@ -38,9 +38,10 @@ class TunnelFindingsTest {
             # status | reason      | path     | evidence             | state   | cause            | finding
             ALIVE    | NONE        | UP       | answered             | UP      | WORKS            |
             ALIVE    | NONE        | UP       | silent               | DOWN    | SILENT           | TUNNEL_SILENT
+            ALIVE    | NONE        | UP       | briefly silent       | DOWN    | UNSTEADY         |
             ALIVE    | NONE        | UP       | silent since         | UP      | WORKS            |
-            ALIVE    | NONE        | UP       | silent stale         | UNKNOWN | NO_ANSWER        |
-            UNKNOWN  | NONE        | UP       | silent               | UNKNOWN | NO_ANSWER        |
+            ALIVE    | NONE        | UP       | silent stale         | UNKNOWN | NO_ANSWER        | MEMBERS_DEAD
+            UNKNOWN  | NONE        | UP       | silent               | UNKNOWN | NO_ANSWER        | MEMBERS_DEAD
             UNKNOWN  | NONE        | IDLE     | -                    | IDLE    | UNCHECKED        |
             ALIVE    | NONE        | DOWN     | -                    | DOWN    | CONNECTING       |
             ALIVE    | NONE        | DOWN     | unreached            | DOWN    | NO_HANDSHAKE     | TUNNEL_UNANSWERED
@@ -127,7 +128,7 @@ class TunnelFindingsTest {
         boolean isSilent = evidence.contains("silent");
         TunnelProbe probe = new TunnelProbe(
                 isSilent || evidence.contains("answered") ? OptionalLong.of(7) : OptionalLong.empty(),
-                isSilent ? TunnelProbe.SILENT_PROBES : 0,
+                evidence.contains("briefly") ? TunnelProbe.SILENT_PROBES : isSilent ? TunnelProbe.BLOCKED_PROBES : 0,
                 OptionalInt.empty(),
                 evidence.contains("since"));
         TunnelState tunnel = path == TunnelState.Status.RELAYED

@@ -1,5 +1,6 @@
 package dev.weft.agent.http.json;
 
+import java.util.Comparator;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.finding.Severity;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param cause what lies behind findings of this kind
  * @param remedy what to do about them
  * @param commands what ends this one; without any, a person must act or nothing is needed
+ * @param follows the {@link Finding#key} of the finding that names its cause; null if it is a cause itself
  */
 public record FindingJson(
         String code,
@@ -28,7 +30,7 @@ public record FindingJson(
         String evidence,
         String cause,
         String remedy,
-        List<Remedy.Step> commands) {
+        List<Remedy.Step> commands, @Nullable String follows) {
     /** An older agent names no commands. */
     public FindingJson {
         commands = Objects.requireNonNullElse(commands, List.of());
@@ -44,8 +46,17 @@ public record FindingJson(
                 finding.evidence(),
                 code.cause(),
                 code.advice(),
-                finding.remedy().steps());
-    }
+                finding.remedy().steps(), finding.follows());
+}
+
+/** For reading: each cause, and then what follows from it. */
+public static List<FindingJson> byCause(List<FindingJson> findings) {
+List<String> keys = findings.stream().map(each -> each.code + (each.id == null ? "" : "/" + each.id)).toList();
+return findings.stream()
+.sorted(Comparator.comparing((FindingJson each) -> each.follows == null ? findings.indexOf(each) : keys.indexOf(each.follows))
+.thenComparing(each -> each.follows != null))
+.toList();
+}
 
     public boolean has(Code kind) {
         return code.equals(kind.word());
@@ -62,7 +73,7 @@ public record FindingJson(
 
     /** Whether somebody should act, and only {@link #remedy} says how. */
     public boolean lacksAdvice() {
-        return needsAction()
+        return needsAction() && follows == null
                 && commands.isEmpty()
                 && Code.of(code).filter(Code::isAdvisedByEvidence).isEmpty();
     }

@@ -73,7 +73,7 @@ public record StatusJson(
                 warning.text(),
                 uncoded.cause(),
                 uncoded.advice(),
-                uncoded.remedy().steps())));
+                uncoded.remedy().steps(), null)));
         Stream.concat(
                         Stream.of(
                                 Code.INTERFACE_BROKEN.found(interfaceProblem),

@@ -318,8 +318,8 @@ public final class TunnelProbes {
             state.unanswered = Math.min(MAX_COUNTED, state.unanswered + 1);
         }
         // A few quick retries distinguish a lost datagram from a dead tunnel; after that, slow down.
-        boolean soon = state.unanswered < TunnelProbe.SILENT_PROBES;
-        if (!soon && !state.isSinceDeath && state.roundTripMillis.isPresent()) {
+        boolean soon = state.unanswered < TunnelProbe.BLOCKED_PROBES;
+        if (state.unanswered >= TunnelProbe.SILENT_PROBES && !state.isSinceDeath && state.roundTripMillis.isPresent()) {
             silent.add(peer);
         }
         state.nextAt = now + (soon && !isDead(peer) ? waitMillis(state, now) : DOUBT_MILLIS);

@@ -59,7 +59,8 @@ function list(box, findings, maxShown, open) {
 
 /** What there is to do stands above the machines, and the rest below them. Each opens to its cause and remedy; `open(id)` shows a member's details. */
 export function showFindings(findings, open) {
-  const shown = findings.filter(({ code }) => !IN_VERDICT.includes(code));
+  // A cause says what follows from it, so only a way around it is news.
+  const shown = findings.filter(({ code, follows, commands }) => !IN_VERDICT.includes(code) && (!follows || commands.length > 0));
   list(byId('notices'), shown.filter(isTask), PHONE.matches ? 1 : MAX_SHOWN, open);
   list(byId('minor-notices'), shown.filter((finding) => !isTask(finding)), MAX_SHOWN, open);
 }

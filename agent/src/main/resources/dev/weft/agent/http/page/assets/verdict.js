@@ -22,7 +22,7 @@ function troubles(members) {
 /** `open(id)` explains a member; `status` is that of this machine, and null when the members are those of the past. */
 export function showVerdict(members, status, open) {
   const standing = status?.node.standing ?? null;
-  const problems = status?.findings.filter(needsAction) ?? [];
+  const problems = status?.findings.filter((finding) => needsAction(finding) && !finding.follows) ?? [];
   const here = members.filter((member) => !words.isGone(member));
   const wrong = troubles(here);
   const isPast = standing === null;
