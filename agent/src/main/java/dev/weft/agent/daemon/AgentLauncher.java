@@ -262,7 +262,7 @@ public final class AgentLauncher {
         return new DnsSettings(
                 new DomainConsent(config.acceptDomains(), config.declineDomains()),
                 config.strictDns(),
-                () -> settings.exit().get() != null);
+                () -> settings.exit().isMade());
     }
 
     private static NameService names(

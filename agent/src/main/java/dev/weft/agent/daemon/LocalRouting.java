@@ -1,5 +1,8 @@
 package dev.weft.agent.daemon;
 
+import dev.weft.agent.link.Link;
+import dev.weft.agent.link.Cause;
+import java.util.Set;
 import dev.weft.agent.diagnosis.RoutingFindings;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.finding.Health;
@@ -39,7 +42,7 @@ record LocalRouting(Reconciler reconciler, Health health, ControlPlane controlPl
         return Stream.concat(
                         health.findings().stream()
                                 .filter(finding -> finding.code().symptom() == Symptom.ROUTES),
-                        RoutingFindings.ofExit(exit(), status(), links.apply(controlPlane.snapshot())).stream())
+                        RoutingFindings.ofExit(exits(), status(), links.apply(controlPlane.snapshot())).stream())
                 .toList();
     }
 
@@ -55,13 +58,18 @@ record LocalRouting(Reconciler reconciler, Health health, ControlPlane controlPl
     }
 
     @Override
-    public @Nullable NodeId exit() {
+    public Set<NodeId> unreachable() {
+return links.apply(controlPlane.snapshot()).all().stream().filter(link -> link.state() == Link.State.DOWN && link.cause() != Cause.CONNECTING).map(link -> link.member().id()).collect(Collectors.toSet());
+}
+
+@Override
+public List<NodeId> exits() {
         return reconciler.settings().exit().in(controlPlane.snapshot().view());
     }
 
     @Override
-    public void useExit(@Nullable NodeId exit) {
-        reconciler.settings().exit().set(exit);
+    public void useExits(List<NodeId> exits) {
+        reconciler.settings().exit().set(exits);
     }
 
     @Override

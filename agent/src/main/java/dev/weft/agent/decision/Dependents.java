@@ -115,7 +115,7 @@ public final class Dependents {
         }
     }
 
-    /** Another router takes a range over, but a machine keeps to the exit that it has chosen. */
+    /** Another router takes a range over, but a machine keeps to the exits that it has chosen. */
     private void routes() {
         List<OfferedRoute> left = OfferedRoute.in(after.view()).stream()
                 .filter(OfferedRoute::isApproved)

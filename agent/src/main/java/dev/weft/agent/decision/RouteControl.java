@@ -1,5 +1,6 @@
 package dev.weft.agent.decision;
 
+import java.util.Set;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.finding.Severity;
 import dev.weft.agent.http.json.NamedNodeJson;
@@ -37,9 +38,10 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
     public RoutesJson list() {
         Snapshot snapshot = controlPlane.snapshot();
         View view = snapshot.view();
-        NodeId exit = machine.exit();
+        List<NamedNodeJson> exits = machine.exits().stream().map(exit -> NamedNodeJson.of(exit, view)).toList();
+Set<NodeId> unreachable = machine.unreachable();
         List<RoutesJson.RouteJson> routes = OfferedRoute.in(view).stream()
-                .map(route -> json(route, snapshot))
+                .map(route -> json(route, snapshot, unreachable))
                 .toList();
         List<String> notes = new ArrayList<>();
         List<String> remarks = new ArrayList<>();
@@ -58,7 +60,7 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
         RouteChoices choices = machine.choices();
         return new RoutesJson(
                 routes,
-                exit == null ? null : NamedNodeJson.of(exit, view),
+                exits.isEmpty() ? null : exits.get(0), exits.stream().skip(1).toList(),
                 choices.declined().stream().map(Ranges::text).toList(),
                 choices.preferred().stream().map(Ranges::text).toList(),
                 Stream.concat(notes.stream(), remarks.stream()).toList(),
@@ -95,7 +97,7 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
                                 router + " does not carry " + route.offer().key() + ", because " + reason);
     }
 
-    private RoutesJson.RouteJson json(OfferedRoute route, Snapshot snapshot) {
+    private RoutesJson.RouteJson json(OfferedRoute route, Snapshot snapshot, Set<NodeId> unreachable) {
         Offer offer = route.offer();
         EntryRef approval = route.approval();
         return new RoutesJson.RouteJson(
@@ -103,14 +105,14 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
                 offer.range().equals(offer.lan()) ? null : Ranges.text(offer.lan()),
                 offer.masquerade(),
                 NamedNodeJson.of(route.router(), snapshot.view()),
-                state(route, snapshot),
+                state(route, snapshot, unreachable),
                 approval == null ? null : NamedNodeJson.of(approval.author(), snapshot.view()),
                 Stream.concat(Stream.of(route.offered()), Stream.ofNullable(approval))
                         .map(EntryRef::toString)
                         .toList());
     }
 
-    private String state(OfferedRoute route, Snapshot snapshot) {
+    private String state(OfferedRoute route, Snapshot snapshot, Set<NodeId> unreachable) {
         NodeId self = snapshot.self();
         RoutingStatus routing = machine.status();
         IpPrefix range = route.offer().range();
@@ -124,14 +126,15 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
         } else if (!route.router().equals(self)
                 && routing != null
                 && routing.local().contains(range)) {
-            return RoutesJson.LOCAL;
+            return RoutesJson.LOCAL; } else if (unreachable.contains(route.router())) { return RoutesJson.UNREACHABLE;
         } else if (faults.reason(route.offer()).isPresent()) {
             return RoutesJson.BLOCKED;
         } else if (route.router().equals(self)) {
             return RoutesJson.OWN;
         } else if (route.offer().isExit()) {
             String chosen = routing != null && routing.usesExit() ? RoutesJson.CARRYING : RoutesJson.BLOCKED;
-            return route.router().equals(machine.exit()) ? chosen : RoutesJson.AVAILABLE;
+            String unused = machine.exits().contains(route.router()) ? RoutesJson.STANDBY : RoutesJson.AVAILABLE;
+return route.router().equals(machine.exit()) ? chosen : unused;
         }
         NodeId carrier = routing == null ? null : routing.carriers().get(range);
         if (carrier != null) {
@@ -158,9 +161,13 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
         return decision(plan().remove(request.node(), request.range()));
     }
 
-    /** @param node null to stop using one */
-    public RoutesJson useExit(@Nullable String node) {
-        machine.useExit(node == null ? null : plan().exitToUse(node));
+    /** A request without a node ends the use of exits. */
+public RoutesJson useExits(RoutesJson.Request request) {
+List<String> fallbacks = Objects.requireNonNullElse(request.fallbacks(), List.of());
+if (fallbacks.stream().anyMatch(Objects::isNull) || (request.node() == null && !fallbacks.isEmpty())) {
+throw new IllegalArgumentException("name the first exit in node, and a member in each of the fallbacks");
+}
+machine.useExits(Stream.concat(Stream.ofNullable(request.node()), fallbacks.stream()).map(plan()::exitToUse).toList());
         return listAfterChange();
     }
 

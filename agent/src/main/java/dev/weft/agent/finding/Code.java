@@ -1,5 +1,6 @@
 package dev.weft.agent.finding;
 
+import java.util.List;
 import dev.weft.controlplane.Member;
 import dev.weft.program.command.Remedy;
 import java.util.Arrays;
@@ -348,7 +349,7 @@ public enum Code {
             Symptom.ROUTES,
             Severity.WARNING,
             "The chosen exit does not answer, cannot forward, or is no longer one. Traffic is blocked rather than sent past it.",
-            "Choose another with 'weft exit use', or return to this machine's own connection with 'weft exit off'.",
+            "Name a second exit after it with 'weft exit use', or return to this machine's own connection with 'weft exit off'.",
             Remedy.here("To use this machine's own connection", "weft exit off")),
     NAME_RESERVED(
             Symptom.NAMES,

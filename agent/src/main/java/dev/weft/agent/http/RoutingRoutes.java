@@ -20,7 +20,7 @@ record RoutingRoutes(AgentNode agent) {
         post(routes, "/v1/routes/decline", RoutesJson.Choice.class, choice -> routes().decline(choice.range()));
         post(routes, "/v1/routes/prefer", RoutesJson.Choice.class, choice -> routes().prefer(choice.range()));
         post(routes, "/v1/routes/reset", RoutesJson.Choice.class, choice -> routes().reset(choice.range()));
-        post(routes, "/v1/exit", RoutesJson.Request.class, request -> routes().useExit(request.node()));
+        post(routes, "/v1/exit", RoutesJson.Request.class, request -> routes().useExits(request));
     }
 
     RouteControl routes() {

@@ -1,5 +1,6 @@
 package dev.weft.agent.path;
 
+import java.util.stream.Stream;
 import dev.weft.agent.kernel.DesiredPeer;
 import dev.weft.agent.routing.ForwardingFaults;
 import dev.weft.agent.wireguard.PeerState;
@@ -51,7 +52,7 @@ public final class PathCore {
      *
      * @param silent the members whose agent and tunnel are both down
      * @param nested the peers whose tunnel runs inside that to a relay
-     * @param carriers the router of each range
+     * @param carriers the router of each range, and the exit if there is a choice
      * @param moves for the {@link MoveTable}
      * @param ranges for the {@link PunchTable}; null if that is not needed
      */
@@ -66,6 +67,7 @@ public final class PathCore {
 
     private final StandingTunnels standing = new StandingTunnels();
     private final RouterChoice routers = new RouterChoice();
+private final ExitTurns exits = new ExitTurns();
     private final Punching punching;
 
     private Map<PublicKey32, PeerPath> paths = Map.of();
@@ -207,7 +209,7 @@ public final class PathCore {
         Predicate<OfferedRoute> isBlocked = route -> ForwardingFaults.statedBy(route.router(), now.view())
                 .reason(route.offer())
                 .isPresent();
-        routers.observe(now.topology().remoteRoutes(), tunnels, isBlocked, now.millis())
+        Stream.concat(routers.observe(now.topology().remoteRoutes(), tunnels, isBlocked, now.millis()).stream(), exits.observe(now, tunnels, isBlocked).stream())
                 .forEach(doubted -> pathTo.apply(doubted)
                         .ifPresent(path -> orders.nudges().add(path.peer().key())));
     }
@@ -215,6 +217,7 @@ public final class PathCore {
     private Decisions decide(Situation now) {
         Decisions next = new Decisions(
                 new TreeSet<>(), new HashSet<>(), routers.carriers(), new ArrayList<>(), punching.ranges());
+next.carriers.putAll(exits.carriers());
         paths.forEach((key, path) -> {
             if (path.state() == PeerPath.State.SILENT) {
                 next.silent.add(path.peer().member().id());
@@ -260,7 +263,7 @@ public final class PathCore {
         long quickPollMillis = Math.max(QUICK_POLL_MILLIS, (long) paths.size() * paths.size() / 4);
         return paths.values().stream()
                 .mapToLong(path -> path.wakeMillis(quickPollMillis))
-                .reduce(Math.min(punching.wakeMillis(), routers.wakeMillis()), Math::min);
+                .reduce(Math.min(punching.wakeMillis(), Math.min(routers.wakeMillis(), exits.wakeMillis())), Math::min);
     }
 
     /** Whether the regular steps may be further apart. */

@@ -27,10 +27,7 @@ public final class RouterChoice {
     /** Long enough for several probes to be lost. */
     static final long SILENT_MILLIS = 2_500;
 
-    /**
-     * Without masquerading, both sites must choose alike, so all return to the first router once it has answered so
-     * long.
-     */
+    /** The first router gets its range back once it has answered so long, if the order matters: the user has given that of exits, and without masquerading both sites must choose alike. */
     static final long STEADY_MILLIS = 30_000;
 
     private final Map<IpPrefix, NodeId> carriers = new TreeMap<>();
@@ -48,10 +45,11 @@ public final class RouterChoice {
      */
     public record Tunnel(boolean hasSession, long unansweredMillis, Set<IpPrefix> ranges) {
         public static final Tunnel NONE = new Tunnel(false, 0, Set.of());
-    }
+
+boolean answers() { return hasSession && unansweredMillis < SILENT_MILLIS; } }
 
     /**
-     * Returns the routers to probe: those that carry a range with a second router, and owe an answer.
+     * Returns the routers to probe: those that share a range and owe an answer, unless they have been given up.
      *
      * @param isBlocked whether a router has said that it cannot carry its offer
      */
@@ -65,15 +63,15 @@ public final class RouterChoice {
                 .map(OfferedRoute::router)
                 .collect(Collectors.toSet());
         health.keySet().retainAll(routers);
-        routers.forEach(router -> health.put(router, next(health.get(router), tunnels.apply(router), nowMillis)));
+        Set<NodeId> able = routes.values().stream().flatMap(List::stream).filter(isBlocked.negate()).map(OfferedRoute::router).collect(Collectors.toSet());
+routers.forEach(router -> health.put(router, next(health.get(router), tunnels.apply(router), able.contains(router), nowMillis)));
         carriers.keySet().retainAll(routes.keySet());
         Set<NodeId> doubted = new TreeSet<>();
         routes.forEach((range, offers) -> {
             NodeId carrier = choose(range, offers, tunnels, isBlocked, nowMillis);
             carriers.put(range, carrier);
-            if (offers.size() > 1 && tunnels.apply(carrier).unansweredMillis() > 0) {
-                doubted.add(carrier);
-            }
+            offers.stream().map(OfferedRoute::router).filter(router -> router.equals(carrier) || healthOf(router).works())
+.filter(router -> offers.size() > 1 && tunnels.apply(router).unansweredMillis() > 0).forEach(doubted::add);
         });
         wakeMillis = routes.values().stream().anyMatch(offers -> offers.size() > 1)
                 ? nowMillis + POLL_MILLIS
@@ -81,10 +79,10 @@ public final class RouterChoice {
         return doubted;
     }
 
-    private static Health next(@Nullable Health before, Tunnel tunnel, long nowMillis) {
+    private static Health next(@Nullable Health before, Tunnel tunnel, boolean isAble, long nowMillis) {
         long known = before == null ? nowMillis : before.heardMillis();
         long heard = tunnel.hasSession() ? nowMillis - tunnel.unansweredMillis() : known;
-        boolean works = tunnel.hasSession() && nowMillis - heard < SILENT_MILLIS;
+        boolean works = isAble && tunnel.answers();
         return new Health(
                 heard, before != null && before.works() && works ? before.steadySinceMillis() : nowMillis, works);
     }
@@ -108,14 +106,14 @@ public final class RouterChoice {
         boolean hasFailed = current == null
                 || blocked.contains(current)
                 || nowMillis - healthOf(current).heardMillis() >= SILENT_MILLIS;
-        boolean mustAgree = offers.stream().anyMatch(offer -> !offer.offer().masquerade());
+        boolean keepsOrder = offers.stream().anyMatch(offer -> offer.offer().isExit() || !offer.offer().masquerade());
         for (NodeId router : routers) {
             Health other = healthOf(router);
             if (router.equals(current) && !hasFailed) {
                 return router;
             } else if (other.works()
                     && !blocked.contains(router)
-                    && (hasFailed || (mustAgree && nowMillis - other.steadySinceMillis() >= STEADY_MILLIS))) {
+                    && (hasFailed || (keepsOrder && nowMillis - other.steadySinceMillis() >= STEADY_MILLIS))) {
                 return router;
             }
         }

@@ -1,5 +1,6 @@
 package dev.weft.agent.path;
 
+import java.util.List;
 import dev.weft.agent.kernel.DesiredInterface;
 import dev.weft.agent.routing.Topology;
 import dev.weft.agent.wireguard.PeerState;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
  * All that the {@link PathCore} knows of the world at one moment.
  *
  * @param snapshot with the {@link Hints} added
+ * @param exits those that this machine has chosen, the preferred one first
  * @param wanted the peers that the interface should have, each with its endpoints; none while the machine is joining
  * @param wireguard as it was just read
  * @param seconds by the steady clock, as the handshakes' times are
@@ -27,7 +29,7 @@ import java.util.stream.Stream;
  */
 public record Situation(
         Snapshot snapshot,
-        Topology topology,
+        Topology topology, List<NodeId> exits,
         DesiredInterface wanted,
         WireGuardState wireguard,
         Uplinks uplinks,

@@ -107,7 +107,7 @@ final class PathDriver {
     Situation situation(Snapshot snapshot, Topology topology, DesiredInterface wanted, WireGuardState wireguard) {
         return new Situation(
                 snapshot,
-                topology,
+                topology, settings.exit().in(snapshot.view()),
                 wanted,
                 wireguard,
                 underlay.uplinks(),

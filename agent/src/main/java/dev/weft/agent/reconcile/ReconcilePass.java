@@ -520,7 +520,7 @@ public final class ReconcilePass {
                     "interface " + interfaceName + " is left alone: it does not belong to this agent");
         }
         // The exit stays chosen, and is used again from the next start on.
-        boolean keepsBootFile = settings.exit().get() != null && lastKnown.standing() != Snapshot.Standing.LEFT;
+        boolean keepsBootFile = settings.exit().isMade() && lastKnown.standing() != Snapshot.Standing.LEFT;
         if (!keepsBootFile) {
             bootFile.save("");
         }

@@ -1,5 +1,6 @@
 package dev.weft.agent.routing;
 
+import java.util.Set;
 import dev.weft.agent.finding.Finding;
 import dev.weft.controlplane.GuestContact;
 import dev.weft.controlplane.identity.NodeId;
@@ -26,12 +27,17 @@ public interface RoutingMachine {
     /** The WireGuard peer that gets this machine's packets for a member's or a guest's address, if any does. */
     Optional<PublicKey32> peerFor(InetAddress address);
 
-    /** The exit that this machine has chosen; null for none. */
-    @Nullable
-    NodeId exit();
+    /** The members to which the tunnel is down. */
+Set<NodeId> unreachable();
 
-    /** Chooses an exit, or none. */
-    void useExit(@Nullable NodeId exit);
+/** The exits that this machine has chosen, the preferred one first. */
+List<NodeId> exits();
+
+/** The one of them that gets the traffic; null if none is chosen. */
+default @Nullable NodeId exit() { return RoutingStatus.exitAmong(exits(), status()); }
+
+/** Chooses exits, or none. */
+void useExits(List<NodeId> exits);
 
     RouteChoices choices();
 

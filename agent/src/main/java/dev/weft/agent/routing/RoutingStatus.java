@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param local the ranges of other routers that its own networks win against
  * @param preferred the hosts that it reaches through a router in spite of that
  * @param essentials its own addresses and those of its gateways, which never lead into the mesh
+ * @param exitMember the chosen exit whose turn it is, whether or not it works; null for none
  * @param exit the exit's address while the default route leads there; otherwise null
  * @param isSetUp whether its rules, routes and table are all as desired
  * @param gateway null unless it receives guests
@@ -36,11 +37,16 @@ public record RoutingStatus(
         Set<IpPrefix> local,
         List<IpPrefix> preferred,
         Set<IpPrefix> essentials,
-        @Nullable InetAddress exit,
+        @Nullable NodeId exitMember, @Nullable InetAddress exit,
         boolean isSetUp,
         @Nullable Gateway gateway,
         ForwardingFaults faults) {
-    /** Whether all traffic for the internet is confined to the exit. */
+    /** The chosen exit whose turn it is, or the first until a pass has followed the choice; null for none. */
+public static @Nullable NodeId exitAmong(List<NodeId> chosen, @Nullable RoutingStatus status) {
+return chosen.stream().filter(exit -> status != null && exit.equals(status.exitMember)).findFirst().orElse(chosen.isEmpty() ? null : chosen.get(0));
+}
+
+/** Whether all traffic for the internet is confined to the exit. */
     public boolean usesExit() {
         return exit != null && isSetUp;
     }

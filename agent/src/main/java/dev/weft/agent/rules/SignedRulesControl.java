@@ -58,7 +58,7 @@ public final class SignedRulesControl implements RulesControl {
     private Map<IpPrefix, NodeId> carriers(View view) {
         RoutingStatus routing = reconciler.status().routing();
         Map<IpPrefix, NodeId> carriers = new HashMap<>(routing == null ? Map.of() : routing.carriers());
-        Optional.ofNullable(reconciler.settings().exit().in(view))
+        Optional.ofNullable(RoutingStatus.exitAmong(reconciler.settings().exit().in(view), routing))
                 .ifPresent(exit -> carriers.put(Offer.EXIT.range(), exit));
         return carriers;
     }

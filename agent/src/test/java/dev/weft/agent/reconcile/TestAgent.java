@@ -73,8 +73,8 @@ final class TestAgent {
     TestAgent assume(Set<Role> roles) {
         snapshot = Role.snapshot(roles, settings.mesh().ownKey());
         settings.relays(roles.contains(Role.RELAY));
-        if (roles.contains(Role.EXIT_USER) != (settings.exit().get() != null)) {
-            settings.exit().set(roles.contains(Role.EXIT_USER) ? Role.SECOND : null);
+        if (roles.contains(Role.EXIT_USER) != settings.exit().isMade()) {
+            settings.exit().set(roles.contains(Role.EXIT_USER) ? List.of(Role.SECOND) : List.of());
         }
         isDown = roles.contains(Role.DOWN);
         return this;

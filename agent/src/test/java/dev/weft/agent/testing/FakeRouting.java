@@ -1,5 +1,6 @@
 package dev.weft.agent.testing;
 
+import java.util.Set;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.routing.RouteChoices;
 import dev.weft.agent.routing.RoutingMachine;
@@ -20,7 +21,7 @@ public final class FakeRouting implements RoutingMachine {
     public volatile @Nullable PublicKey32 peer;
 
     public volatile Map<PublicKey32, GuestContact> guestContacts = Map.of();
-    private volatile @Nullable NodeId exit;
+    private volatile List<NodeId> exits = List.of();
     private RouteChoices choices = RouteChoices.NONE;
 
     @Override
@@ -39,13 +40,14 @@ public final class FakeRouting implements RoutingMachine {
     }
 
     @Override
-    public @Nullable NodeId exit() {
-        return exit;
+    public Set<NodeId> unreachable() { return Set.of(); }
+
+@Override
+public List<NodeId> exits() { return exits;
     }
 
     @Override
-    public void useExit(@Nullable NodeId chosen) {
-        exit = chosen;
+    public void useExits(List<NodeId> chosen) { exits = chosen;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.weft.agent.cli.routing;
 
+import java.util.List;
 import dev.weft.agent.cli.command.NextStep;
 import dev.weft.agent.daemon.AgentLauncher;
 import dev.weft.agent.http.client.AgentNotRunningException;
@@ -48,19 +49,22 @@ public final class ExitCommand extends RoutesCommand {
             description = "Send all traffic for the internet through a member, DNS included.",
             footer = {
                 "",
-                "The local network and incoming connections go on working. If the exit fails, nothing gets out until",
-                "'weft exit off'. The exit can read whatever is not encrypted.",
-                "",
-                "Example:",
-                "  weft exit use node2",
+                "The local network and incoming connections go on working. If the exit fails, the next one that you have named",
+"takes over until it is back. If all fail, nothing gets out until 'weft exit off'. An exit can read whatever is",
+"not encrypted.",
+"",
+"Examples:",
+"  weft exit use node2",
+"  weft exit use home cloud",
             })
     static final class Use extends RoutesCommand {
-        @Parameters(paramLabel = "NODE", description = NODE)
-        private String node;
+        @Parameters(arity = "1..*", paramLabel = "NODE", description = NODE)
+private List<String> nodes;
 
         @Override
         protected void run() {
-            show(ask(Api.useExit(of(node))), true);
+            List<String> fallbacks = nodes.subList(1, nodes.size());
+show(ask(Api.useExit(new RoutesJson.Request(Offer.EXIT_KEY, nodes.get(0), null, null, fallbacks))), true);
         }
     }
 
@@ -82,10 +86,10 @@ public final class ExitCommand extends RoutesCommand {
             } catch (AgentNotRunningException e) {
                 // Whoever is cut off from the internet needs a way out that does not depend on the agent.
                 ExitChoice choice = new ExitChoice(paths().stateFolder());
-                if (choice.get() == null) {
+                if (!choice.isMade()) {
                     throw e;
                 }
-                choice.set(null);
+                choice.set(List.of());
                 AgentLauncher.takeDown(paths(), config());
                 out().println("No exit is in use any more. The agent is not running, so " + config().interfaceName()
                         + " is gone too.");
@@ -131,7 +135,7 @@ public final class ExitCommand extends RoutesCommand {
             description = "Withdraw this machine's offer or, as an owner, the approval of another's.",
             footer = {
                 "",
-                "Machines that use the exit stay cut off until they run 'weft exit off'.",
+                "Machines that use only this exit stay cut off until they run 'weft exit off'.",
                 "",
                 "Examples:",
                 "  weft exit remove",

@@ -74,7 +74,7 @@ abstract class RoutesCommand extends WeftCommand {
                 switch (route.state()) {
                     case RoutesJson.UNAPPROVED -> new Table.Cell("not approved", Style.YELLOW);
                     case RoutesJson.CARRYING -> new Table.Cell("carrying", Style.GREEN);
-                    case RoutesJson.BLOCKED -> new Table.Cell("blocked", Style.RED);
+                    case RoutesJson.BLOCKED, RoutesJson.UNREACHABLE -> new Table.Cell(route.state(), Style.RED);
                     case RoutesJson.OWN -> Table.Cell.of("this machine");
                     case RoutesJson.LOCAL -> Table.Cell.of("unused: local network");
                     default -> Table.Cell.of(route.state());

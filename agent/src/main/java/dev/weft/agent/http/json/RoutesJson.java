@@ -1,5 +1,6 @@
 package dev.weft.agent.http.json;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -7,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The offered routes and exits.
  *
- * @param exit the exit that this machine has chosen; null for none
+ * @param exit the exit that this machine has chosen first; null for none
+ * @param fallbacks the exits that take over from it, in that order
  * @param declined the ranges and addresses that this machine has declined
  * @param preferred the hosts for which it prefers a route to its own network
  * @param notes what keeps any of this from working
@@ -15,27 +17,30 @@ import org.jspecify.annotations.Nullable;
  */
 public record RoutesJson(
         List<RouteJson> routes,
-        @Nullable NamedNodeJson exit,
+        @Nullable NamedNodeJson exit, List<NamedNodeJson> fallbacks,
         List<String> declined,
         List<String> preferred,
         List<String> notes,
         @Nullable List<String> remarks) {
     public static final String UNAPPROVED = "unapproved";
     public static final String CARRYING = "carrying";
-    /** It would take over from the router that carries the range. */
+    /** It would take over from the router or the exit that carries the traffic. */
     public static final String STANDBY = "standby";
     /** An approved exit that this machine has not chosen. */
     public static final String AVAILABLE = "available";
     /** An approved route that this machine has not set up through any router yet. */
     public static final String PENDING = "pending";
 
-    public static final String BLOCKED = "blocked";
+    /** The tunnel to its router is down. */
+public static final String UNREACHABLE = "unreachable";
+
+public static final String BLOCKED = "blocked";
     public static final String OWN = "own";
     public static final String LOCAL = "local";
     public static final String DECLINED = "declined";
 
     /** An older agent omits the choices. */
-    public RoutesJson {
+    public RoutesJson { fallbacks = Objects.requireNonNullElse(fallbacks, List.of());
         declined = Objects.requireNonNullElse(declined, List.of());
         preferred = Objects.requireNonNullElse(preferred, List.of());
     }
@@ -64,12 +69,15 @@ public record RoutesJson(
      * @param range a range, or {@code exit}
      * @param node the router or the exit
      * @param as the range under which the members reach it
+     * @param fallbacks the exits that take over from that one; left out if empty, since an older agent refuses the field
      */
     public record Request(
             @Nullable String range,
             @Nullable String node,
             @Nullable String as,
-            @Nullable Boolean masquerade) {}
+            @Nullable Boolean masquerade, @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<String> fallbacks) {
+public Request(@Nullable String range, @Nullable String node, @Nullable String as, @Nullable Boolean masquerade) { this(range, node, as, masquerade, null); }
+}
 
     /** Declines, prefers or resets a range or a host. */
     public record Choice(@Nullable String range) {}

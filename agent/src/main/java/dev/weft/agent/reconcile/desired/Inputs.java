@@ -39,7 +39,7 @@ public record Inputs(
      * What this machine's user has chosen.
      *
      * @param guests the guests' interface; null if it is not needed, or its key cannot be read
-     * @param exit the exit in use, whether or not that still is one; null for none
+     * @param exits the chosen exits, the preferred one first, whether or not they still are exits
      * @param user the user whose sockets never enter the mesh by a route or an exit
      */
     public record Settings(
@@ -47,7 +47,7 @@ public record Inputs(
             @Nullable InterfaceConfig guests,
             int controlPort,
             int guestPort,
-            @Nullable NodeId exit,
+            List<NodeId> exits,
             RouteChoices choices,
             int user) {}
 
@@ -100,7 +100,7 @@ public record Inputs(
      * @param dropsInSilence whether WireGuard drops packets for them without an error, as wireguard-go does
      * @param unreached the members that got no session in the expected time
      * @param nested the peers whose tunnel runs inside that to a relay
-     * @param carriers the router chosen for each range
+     * @param carriers the router chosen for each range, and the exit whose turn it is
      * @param tables those that open NATs and move tunnels, by name
      */
     public record Tunnels(

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * @param topology empty if the machine must not take part
  * @param addresses its mesh addresses, as the interface has them; none if it is no member
  * @param carriers the member that carries each remote range
- * @param exit the exit that it has chosen, whether or not that still is one; null for none
+ * @param exit the chosen exit whose turn it is, whether or not that still is one; null for none
  * @param neighbours the addresses that members have inside its site-to-site networks
  */
 public record RoutingLayout(
@@ -73,9 +73,9 @@ public record RoutingLayout(
                                         inputs.tunnels().carriers().get(range)))
                                 .findFirst()
                                 .orElse(offers.get(0).router())));
-        NodeId chosen = Optional.ofNullable(inputs.settings().exit())
-                .map(view::inPlaceOf)
-                .orElse(null);
+        NodeId turn = inputs.tunnels().carriers().get(Offer.EXIT.range());
+NodeId chosen = inputs.settings().exits().stream().map(view::inPlaceOf)
+.min(Comparator.comparing((NodeId each) -> !topology.isExit(each)).thenComparing(each -> !each.equals(turn))).orElse(null);
         Exit exit = chosen == null
                 ? null
                 : new Exit(

@@ -29,6 +29,7 @@ const MARKS = { alive: 'Online', suspect: 'Not responding', dead: 'Offline', unt
 const ROUTES = {
   unapproved: ['doubt', 'awaits approval'],
   blocked: ['bad', 'blocked'],
+  unreachable: ['bad', 'unreachable'],
   carrying: ['good', 'in use'],
   standby: ['neutral', 'stands by'],
   local: ['neutral', 'reached locally'],

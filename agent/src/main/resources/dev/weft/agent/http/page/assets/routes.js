@@ -15,6 +15,7 @@ const STATES = {
   available: 'Available',
   pending: 'Not in use',
   blocked: 'Blocked',
+  unreachable: 'Unreachable',
   own: 'Carries it',
   local: 'Unused: it is in that network',
   declined: 'Unused: declined',
@@ -33,7 +34,7 @@ function destination(route) {
 function state(route, members) {
   const router = members.find((member) => member.id === route.router.id);
   const { why } = router && !router.self ? words.concern(router) : { why: '' };
-  const isWell = route.state !== 'blocked' && why === '';
+  const isWell = !['blocked', 'unreachable'].includes(route.state) && why === '';
   return el('span', isWell ? `mark ${['carrying', 'own'].includes(route.state) ? 'alive' : ''}` : 'mark dead',
     (STATES[route.state] ?? route.state) + (why === '' ? '' : `; router: ${why}`));
 }
