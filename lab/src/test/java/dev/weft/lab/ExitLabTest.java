@@ -21,10 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("lab")
 @Timeout(600)
 class ExitLabTest {
-    private static final int INTERNET = 3;
+    static final int INTERNET = 3;
     private static final int EXITS_LAN = 4;
-    private static final String SITE = "203.0.113.9";
-    private static final String SITE6 = "[2001:db8:9::9]";
+    static final String SITE = "203.0.113.9";
+    static final String SITE6 = "[2001:db8:9::9]";
 
     /** Answers every question with the address 203.0.113.9. */
     private static final String NAME_SERVER = """
@@ -167,7 +167,7 @@ class ExitLabTest {
         assertThat(sites.fetch(1, SITE)).as("and after the next reboot").isEqualTo("site sees 198.18.0.1");
     }
 
-    private static void buildInternet(Sites sites) throws IOException {
+    static void buildInternet(Sites sites) throws IOException {
         for (int node : List.of(1, 2, INTERNET)) {
             sites.sh(node, "echo 0 >/proc/sys/net/ipv6/conf/eth0/disable_ipv6");
             sites.address(node, "eth0", "2001:db8:1::" + node + "/64");
@@ -208,7 +208,7 @@ class ExitLabTest {
                 """);
     }
 
-    private static void assertNothingGetsOut(Sites sites, String when) {
+    static void assertNothingGetsOut(Sites sites, String when) {
         String answers = sites.sh(1, """
                 get() { curl --silent --noproxy '*' --max-time 1 "$@" || true; }
                 get 203.0.113.9:443 & get '[2001:db8:9::9]:443' & get --interface 198.18.0.1 203.0.113.9 & get --interface eth0 203.0.113.9 &

@@ -1,5 +1,7 @@
 package dev.weft.agent.reconcile;
 
+import java.util.stream.IntStream;
+import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -52,6 +54,20 @@ class NetlinkNamespaceTest {
         node.run("ip", "route", "add", "default", "via", "198.18.0.254");
         node.run("ip", "route", "add", "default", "via", "2001:db8::ff");
         node.run("ip", "route", "add", "blackhole", "198.18.10.0/24");
+    }
+
+    @Test
+    void aRouteOfALargeTableGoesWhenAnotherTypeReplacesIt(@TempDir Path folder) throws IOException {
+        Path batch = Files.write(folder.resolve("routes"), IntStream.range(0, 5_000)
+                .mapToObj(number -> "route add blackhole 10.200.%d.%d".formatted(number / 256, number % 256)).toList());
+        node.run("ip", "-batch", batch.toString());
+        IpPrefix range = IpPrefix.parse("10.9.0.0/24");
+        for (String type : List.of("unreachable", "blackhole", "prohibit", "throw")) {
+            node.run("ip", "route", "replace", range.toString(), "via", "198.18.0.254");
+            assertThat(node.network().routes()).extracting(Route::destination).contains(range);
+            node.run("ip", "route", "replace", type, range.toString());
+            assertThat(node.network().routes()).extracting(Route::destination).as(type).doesNotContain(range);
+        }
     }
 
     @Test

@@ -37,6 +37,9 @@ sealed interface RouteMessage {
 
     int UNREACHABLE = 7;
 
+/** RTN_BLACKHOLE, _UNREACHABLE, _PROHIBIT and _THROW. Each may replace a route, whose end is then not reported. */
+Set<Integer> DEAD_ENDS = Set.of(6, UNREACHABLE, 8, 9);
+
     /** The metric that the kernel gives an IPv6 route that names none. */
     int DEFAULT_IPV6_METRIC = 1_024;
 
@@ -82,7 +85,7 @@ sealed interface RouteMessage {
         }
     }
 
-    /** A unicast or an unreachable route of any table; see {@link TableRoute} and {@link Route}. */
+    /** A unicast route or a dead end of any table; see {@link TableRoute} and {@link Route}. */
     record OfRoute(
             boolean removed,
             int index,
@@ -330,7 +333,7 @@ sealed interface RouteMessage {
         int flags = message.payload().getInt(8);
         boolean cached = (flags & 0x200) != 0;
         boolean isLinkDown = (flags & 0x10) != 0;
-        if ((type != UNICAST && type != UNREACHABLE) || cached) {
+        if ((type != UNICAST && !DEAD_ENDS.contains(type)) || cached) {
             return Optional.empty();
         }
         Map<Integer, ByteBuffer> attributes = message.attributes(12);

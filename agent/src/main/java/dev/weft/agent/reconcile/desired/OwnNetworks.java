@@ -1,5 +1,6 @@
 package dev.weft.agent.reconcile.desired;
 
+import dev.weft.agent.os.network.UnderlayRoutes;
 import dev.weft.agent.kernel.Sysctl;
 import dev.weft.agent.os.network.ContainerNetworks;
 import dev.weft.agent.os.network.Route;
@@ -39,7 +40,12 @@ record OwnNetworks(Inputs.Host host) {
                 MAX_RANGES);
     }
 
-    /** The networks whose hosts may have this machine as their gateway. Containers' engines see to their own. */
+    /** The ranges that the machine routes in the same way with any mark, so that a pod's packet can keep its own. */
+List<IpPrefix> nearby() {
+return Stream.concat(host.onLink().stream(), routedRanges().stream()).filter(range -> range.prefixLength() > UnderlayRoutes.MAX_DEFAULT_PREFIX_LENGTH).toList();
+}
+
+/** The networks whose hosts may have this machine as their gateway. Containers' engines see to their own. */
     List<IpPrefix> served() {
         return widest(
                 host.routes().stream()

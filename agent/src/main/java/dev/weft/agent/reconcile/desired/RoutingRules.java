@@ -26,6 +26,9 @@ final class RoutingRules {
     private static final String MAIN = Rule.LOOKUP_MAIN;
     private static final String LOCAL = "lo";
 
+/** Neither matches a connection that has no source yet. */
+private static final List<String> ANY_IPV6_SOURCE = Stream.of("::/1", "8000::/1").map(half -> "from " + IpPrefix.parse(half) + " ").toList();
+
     private final RoutingLayout layout;
     private final Footprint names;
     private final IpPrefix mesh;
@@ -139,14 +142,15 @@ final class RoutingRules {
 
     private void addBlock() {
         layout.ownPorts().forEach(port -> exempt(0, "", "ipproto 17 sport " + port));
-        exempt(1, "", Rule.marked(Rule.UNDERLAY_MARK));
+        exempt(1, LOCAL, Rule.marked(Rule.UNDERLAY_MARK, ~Rule.UNDERLAY_MARK));
         int user = layout.inputs().settings().user();
         if (user != UnderlayUser.NONE) {
             exempt(1, LOCAL, "uidrange " + user + "-" + user);
         }
         if (!mesh.isIpv4() && layout.marksIpv6Sources()) {
-            block(0, LOCAL, null, Rule.marked(Marks.FROM_MESH) + " lookup " + names.routesTable());
-            block(0, LOCAL, null, Rule.marked(Marks.FROM_MESH) + " lookup " + names.exitTable());
+            String fromMesh = Rule.marked(Marks.FROM_MESH, Marks.CILIUM_MAGIC);
+block(0, LOCAL, null, fromMesh + " lookup " + names.routesTable());
+            block(0, LOCAL, null, fromMesh + " lookup " + names.exitTable());
         }
         layout.remoteRanges().stream()
                 .filter(range -> range.isIpv4() == mesh.isIpv4() && !layout.isLocal(range))
@@ -186,7 +190,7 @@ final class RoutingRules {
 
     private void addExit() {
         lead("", null, "");
-        block(5, "", null, Rule.marked(Marks.BESIDE_EXIT) + " " + MAIN);
+        
         // A new connection has no source address yet. One with an address of another interface is a reply, which
         // leaves where its request came in; the nftables table drops whatever else has such a source.
         String toExit = " goto " + names.priority(8);
@@ -194,11 +198,12 @@ final class RoutingRules {
                 .forEach(source -> block(6, LOCAL, null, "from " + source + toExit));
         if (mesh.isIpv4()) {
             block(6, LOCAL, null, "from 0.0.0.0/32" + toExit);
-            block(7, LOCAL, null, MAIN);
-        } else {
-            Stream.of("::/1", "8000::/1")
-                    .forEach(half -> block(7, LOCAL, null, "from " + IpPrefix.parse(half) + " " + MAIN));
-        }
+            }
+// A socket may have any mark, so that counts only once the machine's new connections have been sent on.
+for (String source : mesh.isIpv4() ? List.of("") : ANY_IPV6_SOURCE) {
+block(7, LOCAL, null, source + MAIN);
+block(7, "", null, source + Rule.marked(Marks.BESIDE_EXIT) + " " + MAIN);
+}
         block(8, "", null, "lookup " + names.exitTable());
         // The route in that table goes with the interface.
         block(9, "", null, Rule.PROHIBIT);

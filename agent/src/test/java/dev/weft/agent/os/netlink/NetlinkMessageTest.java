@@ -18,7 +18,7 @@ class NetlinkMessageTest {
     private static final int SEEDS = 20_000;
     private static final int NEW_ROUTE = 24;
     private static final int UNICAST = 1;
-    private static final int BLACKHOLE = 6;
+    private static final int BROADCAST = 3;
 
     @Test
     void aRouteIsRead() {
@@ -50,8 +50,8 @@ class NetlinkMessageTest {
     }
 
     @Test
-    void nonUnicastAndMalformedRoutesAreSkipped() {
-        assertThat(read(route(NEW_ROUTE, BLACKHOLE, 8, new byte[] {10, 0, 0, 0}, 0)))
+    void broadcastAndMalformedRoutesAreSkipped() {
+        assertThat(read(route(NEW_ROUTE, BROADCAST, 8, new byte[] {10, 0, 0, 0}, 0)))
                 .isEmpty();
         assertThat(read(route(NEW_ROUTE, UNICAST, 33, new byte[] {10, 0, 0, 0}, 1)))
                 .isEmpty();
