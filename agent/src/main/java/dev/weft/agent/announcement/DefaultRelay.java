@@ -61,7 +61,10 @@ record DefaultRelay(AgentConfig config, BooleanSupplier forwards) {
                 .anyMatch(service -> service.name().equals(Service.RELAY));
         boolean isMapped = mapping.isConfirmedBy(snapshot.reach().sightings())
                 || (wasOffered && (mapping.wireguard().isPresent() || mapping.equals(PortMapping.PENDING)));
-        boolean isReached = config.publicEndpoint() != null || isMapped || isPublic(addresses, snapshot.reach());
+        boolean isReached = config.publicEndpoint() != null
+                || isMapped
+                || isPublic(addresses, snapshot.reach())
+                || InheritedReach.holds(snapshot, config.listenPort());
         return isReached && (canFilter || wasOffered) && !forwards.getAsBoolean();
     }
 

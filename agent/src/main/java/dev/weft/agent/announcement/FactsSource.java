@@ -49,6 +49,7 @@ public final class FactsSource {
     private volatile boolean runsTwice;
     private volatile boolean passesIpv6;
     private volatile boolean relaysByDefault;
+    private volatile boolean inheritsReach;
     private volatile PortMapping mapping;
     private volatile boolean carriesIpv6 = true;
     private volatile Set<InetAddress> inVpns = Set.of();
@@ -106,6 +107,11 @@ public final class FactsSource {
                     .addKeyValue("wayOut", "the setting 'relay' decides otherwise")
                     .log("relay.default");
         }
+    }
+
+    /** Records the decision of {@link InheritedReach}. */
+    void inheritsReach(boolean now) {
+        inheritsReach = now;
     }
 
     public void mapping(PortMapping now) {
@@ -234,6 +240,8 @@ public final class FactsSource {
             return Inbound.PUBLIC;
         } else if (mapping.wireguard().isPresent()) {
             return Inbound.MAPPED;
+        } else if (inheritsReach) {
+            return Inbound.INHERITED;
         }
         // Whether a router admits IPv6 is not known.
         return localAddresses.stream().anyMatch(Inet4Address.class::isInstance) ? Inbound.CLOSED : Inbound.UNKNOWN;

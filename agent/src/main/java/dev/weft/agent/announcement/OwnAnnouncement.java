@@ -126,6 +126,7 @@ public final class OwnAnnouncement {
                         isStarting ? PortMapping.PENDING : facts.mapping(),
                         !isStarting && reconciler.status().attributes().containsKey(Service.MESH_RULES));
         facts.relaysByDefault(isOffered);
+        facts.inheritsReach(InheritedReach.holds(snapshot, facts.listenPort()));
         reconciler.settings().relays(facts.isRelay());
     }
 

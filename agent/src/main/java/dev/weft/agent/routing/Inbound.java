@@ -15,6 +15,7 @@ public enum Inbound {
     PUBLIC("has a public address"),
     MAPPED("has a router that forwards ports when asked"),
     CONFIGURED("has a public endpoint in its settings"),
+    INHERITED("replaces a member that was reached from outside, and is seen at its own port"),
     UNKNOWN("does not say whether it can be reached from outside"),
     CLOSED("is behind a router that forwards no port for guests");
 
