@@ -267,7 +267,7 @@ final class LabProduct implements Product, AutoCloseable {
     @Override
     public Replacement replace(int owner, int target, OptionalLong cut) {
         InviteRequestJson request = new InviteRequestJson(
-                600L, 1, false, null, null, word(target), null, null, null, boxed(cut), null, null);
+                600L, 1, false, null, null, word(target), null, null, null, boxed(cut), null, null, null, null);
         List<Previewed> preview = preview(owner, Api.invite(request));
         return new Replacement(
                 agent(owner).post("/v1/invites", request, InviteJson.class).token(), preview);

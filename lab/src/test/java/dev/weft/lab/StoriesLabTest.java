@@ -35,7 +35,7 @@ class StoriesLabTest {
 
     @Test
     void aServerIsReplaced() {
-        play(4, new LostServerTest()::aSuccessorBehindAOneToOneNatIsCalledAndThenMadeToRelay);
+        play(4, new LostServerTest()::aSuccessorBehindAOneToOneNatIsCalledAndRelaysByItself);
     }
 
     @Test

@@ -16,6 +16,7 @@ import dev.weft.agent.cli.membership.JoinCommand;
 import dev.weft.agent.cli.membership.LeaveCommand;
 import dev.weft.agent.cli.membership.RecoverCommand;
 import dev.weft.agent.cli.membership.RendezvousCommand;
+import dev.weft.agent.cli.membership.ReplaceCommand;
 import dev.weft.agent.cli.membership.RevokeCommand;
 import dev.weft.agent.cli.membership.RoleCommand;
 import dev.weft.agent.cli.membership.TagCommand;
@@ -72,6 +73,7 @@ record Subcommands(List<Subcommand> list) {
                     new Subcommand(Task.MEMBERSHIP, "init", InitCommand.class),
                     new Subcommand(Task.MEMBERSHIP, "invite", InviteCommand.class),
                     new Subcommand(Task.MEMBERSHIP, "join", JoinCommand.class),
+                    new Subcommand(Task.MEMBERSHIP, "replace", ReplaceCommand.class),
                     new Subcommand(Task.MEMBERSHIP, "revoke", RevokeCommand.class),
                     new Subcommand(Task.MEMBERSHIP, "take-back", TakeBackCommand.class),
                     new Subcommand(Task.MEMBERSHIP, "leave", LeaveCommand.class),

@@ -41,13 +41,15 @@ import picocli.CommandLine.Spec;
             "  weft invite                     print a token for one more machine",
             "  weft join                       join with such a token",
             "  weft members                    list the members and their status",
+            "  weft replace cloud              put a new machine into the place of a lost one",
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 public final class Weft extends ProgramContext implements Runnable, RootCommand {
     private static final Set<String> VERSION = Set.of("--version", "-V");
 
-    private static final List<String> FIRST_COMMANDS =
-            List.of("init", "invite", "join", "status", "members", "ip", "ping", "guest", "config", "page", "doctor");
+    private static final List<String> FIRST_COMMANDS = List.of(
+            "init", "invite", "join", "replace", "status", "members", "ip", "ping", "guest", "config", "page",
+            "doctor");
 
     /** The nearest spelling would mislead: that of "remove" is "recover". */
     private static final Map<String, String> SYNONYMS = Map.of(

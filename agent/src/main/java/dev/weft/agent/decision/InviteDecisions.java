@@ -3,18 +3,24 @@ package dev.weft.agent.decision;
 import dev.weft.agent.http.json.InviteJson;
 import dev.weft.agent.http.json.InviteRequestJson;
 import dev.weft.agent.http.json.NamedNodeJson;
+import dev.weft.agent.http.json.RecoveryRequestJson;
 import dev.weft.agent.http.json.RevocationRequestJson;
+import dev.weft.agent.http.json.Times;
 import dev.weft.agent.http.json.WithdrawalJson;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.LedgerCopy;
+import dev.weft.controlplane.Readmissions;
+import dev.weft.controlplane.Role;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.JoinTerms;
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.invite.InviteToken;
 import dev.weft.controlplane.invite.Rendezvous;
 import dev.weft.controlplane.ledger.inquiry.Invites;
+import dev.weft.controlplane.ledger.inquiry.Succession;
 import dev.weft.controlplane.ledger.plan.InvitePlan;
 import dev.weft.controlplane.ledger.plan.OldMembers;
 import dev.weft.controlplane.ledger.plan.RequestException;
@@ -22,9 +28,12 @@ import dev.weft.controlplane.ledger.plan.Revoking;
 import dev.weft.controlplane.rules.Tags;
 import dev.weft.program.http.Problem;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,31 +44,60 @@ public record InviteDecisions(Signer agent) {
         View view = agent.controlPlane().snapshot().view();
         InvitePlan plan = new InvitePlan(request(body, view), orElse(body.owner(), false), body.replace() != null);
         plan.requireUpgraded(view, body.force());
-        Function<Decision.Signed, Object> answer =
-                signed -> json(withTicket(read(signed.token())), plan.request(), body);
-        if (!plan.replaces()) {
-            if (body.cut() != null || body.since() != null || body.restore() != null) {
-                throw Problem.ofField("replace", "cut, since and restore are for the member that is replaced");
-            }
-            return new Decision(List.of(new TrustChange.Issue(plan.request(), plan.owner(), null)), answer);
+        if (plan.replaces()) {
+            return replace(body, plan, view);
+        } else if (body.cut() != null || body.since() != null || body.restore() != null) {
+            throw Problem.ofField("replace", "cut, since and restore are for the member that is replaced");
+        } else if (body.keepRole() != null || body.phrase() != null) {
+            throw Problem.ofField("replace", "keepRole and phrase are for a replacement");
         }
-        Revoking old = new Removals(agent)
-                .revoking(new RevocationRequestJson(
-                        RequestException.required("replace", body.replace()),
-                        body.cut(),
-                        body.since(),
-                        body.restore()));
+        return new Decision(List.of(new TrustChange.Issue(plan.request(), plan.owner(), null)), answer(body, plan));
+    }
+
+    private Decision replace(InviteRequestJson body, InvitePlan plan, View view) {
+        String node = RequestException.required("replace", body.replace());
+        List<TrustChange> vacating = new ArrayList<>();
+        Revoking old;
+        if (body.phrase() == null) {
+            old = new Removals(agent)
+                    .revoking(new RevocationRequestJson(node, body.cut(), body.since(), body.restore()));
+        } else if (body.restore() != null) {
+            throw Problem.ofField(
+                    "restore", "a recovery restores all that was closed after the cut: leave restore out");
+        } else {
+            vacating.add(new OwnerDecisions(agent)
+                    .change(new RecoveryRequestJson(
+                            body.phrase(), List.of(node), body.cut(), body.since(), null, null)));
+            // The recovery has made the cut.
+            old = Revoking.of(agent.member(node), OptionalLong.empty(), Readmissions.NONE, List.of());
+        }
         OldMembers.requireNone(view, old.target().id(), body.force());
-        TrustChange invite =
-                new TrustChange.Issue(plan.request(), plan.owner(), old.target().id());
-        List<TrustChange> vacating = List.of(new TrustChange.Replace(old.change()));
+        vacating.add(new TrustChange.Replace(old.change()));
         TakeBack back = new Removals(agent).after(vacating, body.since());
         return new Decision(
-                        Stream.concat((back == null ? vacating : back.changes()).stream(), Stream.of(invite))
+                        Stream.concat(
+                                        (back == null ? vacating : back.changes()).stream(),
+                                        Stream.of(successorOf(old.target().id(), body, plan)))
                                 .toList(),
-                        answer)
+                        answer(body, plan))
                 .revoking(List.of(back == null ? old : back.asPart(old)))
                 .takingBack(back);
+    }
+
+    private TrustChange successorOf(NodeId old, InviteRequestJson body, InvitePlan plan) {
+        if (!orElse(body.keepRole(), false)) {
+            return new TrustChange.Issue(plan.request(), plan.owner(), old);
+        } else if (plan.owner() || plan.request().admin()) {
+            throw Problem.ofField("keepRole", "keepRole excludes admin and owner");
+        }
+        Role role = Succession.lastRole(
+                agent.ledger(), old, body.since() == null ? Instant.MAX : Times.parse("since", body.since()));
+        return new TrustChange.Issue(
+                new InviteRequest(plan.request().validity(), 1, role != Role.MEMBER), role == Role.OWNER, old);
+    }
+
+    private Function<Decision.Signed, Object> answer(InviteRequestJson body, InvitePlan plan) {
+        return signed -> json(withTicket(read(signed.token())), plan.request(), body);
     }
 
     private static InviteJson json(InviteToken token, InviteRequest request, InviteRequestJson body) {

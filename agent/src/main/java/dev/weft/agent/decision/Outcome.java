@@ -81,14 +81,13 @@ record Outcome(Decision decision, Governance.Preview preview, Instant now, Depen
         List<PreviewJson.DecidedJson> decided = decided();
         RulesCheckJson rules = decision.rules == null ? null : decision.rules.get();
         List<String> notes = new ArrayList<>(rules == null ? List.of() : rules.remarks());
-        decision.revocations.forEach(revoking -> notes.addAll(revoking.notes(preview)));
+        decision.revocations.stream()
+                .filter(revoking -> !isPlainLoss(revoking))
+                .forEach(revoking -> notes.addAll(revoking.notes(preview)));
 
         takeBack().ifPresent(back -> notes.addAll(back.notes()));
         succession().ifPresent(succession -> {
-            notes.addAll(succession.notes());
-            if (!stops.isEmpty()) {
-                notes.add("its DNS servers, names, routes and exits need no command, and return with the successor");
-            }
+            notes.add(succession.note());
             Disagreements.ofReplacement(succession.after()).ifPresent(notes::add);
         });
         notes.addAll(decision.notes.apply(preview));
@@ -109,6 +108,15 @@ record Outcome(Decision decision, Governance.Preview preview, Instant now, Depen
                 digest(second, changes, stops, decided).text());
     }
 
+    /** Whoever replaces a machine that has merely died wants all that it has decided to stay. */
+    private boolean isPlainLoss(Revoking revoking) {
+        return succession().isPresent()
+                && takeBack().isEmpty()
+                && revoking.change().cut().isEmpty()
+                && revoking.keptOut().decisions().isEmpty()
+                && !revoking.target().status().isPresent();
+    }
+
     private boolean addsEntries() {
         return !preview.before().entries().equals(preview.after().entries());
     }
@@ -124,7 +132,7 @@ record Outcome(Decision decision, Governance.Preview preview, Instant now, Depen
                 .filter(invite -> invite.replaces() != null)
                 .findFirst()
                 .map(invite -> new Succession(
-                        decision.revocations.get(0).target(), preview.after().view()));
+                        decision.revocations.get(0).target(), preview.after().view(), invite.role()));
     }
 
     private List<Difference.Change> changes() {

@@ -75,7 +75,7 @@ public record OwnerDecisions(Signer agent) {
                 .despiteExpectations();
     }
 
-    private TrustChange change(RecoveryRequestJson request) {
+    TrustChange change(RecoveryRequestJson request) {
         RecoveryPhrase phrase = RequestException.checked(
                 "phrase", () -> RecoveryPhrase.parse(Objects.requireNonNullElse(request.phrase(), "")));
         List<String> names = Objects.requireNonNullElse(request.revoke(), List.of());

@@ -72,7 +72,7 @@ record DecisionRoutes(AgentNode agent, Decisions decisions, Console console, Rou
         OwnerDecisions owners = new OwnerDecisions(agent);
         RoutingRoutes routing = new RoutingRoutes(agent);
         DomainControl domains = new DomainControl(agent);
-        add(POST, "/invites", asked -> invites.issue(asked.body(InviteRequestJson.class)));
+        add(POST, "/invites", asked -> invites.issue(checked(asked, asked.body(InviteRequestJson.class))));
         add(DELETE, "/invites/{name}", asked -> invites.withdraw(asked.name()));
         add(POST, "/revocations", asked -> removals.revoke(List.of(asked.body(RevocationRequestJson.class))));
         add(POST, "/removals", asked -> removals.remove(asked.body(RemovalJson.Request.class)));
@@ -134,6 +134,19 @@ record DecisionRoutes(AgentNode agent, Decisions decisions, Console console, Rou
 
         routes.exception(ExpectationGuard.OverridableException.class, (e, context) -> refuse(context, e, OVERRIDE));
         routes.exception(Decisions.OutdatedException.class, (e, context) -> refuse(context, e, DIGEST));
+    }
+
+    private static InviteRequestJson checked(DecisionRequest asked, InviteRequestJson request) {
+        if (request.phrase() != null) {
+            requireSocketForPhrase(asked);
+        }
+        return request;
+    }
+
+    private static void requireSocketForPhrase(DecisionRequest asked) {
+        if (!AccessCheck.isOnSocket(asked.context())) {
+            throw new Problem(403, "the recovery phrase is not accepted from a browser: use 'weft recover'");
+        }
     }
 
     private Decision setTags(String holder, TagsRequestJson request) {
@@ -201,9 +214,10 @@ record DecisionRoutes(AgentNode agent, Decisions decisions, Console console, Rou
 
     private Decision oneOf(DecisionRequest asked, InviteDecisions invites, Removals removals, OwnerDecisions owners) {
         PreviewRequestJson request = asked.body(PreviewRequestJson.class);
-        if (request.recovery() != null && !AccessCheck.isOnSocket(asked.context())) {
-            throw new Problem(403, "the recovery phrase is not accepted from a browser: use 'weft recover'");
-        } else if (Stream.of(
+        if (request.recovery() != null) {
+            requireSocketForPhrase(asked);
+        }
+        if (Stream.of(
                                 request.revocations(),
                                 request.role(),
                                 request.replacement(),
@@ -220,7 +234,7 @@ record DecisionRoutes(AgentNode agent, Decisions decisions, Console console, Rou
             return removals.revoke(request.revocations());
         } else if (request.replacement() != null) {
             RequestException.required("replace", request.replacement().replace());
-            return invites.issue(request.replacement());
+            return invites.issue(checked(asked, request.replacement()));
         } else if (request.tags() != null) {
             return setTags(RequestException.required("member", request.tags().member()), request.tags());
         } else if (request.withdrawal() != null) {

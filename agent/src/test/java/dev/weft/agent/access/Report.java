@@ -122,7 +122,7 @@ final class Report {
     /** @param unclaimed what takes the place of a name or a domain that no owner has given */
     private void holder(String before, String after, Access unclaimed) {
         // A successor takes over from a member that is gone.
-        if (!after.contains("gone")) {
+        if (!after.contains("gone") && !after.contains("successor")) {
             names.places(before).forEach(place -> note(false, new Access(place, unclaimed.what())));
         }
         names.places(after).forEach(place -> note(true, new Access(place, unclaimed.what())));

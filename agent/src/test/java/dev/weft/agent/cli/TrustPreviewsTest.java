@@ -168,7 +168,7 @@ class TrustPreviewsTest {
         mesh.add(phone(second));
 
         assertThat(print("invite", "--replace", "node2", "--dry-run"))
-                .contains("its offers with their approvals: 192.168.1.0/24", "'weft guest renew NAME'")
+                .contains("its routes: 192.168.1.0/24", "give a new code to phone")
                 .contains(
                         "approved -> passes to the successor",
                         "once the successor has joined: weft guest renew phone\n")

@@ -18,7 +18,7 @@ public class LostServerTest {
     private static final Pattern LOCATE = Pattern.compile("weft (locate .*)");
 
     @Test
-    public void aSuccessorBehindAOneToOneNatIsCalledAndThenMadeToRelay(Stage stage) {
+    public void aSuccessorBehindAOneToOneNatIsCalledAndRelaysByItself(Stage stage) {
         Machine home = stage.found(stage.machine("home", Kind.SYMMETRIC));
         Machine cloud = stage.machine("cloud", Kind.PUBLIC);
         joinAsTold(stage, cloud, home, home.weft("invite"));
@@ -29,7 +29,7 @@ public class LostServerTest {
         cloud.set(Fault.POWERLESS, true);
         Machine successor = stage.machine("successor", Kind.ONE_TO_ONE);
         String outside = successor.outerAddress().getHostAddress();
-        joinAsTold(stage, successor, home, home.weft("invite", "--replace", "cloud"));
+        joinAsTold(stage, successor, home, home.weft("replace", "cloud", "--yes"));
         Mesh.awaitPing(stage, home, cloud, ofMinutes(1));
         Mesh.awaitPing(stage, successor, home, ofMinutes(1));
         stage.await(
@@ -37,14 +37,19 @@ public class LostServerTest {
                 ofMinutes(1),
                 () -> home.get("/v1/members").toString().contains(outside + ":51820"));
         assertThat(home.weft("guest", "add", "phone", "--json", "--via", "cloud"))
-                .contains("Endpoint = " + outside + ":");
+                .contains("Endpoint = " + outside + ":")
+                .doesNotContain("cannot connect from outside");
 
         laptop.weft("locate", "cloud", outside);
         Mesh.awaitPing(stage, laptop, successor, ofMinutes(1));
-        // A known fault: the successor does not relay until publicEndpoint is set, although members have reached it.
-        assertThat(stage.within(ofSeconds(40), () -> laptop.pings(home))).isFalse();
-        successor.weft("config", "set", "publicEndpoint", outside + ":51820");
-        Mesh.awaitPing(stage, laptop, home, ofMinutes(1));
+        Mesh.awaitPing(stage, laptop, home, ofSeconds(40));
+
+        successor.weft("restart");
+        for (int second = 0; second < 10; second++) {
+            assertThat(Mesh.findings(successor)).contains("relays-by-default");
+            stage.pass(ofSeconds(1));
+        }
+        assertThat(laptop.pings(home)).isTrue();
     }
 
     /** Nobody has typed the address, and the successor does not know it. */

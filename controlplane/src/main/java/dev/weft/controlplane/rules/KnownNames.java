@@ -128,11 +128,22 @@ public final class KnownNames {
             throw new NameException(
                     found.size() + " members are called '" + word + "': name one by its id, "
                             + found.stream()
-                                    .map(named -> ((Identified) named).id().toString())
+                                    .map(named -> ((Identified) named).id()
+                                            + (named instanceof Node node
+                                                    ? " (" + whereabouts(node.member()) + ")"
+                                                    : ""))
                                     .collect(Collectors.joining(" or ")),
                     true);
         }
         return found.stream().findFirst().orElseThrow(() -> new NameException(whyNoMember(word), false));
+    }
+
+    private static String whereabouts(Member member) {
+        return member.status().word()
+                + member.endpoints().stream()
+                        .findFirst()
+                        .map(at -> ", at " + at.address().getHostAddress())
+                        .orElse("");
     }
 
     /** The id of the member for which an alias stands; any other word comes back as it is. */
@@ -191,6 +202,7 @@ public final class KnownNames {
                 called(word).filter(GuestName.class::isInstance),
                 // A machine that has been replaced or reinstalled does not shadow its successor.
                 called(word).filter(KnownNames::isCurrent),
+                called(word).filter(node -> !view.successors().containsKey(node.id())),
                 called(word),
                 nodes.stream().filter(node -> couldMean(word, node.name(), node.id())));
         return ranks.stream()

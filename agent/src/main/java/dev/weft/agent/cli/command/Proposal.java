@@ -20,6 +20,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,8 @@ public final class Proposal<T> {
     private Function<PreviewJson, Object> foreseen = preview -> preview;
     private @Nullable Predicate<PreviewJson> needsYes;
     private String whyYes = "";
+    private UnaryOperator<PreviewJson> abridged = UnaryOperator.identity();
+    private String closing = "";
     private @Nullable String undoingVerb = "take-back";
     private boolean isUrgent;
     private boolean needsPreview;
@@ -61,6 +64,16 @@ public final class Proposal<T> {
     /** @param given words the difference itself, and throws if the user declines */
     public Proposal<T> showing(Consumer<PreviewJson> given) {
         dialog = given;
+        return this;
+    }
+
+    /**
+     * @param lines what the user will have to do afterwards
+     * @param shorter leaves out of the text what they make needless
+     */
+    public Proposal<T> endingWith(List<String> lines, UnaryOperator<PreviewJson> shorter) {
+        closing = "\n" + String.join("\n", lines);
+        abridged = shorter;
         return this;
     }
 
@@ -198,8 +211,9 @@ public final class Proposal<T> {
     }
 
     private String text(PreviewJson preview) {
-        return PreviewText.of(heading, preview)
-                + preview.notes().stream().map(note -> "\nNote: " + note + ".").collect(Collectors.joining());
+        return PreviewText.of(heading, abridged.apply(preview))
+                + preview.notes().stream().map(note -> "\nNote: " + note + ".").collect(Collectors.joining())
+                + closing;
     }
 
     /** Waits for the members' confirmations, the first time. */

@@ -116,6 +116,8 @@ final class AdmitCommand extends MatchCommand<Host> {
                 null,
                 null,
                 null,
+                null,
+                null,
                 null));
     }
 }

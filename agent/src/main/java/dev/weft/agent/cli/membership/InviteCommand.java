@@ -2,6 +2,7 @@ package dev.weft.agent.cli.membership;
 
 import dev.weft.agent.cli.command.DecidingCommand;
 import dev.weft.agent.cli.command.Proposal;
+import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.DeadlineConverter;
 import dev.weft.agent.cli.text.DurationConverter;
 import dev.weft.agent.config.PublicEndpoint;
@@ -32,8 +33,6 @@ import picocli.CommandLine.ParameterException;
             "  weft invite --uses 5 --valid 1d",
             "  weft invite | ssh root@node2 weft join -",
             "  weft invite --endpoint 203.0.113.7",
-            "  weft invite --replace node3",
-            "  weft invite --replace node3 --since \"yesterday 18:00\" --dry-run",
             "  weft invite --uses 1000 --valid 30d --tag ci --ephemeral 10m",
             "  weft invite list",
             "  weft invite withdraw 0badcafe",
@@ -66,7 +65,7 @@ public final class InviteCommand extends DecidingCommand {
             names = "--replace",
             paramLabel = "NODE",
             description =
-                    "Revoke this member now; the machine that joins takes over its name, addresses, tags, routes and place in the rules, but not its role.")
+                    "Like 'weft replace NODE', but the machine that joins has only the role that this invite gives.")
     private @Nullable String replace;
 
     @Mixin
@@ -112,30 +111,26 @@ public final class InviteCommand extends DecidingCommand {
             throw new ParameterException(commandLine(), "--cut, --since and --restore are for --replace");
         }
         RevocationRequestJson revocation = cut.request(String.valueOf(replaced), this);
+        Replacement replacement = replaced == null ? null : new Replacement(this, replaced, cut);
         InviteRequestJson request = new InviteRequestJson(
                 valid.left().toSeconds(),
                 uses,
                 admin,
                 noCoordinator ? Boolean.FALSE : null,
                 owner ? Boolean.TRUE : null,
-                replace,
+                replacement == null ? null : replacement.old().id(),
                 force ? Boolean.TRUE : null,
                 tags,
                 ephemeral == null ? null : ephemeral.toSeconds(),
                 revocation.cut(),
                 revocation.since(),
-                revocation.restore());
+                revocation.restore(),
+                null,
+                null);
         String machines = uses == 1 ? "one machine" : uses + " machines";
-        Proposal<InviteJson> proposal = replaced == null
+        Proposal<InviteJson> proposal = replacement == null
                 ? propose("Invite " + machines + ".", Api.invite(request))
-                : propose(
-                                "Revoke " + replaced + " for good, and invite another machine into its place, as "
-                                        + (owner ? "an owner." : admin ? "an admin." : "a plain member.") + cut.text()
-                                        + calling(replaced),
-                                Api.invite(request))
-                        .asking()
-                        .urgent()
-                        .confirmedAt(Api.enforcement());
+                : replacement.propose(request);
         InviteJson invite = proposal.sign().orElse(null);
         if (invite == null) {
             return;
@@ -148,28 +143,21 @@ public final class InviteCommand extends DecidingCommand {
             TokenReach.warning(invite.token(), command()).ifPresent(err()::println);
             return;
         }
-        out().println(invite.token());
-        out().flush();
-        err().println("Invite " + invite.name() + ": valid " + valid.text() + ", for " + machines + ". There, run '"
-                + (needsSudo() ? "sudo " : "") + "weft join' and paste it.");
-        if (replaced != null) {
-            err().println(replaced + " is revoked, and the machine that joins takes its place. "
-                    + proposal.report().text());
-        }
-        if (owner) {
+        printToken(this, invite, valid.text() + ", for " + machines);
+        if (replacement != null) {
+            replacement.printNextSteps(proposal);
+        } else if (owner) {
             err().println(
                             "Keep this machine's agent running: it makes the other machine an owner once that has joined.");
         }
         TokenReach.warning(invite.token(), command()).ifPresent(err()::println);
-        if (!cut.hasTime()) {
-            proposal.undoing().forEach(err()::println);
-        }
     }
 
-    /** No machine knows for sure whether a stranger's packets reach it, so this is said for every replacement. */
-    private static String calling(String replaced) {
-        return "\nIf no other member can be reached from outside, keep this machine running: it calls the successor at "
-                + replaced
-                + "'s address or DNS name. At another address, 'weft join' there prints a command to run here.";
+    static void printToken(WeftCommand command, InviteJson invite, String terms) {
+        command.out().println(invite.token());
+        command.out().flush();
+        command.err()
+                .println("Invite " + invite.name() + ": valid " + terms + ". There, run '"
+                        + (command.needsSudo() ? "sudo " : "") + "weft join' and paste it.");
     }
 }

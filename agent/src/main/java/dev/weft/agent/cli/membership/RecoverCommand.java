@@ -2,7 +2,6 @@ package dev.weft.agent.cli.membership;
 
 import dev.weft.agent.cli.command.DecidingCommand;
 import dev.weft.agent.cli.command.Proposal;
-import dev.weft.agent.cli.text.HiddenInput;
 import dev.weft.agent.cli.text.TimeConverter;
 import dev.weft.agent.cli.text.TimeText;
 import dev.weft.agent.http.client.Api;
@@ -11,12 +10,7 @@ import dev.weft.agent.http.json.RecoveryJson;
 import dev.weft.agent.http.json.RecoveryKeyRequestJson;
 import dev.weft.agent.http.json.RecoveryRequestJson;
 import dev.weft.agent.http.json.RolesJson;
-import dev.weft.agent.os.ProcessRunner;
-import dev.weft.controlplane.encoding.SavedText;
-import dev.weft.controlplane.identity.RecoveryPhrase;
-import dev.weft.program.command.CliException;
 import dev.weft.program.command.Terminal;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -47,8 +41,6 @@ import picocli.CommandLine.Parameters;
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 public final class RecoverCommand extends DecidingCommand {
-    private static final int MAX_PHRASE_BYTES = 4_096;
-
     @Parameters(paramLabel = "NODE", arity = "0..*", description = "A lost or stolen machine: its name or id.")
     private List<String> nodes = new ArrayList<>();
 
@@ -86,7 +78,7 @@ public final class RecoverCommand extends DecidingCommand {
                     commandLine(),
                     "--recovery-file is for --new-phrase; to read the phrase from a file: weft recover NODE < FILE");
         }
-        String phrase = readPhrase(Terminal.is(Terminal.INPUT));
+        String phrase = PhraseInput.read(this);
         Call<RecoveryJson> trial = Api.recover(request(phrase, true));
         String question = "Make this machine the most senior owner"
                 + (nodes.isEmpty() ? "" : ", and revoke " + String.join(", ", nodes)) + ". This cannot be undone.";
@@ -103,18 +95,6 @@ public final class RecoverCommand extends DecidingCommand {
                 .confirmedAt(Api.enforcementOfAll());
         proposal.then(outcome -> out().println(text(outcome) + "Signed with the recovery key. "
                 + proposal.report().text()));
-    }
-
-    private String readPhrase(boolean isTerminal) {
-        if (isTerminal) {
-            return new HiddenInput(weft().input(), err(), ProcessRunner.local())
-                    .ask("Type the recovery phrase and press Enter (it is not shown): ", RecoveryPhrase::isComplete);
-        }
-        try {
-            return SavedText.decode(weft().input().readNBytes(MAX_PHRASE_BYTES));
-        } catch (IOException e) {
-            throw new CliException("cannot read the phrase from standard input: " + e.getMessage(), e);
-        }
     }
 
     private RecoveryRequestJson request(String phrase, boolean onlyTry) {

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param tags the tags of those who join with it
  * @param ephemeralSeconds after how long an absence they are removed; they are permanent when left out
  * @param cut like {@code since} and {@code restore}: for the member to be replaced, as in {@link RevocationRequestJson}
+ * @param keepRole whether the successor gets that member's last role, instead of {@code admin} and {@code owner}
+ * @param phrase the recovery phrase, a secret, which then revokes that member and makes this machine an owner
  */
 @JsonInclude(JsonInclude.Include.NON_NULL) // An older agent may still be running and not know every field.
 public record InviteRequestJson(
@@ -31,11 +33,18 @@ public record InviteRequestJson(
         @Nullable Long ephemeralSeconds,
         @Nullable Long cut,
         @Nullable String since,
-        @Nullable List<String> restore) {
+        @Nullable List<String> restore,
+        @Nullable Boolean keepRole,
+        @Nullable String phrase) {
     public static final long DEFAULT_VALIDITY_SECONDS = 3600;
 
     /** An invite without further terms. */
     public InviteRequestJson(long validitySeconds, int uses, boolean admin) {
-        this(validitySeconds, uses, admin, null, null, null, null, null, null, null, null, null);
+        this(validitySeconds, uses, admin, null, null, null, null, null, null, null, null, null, null, null);
+    }
+
+    @Override
+    public String toString() {
+        return "InviteRequestJson[replace=" + replace + "]";
     }
 }

@@ -1,8 +1,10 @@
 package dev.weft.agent.http.json;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
+import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Observation;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Snapshot;
@@ -12,6 +14,7 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  * @param reason see {@link Observation.Reason}; left out when nothing speaks against it
  * @param detail the same in words, which call the member {@code it}
  * @param entryTime RFC 3339, the time of the entry that the ledger's status rests on, by its author's clock
+ * @param replacedBy the id of the machine that has its place and its former addresses; those given here are unused
  */
 public record MemberJson(
         String id,
@@ -60,7 +64,8 @@ public record MemberJson(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long ephemeralSeconds,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String reason,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String detail,
-        String entryTime) {
+        String entryTime,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String replacedBy) {
 
     /** An older agent omits the role, the choice of address and the evidence. */
     public MemberJson {
@@ -70,6 +75,12 @@ public record MemberJson(
         reason = Objects.requireNonNullElse(reason, "");
         detail = Objects.requireNonNullElse(detail, "");
         entryTime = Objects.requireNonNullElse(entryTime, since);
+    }
+
+    /** Whether it is a member, and not known to be offline. */
+    @JsonIgnore
+    public boolean isPresent() {
+        return Stream.of(MemberStatus.values()).anyMatch(known -> known.word().equals(status) && known.isPresent());
     }
 
     /** The status for people, to whom a planned stop is no death. */
@@ -82,6 +93,7 @@ public record MemberJson(
             Member member, Snapshot snapshot, Map<NodeId, List<String>> tags, @Nullable TunnelJson tunnel) {
         boolean self = member.id().equals(snapshot.self());
         InetAddress meshIp4 = member.meshIp4();
+        NodeId successor = snapshot.view().successors().get(member.id());
         Observation seen = snapshot.account(member).now();
         return new MemberJson(
                 member.id().toString(),
@@ -104,6 +116,7 @@ public record MemberJson(
                 member.terms().isEphemeral() ? Long.valueOf(member.terms().ephemeralSeconds()) : null,
                 seen.reason().word(),
                 seen.detail(snapshot),
-                member.since().toString());
+                member.since().toString(),
+                successor == null ? null : successor.toString());
     }
 }

@@ -34,6 +34,10 @@ public record PreviewJson(
         decided = Objects.requireNonNullElse(decided, List.of());
     }
 
+    public PreviewJson withoutStops() {
+        return new PreviewJson(changes, keptOut, restored, notes, changed, List.of(), decided, rules, digest);
+    }
+
     /** The ids of what goes, as opposed to a guest that only loses its gateway. */
     public List<String> removed(Difference.Kind kind) {
         return changes.stream()

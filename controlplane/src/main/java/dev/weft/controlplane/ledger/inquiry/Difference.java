@@ -111,7 +111,7 @@ public final class Difference {
     /** @param ifLost the remedy if the item is gone afterwards */
     private record Item(String subject, String state, String remedy, String ifLost) {}
 
-    private static final String GONE = "a member that is gone";
+    static final String GONE = "a member that is gone";
 
     private final View view;
     private final MemberNames names;

@@ -1,13 +1,19 @@
 package dev.weft.controlplane.ledger.inquiry;
 
 import dev.weft.controlplane.Fact;
+import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
+import dev.weft.controlplane.Role;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.Ledger;
+import dev.weft.controlplane.ledger.NonVerifyingCrypto;
+import dev.weft.controlplane.ledger.event.Event;
+import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.inquiry.Difference.Change;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
-import java.util.ArrayList;
-import java.util.List;
+import java.time.Instant;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -16,12 +22,28 @@ import java.util.stream.Stream;
  *
  * @param old the member that is replaced
  * @param after the network once that member is revoked
+ * @param role that of the successor
  */
-public record Succession(Member old, View after) {
+public record Succession(Member old, View after, Role role) {
+    /**
+     * The role that a member has, or had when it was revoked.
+     *
+     * @param until when it was stolen. A later role may be the thief's doing, so it makes a plain member
+     */
+    public static Role lastRole(LedgerCopy copy, NodeId member, Instant until) {
+        Ledger ledger = NonVerifyingCrypto.ledger(copy);
+        boolean isDoubtful = copy.entries().stream()
+                .anyMatch(entry -> !ledger.times().isUntil(entry, until)
+                        && EventCodec.decode(entry) instanceof Event.RoleSet set
+                        && set.target().equals(member));
+        return isDoubtful
+                ? Role.MEMBER
+                : ledger.rights().role(member).orElse(ledger.trust().joinedAsAdmin(member) ? Role.ADMIN : Role.MEMBER);
+    }
+
     /** Shows what the successor takes over as passing to it, rather than as lost. */
     public Change reword(Change change) {
-        if (change.kind() == Difference.Kind.ROUTE
-                && approvals().anyMatch(offer -> offer.approvalKey(old.id()).equals(change.id()))) {
+        if (passes(change)) {
             return new Change(
                     change.kind(),
                     Difference.Effect.CHANGED,
@@ -44,17 +66,23 @@ public record Succession(Member old, View after) {
         return change;
     }
 
-    /** Says what the successor inherits, and what it cannot. */
-    public List<String> notes() {
+    private boolean passes(Change change) {
+        return switch (change.kind()) {
+            case ROUTE ->
+                approvals().anyMatch(offer -> offer.approvalKey(old.id()).equals(change.id()));
+            case NAME, DNS ->
+                change.after().replace(Difference.GONE, old.name()).equals(change.before());
+            default -> false;
+        };
+    }
+
+    /** Says what the successor inherits. */
+    public String note() {
         String routes = approvals().map(Offer::key).collect(Collectors.joining(", "));
-        List<String> notes = new ArrayList<>(List.of(
-                "the machine that joins inherits the name, the addresses, the tags and the place in the rules of "
-                        + old.name() + (routes.isEmpty() ? "" : ", and its offers with their approvals: " + routes)));
-        if (guests().findAny().isPresent()) {
-            notes.add(
-                    "it cannot inherit the key for guests: once it has joined, 'weft guest renew NAME' moves each guest to it");
-        }
-        return notes;
+        return "the new machine becomes " + (role == Role.MEMBER ? "a plain " : "an ") + role.word()
+                + ", and by itself gets "
+                + old.name() + "'s names, addresses, tags and place in the rules"
+                + (routes.isEmpty() ? "" : ", and its routes: " + routes);
     }
 
     private Stream<Offer> approvals() {

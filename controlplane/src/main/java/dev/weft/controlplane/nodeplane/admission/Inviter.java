@@ -94,9 +94,16 @@ public final class Inviter {
      * @param vacating see {@link TrustChange.Replace}; signed first, so that no cut leaves the invite without it
      */
     public InviteToken issue(Duration validity, Role role, @Nullable NodeId replaced, Plan vacating) {
-        planner().requireInvite(role);
+        // A recovery in the plan is what makes this node an owner.
+        boolean recovers = !vacating.signed().isEmpty();
+        if (!recovers) {
+            planner().requireInvite(role);
+        }
         requireRoom();
         intake.commit(vacating);
+        if (recovers) {
+            planner().requireInvite(role);
+        }
         JoinTerms terms = JoinTerms.NONE;
         if (replaced != null) {
             List<String> tags = ledger.view()
