@@ -108,7 +108,7 @@ facts.print("to do", Style.YELLOW, "not known yet: '" + (withSudo ? "sudo " : ""
 } else if (!waysBack.isEmpty()) {
 facts.print("to do", Style.PLAIN, (hasNoFinding ? "nothing, unless" : "if") + " you need a machine that is away: then switch it on, or check its connection");
 // The rarer cases are in the details.
-facts.printWhole(waysBack.subList(waysBack.size() - 1, waysBack.size()));
+facts.printWhole(waysBack.stream().filter(line -> line.contains(" replace ")).limit(1).toList());
 } else if (hasNoFinding) {
 facts.print("to do", Style.GREEN, "nothing");
 }

@@ -69,7 +69,7 @@ final class AgentFindings {
     }
 
     static List<Finding> traced(List<Finding> findings, AgentDaemon.Parts parts, Links links) {
-List<NodeId> exits = Stream.ofNullable(parts.reconciler().settings().exit().in(links.snapshot().view())).toList();
+List<NodeId> exits = parts.reconciler().settings().exit().in(links.snapshot().view());
 String mesh = parts.facts().config().interfaceName();
 // A route with several next hops names no device, and counts.
 List<String> own = List.of(mesh, InterfaceNames.forGuests(mesh));

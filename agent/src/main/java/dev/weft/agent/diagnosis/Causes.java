@@ -54,7 +54,7 @@ public List<Finding> trace(Supplier<List<Route>> routes) {
 if (snapshot.standing() != Snapshot.Standing.MEMBER) { return found; }
 boolean isAlone = links.stream().noneMatch(link -> link.state().works()) && links.stream().anyMatch(link -> link.cause().level() == Cause.Level.BAD);
 if (isAlone && routes.get().stream().noneMatch(this::leadsOut)) {
-Finding cause = Code.MACHINE_OFFLINE.found("this machine is offline: it has no working route to the internet or to a member");
+Finding cause = Code.MACHINE_OFFLINE.found("this machine is offline: it has no working route to the internet or to a member. Connect this machine by its cable or Wi-Fi");
 explain(cause, finding -> followsIsolation(finding) || OF_CONNECTION.contains(finding.code()) || OF_TUNNELS.contains(finding.code()));
 found.add(0, cause);
 } else {
@@ -87,7 +87,7 @@ explain(cause, finding -> follows(finding, member));
 }
 }
 if (!rest.isEmpty()) {
-first(Code.MEMBERS_DEAD).ifPresent(note -> found.set(found.indexOf(note), Code.MEMBERS_DEAD.found(note.evidence()).mendedBy(WaysBack.of(rest, snapshot))));
+first(Code.MEMBERS_DEAD).ifPresent(note -> found.set(found.indexOf(note), Code.MEMBERS_DEAD.found(note.evidence() + ". If you need " + (rest.size() == 1 ? "" : "one of ") + Names.of(rest) + ", switch it on, or check its connection").mendedBy(WaysBack.of(rest, snapshot))));
 } else if (!causes.isEmpty()) {
 explain(causes.get(0), finding -> finding.code() == Code.MEMBERS_DEAD);
 }
@@ -138,6 +138,6 @@ private Optional<Finding> first(Code code) { return found.stream().filter(findin
 
 private Finding namingOwner(Finding finding) {
 return finding.mendedBy(new Remedy(finding.remedy().steps().stream()
-.map(step -> step.machine().equals("an owner") ? new Remedy.Step(step.purpose(), Names.owner(snapshot, owner -> true).orElse(step.machine()), step.command()) : step).toList()));
+.map(step -> step.machine().equals("an owner") ? new Remedy.Step(step.purpose(), Names.owner(snapshot, owner -> true).map(owner -> Names.where(owner, snapshot)).orElse(step.machine()), step.command()) : step).toList()));
 }
 }

@@ -23,11 +23,11 @@ final class Names {
     }
 
     /** Where to sign an owner's decision: here if possible, or else on an owner that answers, or else on any. */
-static Optional<String> owner(Snapshot snapshot, Predicate<Member> isEligible) {
+static Optional<Member> owner(Snapshot snapshot, Predicate<Member> isEligible) {
 return snapshot.view().owners().bySeniority().stream().flatMap(id -> snapshot.view().member(id).stream())
 .filter(isEligible)
 .min(Comparator.comparing((Member owner) -> !owner.id().equals(snapshot.self())).thenComparing(owner -> !owner.status().isPresent()))
-.map(owner -> where(owner, snapshot));
+;
 }
 
 /** The word by which a command finds the member: its name, unless another has that too. */

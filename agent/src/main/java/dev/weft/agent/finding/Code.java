@@ -25,7 +25,7 @@ public enum Code {
             "This instance has no state folder yet.",
             "Create a network with 'weft init', or join one with 'weft join'. If the machine has one under"
                     + " another name, add '--instance NAME'.",
-            Remedy.here("To create one", "weft init").and(Remedy.here("To join one", "weft join"))),
+            Remedy.here("To create one", "weft init").and(Remedy.here("To join one", "weft join")).and(Remedy.here("If it stands in for a machine that has a backup", "weft restore FILE"))),
     SETTINGS_INVALID(
             Symptom.START,
             Severity.WARNING,
@@ -42,7 +42,7 @@ public enum Code {
             Severity.WARNING,
             "A file in the state folder is missing, truncated or otherwise damaged. Weft never resets it by"
                     + " itself.",
-            "Restore a backup with 'weft restore FILE', or put the folder aside and join again with an invite from 'weft invite --replace NODE'."),
+            "Restore a backup with 'weft restore FILE', or put the folder aside and join again with an invite from 'weft replace NODE'."),
     STATE_UNREADABLE(
             Symptom.START,
             Severity.WARNING,
@@ -654,7 +654,7 @@ GUEST_CUT_OFF(
                     CLONED,
                     MEMBER_CLONED,
                     TUNNEL_UNANSWERED,
-                    RELAY_IPV4_ONLY, ROUTE_UNUSABLE, MEMBER_NEEDED,
+                    RELAY_IPV4_ONLY, ROUTE_UNUSABLE, MEMBER_NEEDED, MACHINE_OFFLINE,
                     ROUTE_CONFLICT,
                     NAME_RESERVED,
                     RULES_INEFFECTIVE,

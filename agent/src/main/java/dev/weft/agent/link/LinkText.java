@@ -88,7 +88,7 @@ Snapshot snapshot = links.snapshot();
         return hasRelay
                 ? "; no relay that both have a tunnel with was found"
                 : new Relays(links).spareFor(peer)
-.map(spare -> "; " + spare.name() + " can carry their traffic ('weft config set relay true' on " + spare.name() + ")")
+.map(spare -> "; " + spare.name() + " can carry their traffic if both reach it ('weft config set relay true' on " + spare.name() + ")")
 .orElse("; no other member that answers is known to have a public address, so add one, or run 'weft config set relay true' on a member that both reach");
     }
 }

@@ -18,9 +18,9 @@ List<Member> relays = thirds(peer).filter(Relays::isRelay).toList();
 return relays.stream().anyMatch(this::answers) ? List.of() : relays;
 }
 
-/** A member that both ends can reach, and that does not relay yet. */
+/** A member that does not relay yet, and may be reached by both ends. One behind a provider's NAT does not know that it can. */
 public Optional<Member> spareFor(Member peer) {
-return thirds(peer).filter(other -> !isRelay(other) && answers(other) && isOpen(other)).findFirst();
+return thirds(peer).filter(other -> !isRelay(other) && answers(other)).filter(other -> isOpen(other) || thirds(peer).count() == 1).findFirst();
 }
 
 boolean answers(Member relay) {

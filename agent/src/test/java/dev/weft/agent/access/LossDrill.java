@@ -1,5 +1,11 @@
 package dev.weft.agent.access;
 
+import java.util.stream.Collectors;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import dev.weft.agent.story.Machine;
+import java.io.UncheckedIOException;
+import dev.weft.agent.story.User;
 import static dev.weft.agent.access.NatSites.CLOUD;
 import static dev.weft.agent.access.NatSites.HOME;
 import static dev.weft.agent.access.NatSites.LAPTOP;
@@ -24,18 +30,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Builds the tutorial's network, loses its founder, and mends that. The user knows the manual's first step and the
- * server's address, and takes every further command from what Weft prints.
+ * Builds the tutorial's network, loses its founder, and has a {@link User} mend that.
  */
-final class LossDrill {
-    private static final int MAX_STEPS = 8;
+final class LossDrill extends User {
 
     /** A tunnel takes this long to notice that its other end has lost the session, and to find a path again. */
     private static final Duration NEW_SESSIONS = Duration.ofSeconds(30);
 
     private static final String QUERIED = "nas.office.internal";
-    private static final Pattern STEP =
-            Pattern.compile("[Rr]un (?:here|on ([^:\\n]+)): (?:sudo )?weft ((?:locate|guest renew) .*)");
+    
 
     private final WorldStage stage;
     private final Path folder;
@@ -45,9 +48,11 @@ final class LossDrill {
     private final NatSites sites;
     private final SiteChats chats;
     private final List<String> typed = new ArrayList<>();
-    private final StringBuilder transcript = new StringBuilder();
-    private String owner;
-    private String restoreText = "";
+    private String inviter = "";
+private String token = "";
+private String newest = "";
+private String restoreText = "";
+private boolean isLost;
     private int files;
 
     /** @param facts the lost machine, and words that {@code LossDrillTest} explains */
@@ -56,14 +61,14 @@ final class LossDrill {
         this.facts = facts;
         folder = stage.files();
         lost = facts.get(0);
-        owner = lost;
+        
         names = facts.contains("alone") ? List.of(CLOUD) : List.of(CLOUD, HOME, LAPTOP);
         sites = new NatSites(stage, names, facts.contains("direct") ? Kind.EASY : Kind.SYMMETRIC);
         chats = new SiteChats(stage.world, sites);
     }
 
-    /** Returns the commands that the user has typed after the loss. */
-    List<String> run() throws IOException {
+    /** Returns the commands that the user has typed after each loss. */
+List<List<String>> run() throws IOException {
         try (chats) {
             build();
             Set<String> before = sites.flows(QUERIED);
@@ -76,36 +81,50 @@ final class LossDrill {
                 chats.talk("before the loss");
                 chats.assertAllArrived();
             }
-            typed.clear();
-            lose();
-            if (facts.contains("unconfirmed")) {
-                fetchToken();
-            }
-            followAdvice();
-            if (facts.contains("asleep")) {
-                stage.world.skip(Duration.ofDays(2));
-                sites.node(LAPTOP).wake();
-                followAdvice();
-            }
-            if (facts.contains("named")) {
-                sites.reconnectPhones();
-            }
-            stage.within(NEW_SESSIONS, () -> sites.flows(QUERIED).equals(before));
-            assertThat(sites.flows(QUERIED)).as(transcript::toString).isEqualTo(before);
-            if (facts.contains("backup")) {
-                assertThat(restoreText).contains("weft-chat setup");
-                Folders.replace(folder.resolve("chat"), chats.folder(lost));
-            } else if (facts.contains("first-backup")) {
-                chats.forgetMessagesOf(lost);
-            }
-            chats.start(lost);
-            chats.talk("after the recovery");
-            chats.assertAllArrived();
-            return typed;
-        }
-    }
+            List<List<String>> commands = new ArrayList<>();
+for (int loss = 1; loss <= (facts.contains("twice") ? 2 : 1); loss++) {
+typed.clear();
+transcript.setLength(0);
+lose("loss " + loss);
+recover(before);
+resumeChat("recovery " + loss);
+commands.add(List.copyOf(typed));
+}
+return commands;
+}
+}
 
-    private String helper() {
+private void recover(Set<String> before) {
+if (facts.contains("asleep")) {
+mend(() -> flowsReturn(before.stream().filter(flow -> !flow.contains(LAPTOP)).collect(Collectors.toSet()), before));
+stage.world.skip(Duration.ofDays(2));
+sites.node(LAPTOP).wake();
+if (flowsReturn(before, before)) { return; }
+}
+mend(() -> flowsReturn(before, before));
+}
+
+private boolean flowsReturn(Set<String> wanted, Set<String> allowed) {
+return !isLost && sites.comeInTouch() && stage.within(NEW_SESSIONS, () -> {
+Set<String> open = sites.flows(QUERIED);
+assertThat(open).as(transcript::toString).isSubsetOf(allowed);
+return open.equals(wanted);
+});
+}
+
+private void resumeChat(String when) {
+if (facts.contains("backup")) {
+assertThat(restoreText).contains("weft-chat setup");
+Folders.replace(folder.resolve("chat"), chats.folder(lost));
+} else if (facts.contains("first-backup")) {
+chats.forgetMessagesOf(lost);
+}
+chats.start(lost);
+chats.talk("after the " + when);
+chats.assertAllArrived();
+}
+
+private String helper() {
         return lost.equals(CLOUD) ? HOME : CLOUD;
     }
 
@@ -119,26 +138,27 @@ final class LossDrill {
         backUpIf("first-backup");
         for (String name : names) {
             if (!name.equals(lost)) {
-                join(name, "invite");
-                followAdvice();
+                paste(lost, "weft invite");
+paste(name, "weft join");
+if (!sites.comeInTouch()) { mend(sites::comeInTouch); }
             }
         }
         String rules = "allow all to cloud port 80\n";
         if (names.contains(HOME)) {
             type(HOME, "", "route add " + NatSites.HOME_LAN);
             stage.pass(Duration.ofSeconds(2));
-            type(owner, "", "route approve home " + NatSites.HOME_LAN);
-            type(owner, "", "dns add office.internal " + sites.printerAddress());
+            type(lost, "", "route approve home " + NatSites.HOME_LAN);
+            type(lost, "", "dns add office.internal " + sites.printerAddress());
             rules += "allow laptop to all\nallow laptop to %1$s\nallow all to %1$s port 53\n"
                     .formatted(sites.printerAddress());
             rules += "allow all to home port " + ChatSettings.DEFAULT_PORT + "\n";
         }
-        type(owner, "", "guest add phone --via cloud");
-        type(owner, "", "guest add stolen --via cloud");
-        type(owner, "", "guest remove stolen");
-        type(owner, "", "rules apply --yes " + Files.writeString(folder.resolve("rules"), rules));
+        type(lost, "", "guest add phone --via cloud");
+        type(lost, "", "guest add stolen --via cloud");
+        type(lost, "", "guest remove stolen");
+        type(lost, "", "rules apply --yes " + Files.writeString(folder.resolve("rules"), rules));
         if (facts.contains("second-owner")) {
-            type(owner, "", "role set " + helper() + " owner");
+            type(lost, "", "role set " + helper() + " owner");
         }
         names.forEach(chats::start);
         stage.pass(Duration.ofSeconds(5));
@@ -152,13 +172,13 @@ final class LossDrill {
         }
     }
 
-    private void backUpIf(String fact) throws IOException {
+    private void backUpIf(String fact) {
         if (facts.contains(fact)) {
             type(lost, "", "backup " + folder.resolve("backup.tar.gz"));
         }
     }
 
-    private void lose() throws IOException {
+    private void lose(String when) {
         if (facts.contains("asleep")) {
             sites.node(LAPTOP).sleep();
         }
@@ -169,106 +189,93 @@ final class LossDrill {
             stage.world.skip(Duration.ofDays(1));
         }
         stage.pass(Duration.ofSeconds(90));
-        chats.talk("during the loss");
-        sites.reinstall(lost, facts.contains("moved"));
-        if (facts.contains("backup") || facts.contains("first-backup")) {
-            restoreText =
-                    type(lost, "", "restore " + folder.resolve("backup.tar.gz")).all();
-            start(lost);
-            return;
-        }
-        owner = helper();
-        if (facts.contains("phrase")) {
-            type(owner, Files.readString(folder.resolve("phrase")), "recover --yes " + lost);
-        }
-        join(lost, "invite --replace " + lost);
-    }
+        chats.talk("during the " + when);
+isLost = true;
+if (facts.contains("alone")) { provideMachine(); }
+}
 
-    /** Nothing that the restored machine trusts names the others, so it has to refuse them. */
-    private void fetchToken() throws IOException {
-        String caller = lost.equals(CLOUD) ? HOME : lost;
-        weft(caller, "", "locate cloud " + sites.get(CLOUD).outerAddress().getHostAddress());
-        assertThat(sites.comeInTouch()).isFalse();
-        assertThat(restoreText).contains("'weft recover'", "'weft invite'", "'weft join'");
-        type(helper(), Files.readString(folder.resolve("phrase")), "recover --yes");
-        type(lost, type(helper(), "", "invite").out(), "join - --no-start");
-    }
+private void provideMachine() {
+sites.reinstall(lost, facts.contains("moved"));
+newest = lost;
+}
 
-    private void join(String name, String invite) throws IOException {
-        type(name, type(owner, "", invite).out(), "join - --no-start");
-        start(name);
-    }
+@Override
+protected Map<String, Machine> atHand() {
+Map<String, Machine> machines = new LinkedHashMap<>();
+sites.awake().stream().sorted(Comparator.comparing(name -> !name.equals(newest))).forEach(name -> machines.put(name, sites.get(name)));
+return machines;
+}
 
-    private void start(String name) {
-        sites.get(name).start();
-        stage.pass(Duration.ofSeconds(2));
-    }
+@Override
+protected List<String> names() { return names; }
 
-    private void followAdvice() throws IOException {
-        for (int step = 0; step < MAX_STEPS; step++) {
-            boolean areInTouch = sites.comeInTouch();
-            Map<String, String> screens = new TreeMap<>();
-            sites.awake()
-                    .forEach(name -> screens.put(name, weft(name, "", "status").out()));
-            if (!followsCommand(screens) && (areInTouch || !followsPattern(screens))) {
-                break;
-            }
-        }
-        assertThat(sites.areInTouch()).as(transcript::toString).isTrue();
-    }
+/** The lost machine is beyond help, and the sleeping laptop is on a journey. */
+@Override
+protected boolean attend(String machine) { return false; }
 
-    private boolean followsCommand(Map<String, String> screens) throws IOException {
-        for (Map.Entry<String, String> screen : screens.entrySet()) {
-            for (Matcher step = STEP.matcher(screen.getValue()); step.find(); ) {
-                String where = Objects.requireNonNullElse(step.group(1), screen.getKey());
-                if (!sites.has(where) || sites.awake().contains(where)) {
-                    type(sites.has(where) ? where : owner, "", step.group(2));
-                    return true;
-                }
-            }
-        }
-        return false;
-    }
+@Override
+protected boolean holds(String condition, String reader) {
+boolean hasBackup = facts.contains("backup") || facts.contains("first-backup");
+return switch (condition.replace(lost, "it")) {
+case "If it is lost and has a backup", "If it stands in for a machine that has a backup" -> isLost && hasBackup;
+case "If it is lost and has no backup" -> isLost && !hasBackup;
+case "If it runs at a new ADDRESS" -> !isLost && facts.contains("moved");
+case "If it was restored from a backup that knows no other member" -> !isLost && facts.contains("first-backup");
+case "If only this machine can be reached" -> reader.equals(CLOUD);
+default -> condition.endsWith(" is online and stays away");
+};
+}
 
-    /** A machine that hears nobody cannot know the address that it asks for. */
-    private boolean followsPattern(Map<String, String> screens) throws IOException {
-        for (Map.Entry<String, String> screen : screens.entrySet()) {
-            String name = screen.getKey();
-            if (!name.equals(CLOUD)
-                    && !sites.seesAll(name)
-                    && !typed.contains(name + ": locate")
-                    && (screen.getValue() + (name.equals(lost) || lost.equals(CLOUD) ? restoreText : ""))
-                            .contains("weft locate")) {
-                type(name, "", "locate cloud " + sites.get(CLOUD).outerAddress().getHostAddress());
-                return true;
-            }
-        }
-        return false;
-    }
+@Override
+protected boolean paste(String where, String command) {
+if (where.equals("a new machine")) { provideMachine(); }
+String name = switch (where) {
+case "a new machine" -> lost;
+case "the machine that made the token" -> inviter;
+default -> where;
+};
+if (!sites.node(name).isAwake()) { return false; }
+String line = command.replaceFirst("^weft ", "").replace("ADDRESS", sites.get(lost).outerAddress().getHostAddress()).replace("FILE", folder.resolve("backup.tar.gz").toString());
+// The options stand for what a terminal would ask, and for systemd.
+switch (line.split(" ", -1)[0]) {
+case "restore" -> { restoreText = type(name, "", line).all(); start(name); }
+case "recover" -> type(name, read(folder.resolve("phrase")), line + " --yes");
+case "invite" -> { inviter = name; token = type(name, "", line).out(); }
+case "replace" -> {
+Printed run = type(name, facts.contains("phrase") ? read(folder.resolve("phrase")) : "", line + " --yes");
+assertThat(run.err()).contains("weft join");
+inviter = name;
+token = run.out();
+provideMachine();
+paste(lost, "weft join");
+}
+case "join" -> { type(name, token, "join - --no-start"); start(name); }
+default -> type(name, "", line);
+}
+return true;
+}
 
-    private Printed type(String name, String input, String line) throws IOException {
+private void start(String name) {
+if (!sites.get(name).runs()) { sites.get(name).start(); }
+newest = name;
+isLost = false;
+stage.pass(Duration.ofSeconds(2));
+}
+
+private Printed type(String name, String input, String line) {
         List<String> words = List.of(line.split(" ", -1));
         boolean makesCode = line.matches("guest (add|renew) .*");
         Path file = folder.resolve("guest" + files++ + ".conf");
-        Printed run = weft(name, input, makesCode ? line + " --output " + file : line);
+        Printed run = weft(sites.get(name), input, makesCode ? line + " --output " + file : line);
         assertThat(run.exitCode()).as(transcript::toString).isZero();
         if (makesCode) {
-            sites.connect(words.get(2), Files.readString(file));
+            sites.connect(words.get(2), read(file));
         }
         typed.add(name + ": " + words.get(0));
         return run;
     }
 
-    private Printed weft(String name, String input, String line) {
-        Printed run = sites.get(name).attempt(input, List.of(line.split(" ", -1)));
-        transcript
-                .append("\n")
-                .append(name)
-                .append("$ weft ")
-                .append(line)
-                .append("\n")
-                .append(run.err())
-                .append(run.out());
-        return run;
-    }
+    private static String read(Path file) {
+try { return Files.readString(file); } catch (IOException e) { throw new UncheckedIOException(e); }
+}
 }

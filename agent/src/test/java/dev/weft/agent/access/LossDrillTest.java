@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code first-backup} that is older than the other members, or is replaced by a {@code second-owner} or with the
  * {@code phrase}. It has {@code moved} or {@code stayed}. The laptop is {@code asleep}, or reaches home {@code direct}
  * or {@code relayed}. The server may be {@code alone}, or {@code named} in the DNS. The members are {@code unconfirmed}
- * if the founder was lost before it had listed them. Only a {@code backup} has a copy of the chat beside it.
+ * if the founder was lost before it had listed them. Only a {@code backup} has a copy of the chat beside it. The same machine may be lost {@code twice} in a row.
  */
 @Tag("slow")
 class LossDrillTest {
@@ -29,7 +29,7 @@ class LossDrillTest {
         if (!Boolean.getBoolean("drill.all")) {
             return Stream.of(System.getProperty(
                             "drill.cases",
-                            "cloud phrase stayed asleep,cloud second-owner moved asleep,home first-backup moved relayed")
+                            "cloud phrase stayed asleep twice,cloud second-owner moved asleep,home first-backup moved relayed")
                     .split(",", -1));
         }
         return Stream.concat(
@@ -43,7 +43,7 @@ class LossDrillTest {
                         "cloud backup moved alone",
                         "cloud first-backup stayed relayed unconfirmed",
                         "home first-backup moved direct unconfirmed",
-                        "cloud second-owner moved direct named"));
+                        "cloud second-owner moved direct named")).flatMap(with("twice"));
     }
 
     private static Function<String, Stream<String>> with(String... words) {
@@ -56,11 +56,10 @@ class LossDrillTest {
         List<String> facts = List.of(words.split(" ", -1));
         try (WorldStage stage = new WorldStage(folder, SEED)) {
             System.out.print("seed " + SEED + ", " + words + ": ");
-            List<String> typed = new LossDrill(stage, facts).run();
+            List<List<String>> typed = new LossDrill(stage, facts).run();
             System.out.println(typed);
 
-            assertThat(typed.stream().filter(command -> !command.endsWith("guest")))
-                    .hasSizeLessThanOrEqualTo(commands(facts));
+            assertThat(typed).allSatisfy(loss -> assertThat(loss.stream().filter(command -> !command.endsWith("guest"))).hasSizeLessThanOrEqualTo(commands(facts)));
         }
     }
 
@@ -69,7 +68,7 @@ class LossDrillTest {
         if (facts.contains("unconfirmed")) {
             return 4;
         }
-        int first = facts.contains("phrase") ? 3 : facts.contains("second-owner") ? 2 : 1;
+        int first = facts.contains("phrase") || facts.contains("second-owner") ? 2 : 1;
         if (!facts.contains("cloud")) {
             return first + (facts.contains("first-backup") ? 1 : 0);
         }

@@ -36,7 +36,7 @@ final class NatSites {
     private final Kind nat;
     private final Map<String, Machine> machines = new TreeMap<>();
     private final Map<String, Machine> phones = new TreeMap<>();
-    private final Map<String, String> configurations = new TreeMap<>();
+    
     private final Machine printer;
 
     NatSites(WorldStage stage, List<String> names, Kind nat) {
@@ -91,23 +91,18 @@ final class NatSites {
     }
 
     void connect(String phone, String configuration) {
-        configurations.put(phone, configuration);
+        
         phones.computeIfAbsent(phone, same -> stage.machine(phone, Kind.SYMMETRIC))
                 .useConfiguration(configuration);
     }
 
-    /** WireGuard's app looks a name up only when its tunnel is switched on. */
-    void reconnectPhones() {
-        phones.forEach((name, phone) -> phone.useConfiguration(configurations.get(name)));
-    }
+    
 
     List<String> awake() {
         return machines.keySet().stream().filter(name -> node(name).isAwake()).toList();
     }
 
-    boolean seesAll(String name) {
-        return get(name).get("/v1/status").at("/members/alive").asInt() == awake().size();
-    }
+    
 
     /** Whether all hold the same entries, and show each other as alive. */
     boolean areInTouch() {
