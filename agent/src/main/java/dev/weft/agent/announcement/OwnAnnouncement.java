@@ -1,5 +1,7 @@
 package dev.weft.agent.announcement;
 
+import dev.weft.agent.routing.GatewayMoves;
+import dev.weft.controlplane.routing.GatewayPlace;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.hosts.AcceptedDomains;
 import dev.weft.agent.hosts.DomainConsent;
@@ -50,7 +52,8 @@ public final class OwnAnnouncement {
     private final Loops.Loop stating = Loops.ofProcess().open("facts");
     private final ControlPlane controlPlane;
     private final OwnAddresses addresses;
-    private final FaultStatements faults = new FaultStatements();
+    private final GatewayMoves moves = new GatewayMoves();
+private final FaultStatements faults = new FaultStatements();
     private final InviteeStatements invitees =
             new InviteeStatements(Clock.system().monotonicMillis());
 
@@ -215,7 +218,8 @@ public final class OwnAnnouncement {
                             controlPlane, Resident.TOPIC, key, residents.isEmpty() ? null : residents));
             invitees.due(snapshot.self(), snapshot.view(), Clock.system().monotonicMillis())
                     .forEach((key, members) -> state(Invitees.TOPIC, key, members));
-            stating.worked();
+            moves.due(snapshot, reconciler.guestPeers(), () -> Statements.await(controlPlane.ledger()).entries()).ifPresent(place -> state(GatewayPlace.TOPIC, Gateway.KEY, place));
+stating.worked();
         } catch (RuntimeException e) {
             LOG.debug("cannot announce the data plane's facts yet", e);
             // A refusal, as on a full disk, has a finding of its own, and no restart would end it.

@@ -54,7 +54,7 @@ record LocalRouting(Reconciler reconciler, Health health, ControlPlane controlPl
                         PeerState::key,
                         peer -> new GuestContact(
                                 peer.latestHandshakeSeconds(),
-                                now - peer.latestHandshakeSeconds() < PeerState.SESSION_SECONDS)));
+                                peer.receivedBytes() > 0 && now - peer.latestHandshakeSeconds() < PeerState.SESSION_SECONDS)));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.weft.agent.decision;
 
+import dev.weft.controlplane.routing.DialledAddress;
 import dev.weft.agent.routing.GatewayChoice;
 import dev.weft.agent.routing.GuestConfiguration;
 import dev.weft.agent.routing.GuestEndpoint;
@@ -51,7 +52,7 @@ public record GuestSetup(
     }
 
     private Guest signed(View view) {
-        return guest.dialling(endpoint(view).dialled(gateway()));
+        return guest.dialling(Objects.requireNonNullElse(endpoint(view).dialled(gateway()), DialledAddress.NAME));
     }
 
     private GuestEndpoint endpoint(View view) {

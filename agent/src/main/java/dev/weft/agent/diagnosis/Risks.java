@@ -1,5 +1,6 @@
 package dev.weft.agent.diagnosis;
 
+import dev.weft.controlplane.routing.DialledAddress;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.routing.Inbound;
@@ -86,7 +87,7 @@ public final class Risks {
         List<Guest> guests = Guest.in(view).stream()
                 .map(Fact::value)
                 .filter(guest -> guest.gateway().equals(gateway.id())
-                        && guest.dialled() != null
+                        && guest.dialled() != null && !DialledAddress.NAME.equals(guest.dialled())
                         && !guest.hasExpired(epochSeconds))
                 .toList();
         return guests.stream()

@@ -12,7 +12,7 @@ public record Plan(List<Action> actions) {
         actions = List.copyOf(actions);
     }
 
-    /** A plan that only renews or redirects peers of the mesh interface. */
+    /** A plan that only renews or redirects peers of an interface. */
     public static Plan ofPeers(String interfaceName, List<? extends Step> steps) {
         return new Plan(steps.stream()
                 .map(step -> new Action(step, Action.Phase.OPEN, Feature.MESH, interfaceName, false))

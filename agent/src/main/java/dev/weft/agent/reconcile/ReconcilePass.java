@@ -74,7 +74,8 @@ public final class ReconcilePass {
     private final ChangeLog log;
     private final StatusKeeper status;
     private final NetworkNotes notes;
-    private final BootFile bootFile;
+    private final GuestSessions guestSessions;
+private final BootFile bootFile;
     private final BootFile addressFile;
     private final Derivation derivation = new Derivation();
     private final RefusedTables refusedTables = new RefusedTables();
@@ -96,6 +97,7 @@ public final class ReconcilePass {
         reader = new KernelReader(machine, interfaceName, addressFile.addresses(), clock);
         applier = new Applier(machine);
         notes = new NetworkNotes(settings.stateFolder());
+guestSessions = new GuestSessions(settings.stateFolder());
         bootFile = new BootFile(settings.stateFolder().resolve(BootFile.FILE));
         guard = new InterfaceGuard(machine, settings, notes);
         access = new AccessControl(machine, settings.rules(), clock);
@@ -273,6 +275,7 @@ public final class ReconcilePass {
                     ? step(snapshot, derive(snapshot, before, withoutTable()), mesh.wireguard())
                     : new Orders();
             result = settle(snapshot, before);
+renewGuests(result);
             if (result.mesh().failure().isEmpty()) {
                 carryOut(orders, result, mesh.wireguard());
                 if (!result.actual().differsOnlyInTraffic(before, interfaceName)) {
@@ -292,7 +295,16 @@ public final class ReconcilePass {
         log.worked();
     }
 
-    /** Lets the path core take a step between passes. Unless it decides something new, only WireGuard is read. */
+    private void renewGuests(PassResult result) {
+if (result.isInPlace(Feature.GUESTS)) {
+String name = InterfaceNames.forGuests(interfaceName);
+List<Step> steps = guestSessions.renewals(result.actual().of(name).peers(), clock.epochSeconds());
+// A failure must not end the pass. The next one finds and reports what is wrong with that interface.
+applier.apply(Plan.ofPeers(name, steps), true, table -> "");
+}
+}
+
+/** Lets the path core take a step between passes. Unless it decides something new, only WireGuard is read. */
     synchronized void look(Snapshot snapshot) {
         PassResult result = last;
         if (Derivation.isUnknown(snapshot)) {
@@ -589,8 +601,8 @@ public final class ReconcilePass {
     /** The guests' peers as they were last read, by key. */
     SortedMap<PublicKey32, PeerState> guestPeers() {
         PassResult before = last;
-        return before == null
-                ? new TreeMap<>()
-                : before.actual().of(InterfaceNames.forGuests(interfaceName)).peers();
+        SortedMap<PublicKey32, PeerState> peers = new TreeMap<>();
+if (before != null) { before.actual().of(InterfaceNames.forGuests(interfaceName)).peers().forEach((key, peer) -> peers.put(key, guestSessions.remembering(peer))); }
+return peers;
     }
 }

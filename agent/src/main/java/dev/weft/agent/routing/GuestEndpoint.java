@@ -1,5 +1,6 @@
 package dev.weft.agent.routing;
 
+import java.util.Optional;
 import dev.weft.agent.config.PublicEndpoint;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Endpoint;
@@ -35,10 +36,7 @@ public record GuestEndpoint(
         }
         return NamedEndpoint.wireguardIn(gateway.services())
                 .map(named -> new GuestEndpoint(named.host(), 0, false))
-                .or(() -> gateway.endpoints().stream()
-                        .map(endpoint -> IpPrefix.host(endpoint.address()))
-                        // A phone has IPv4 in more places than IPv6.
-                        .min(Comparator.comparing(Ranges::isPrivate).thenComparing(address -> !address.isIpv4()))
+                .or(() -> bestAddress(gateway.endpoints())
                         .map(address -> new GuestEndpoint(
                                 address.isIpv4() ? Ranges.text(address) : "[" + Ranges.text(address) + "]",
                                 0,
@@ -47,7 +45,13 @@ public record GuestEndpoint(
                         new ControlPlaneException(gateway.name() + " announces no address: name one with --endpoint"));
     }
 
-    /** The endpoint that the gateway's router has mapped, or else this one. */
+    static Optional<IpPrefix> bestAddress(List<Endpoint> endpoints) {
+return endpoints.stream().map(endpoint -> IpPrefix.host(endpoint.address()))
+// A phone has IPv4 in more places than IPv6.
+.min(Comparator.comparing(Ranges::isPrivate).thenComparing(address -> !address.isIpv4()));
+}
+
+/** The endpoint that the gateway's router has mapped, or else this one. */
     public GuestEndpoint behind(GuestMapping router) {
         return router.outer()
                 .filter(outer -> outer.address() instanceof Inet4Address)

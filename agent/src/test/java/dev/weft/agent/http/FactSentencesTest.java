@@ -1,5 +1,7 @@
 package dev.weft.agent.http;
 
+import java.math.BigInteger;
+import dev.weft.controlplane.routing.GatewayPlace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.hosts.AcceptedDomains;
@@ -101,7 +103,8 @@ class FactSentencesTest {
                     Gateway.KEY,
                     Gateway.receiving(Samples.key(2), 51_830, List.of(PHONE)),
                     "reported that it receives 1 guest on port 51830"),
-            new Sample(
+            new Sample("gateway-place", Gateway.KEY, new GatewayPlace(Endpoint.parseAddress("192.0.2.1"), false, BigInteger.TWO), "reported that guests find it at 192.0.2.1"),
+new Sample(
                     "port-mapping",
                     "guests",
                     new GuestMapping(Optional.of(Endpoint.parse("192.0.2.1:51830"))),

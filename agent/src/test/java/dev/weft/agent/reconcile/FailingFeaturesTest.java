@@ -205,7 +205,7 @@ class FailingFeaturesTest {
         TestAgent agent = start(Role.EXIT_USER);
 
         assertThat(RoutingFindings.ofExit(
-                        Role.SECOND,
+                        List.of(Role.SECOND),
                         agent.routing(),
                         new Links(agent.snapshot, true, Map.of(), Set.of(), Map.of(), Map.of())))
                 .extracting(Finding::code)

@@ -30,7 +30,7 @@ class ExitsTest {
         laptop = stage.join(stage.machine("laptop", Kind.EASY), cloud);
         site = stage.machine("site", Kind.PUBLIC).outerAddress();
         List.of(cloud, home).forEach(exit -> exit.weft("exit", "offer"));
-        Mesh.settle(stage, List.of(cloud, home, laptop));
+        stage.pass(ofSeconds(5));
         cloud.weft("exit", "approve", "home");
         stage.pass(Mesh.SOON);
         stage.world.drop((from, to) -> {

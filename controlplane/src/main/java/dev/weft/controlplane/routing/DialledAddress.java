@@ -13,7 +13,10 @@ import java.util.Optional;
  * @param wasAnnounced whether the gateway announced it at the time; otherwise nobody can tell when it is out of date
  */
 public record DialledAddress(InetAddress address, boolean wasAnnounced) {
-    /** For a configuration that is written now. */
+    /** Stands for a DNS name, which follows the gateway. */
+public static final DialledAddress NAME = new DialledAddress(Endpoint.parseAddress("0.0.0.0"), false);
+
+/** For a configuration that is written now. */
     public static DialledAddress of(InetAddress address, Member gateway) {
         return new DialledAddress(
                 address, gateway.endpoints().stream().map(Endpoint::address).anyMatch(address::equals));

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param expires null if it never does
  * @param exit whether it sends all its traffic through the gateway
  * @param firstKey the key with which it was added; rules go on meaning the guest when it is renewed
- * @param dialled null if its configuration has a DNS name, or was written before version 0.7
+ * @param dialled null if unknown, because version 0.7 has recorded no DNS name, and earlier ones nothing
  */
 public record Guest(
         String name,
@@ -58,7 +58,8 @@ public record Guest(
 
     private static final String FIRST_KEY = "first-key";
     private static final String DIALS = "dials";
-    private static final String ANNOUNCED = "announced";
+    private static final String DIALS_NAME = "dials-name";
+private static final String ANNOUNCED = "announced";
     private static final byte[] ID_DOMAIN = "weft-guest".getBytes(StandardCharsets.US_ASCII);
 
     public Guest {
@@ -104,9 +105,9 @@ public record Guest(
         return new Guest(name, key, number, gateway, expires, others, exit, firstKey, dialled);
     }
 
-    /** Where its gateway is now, if its configuration has an address that the gateway has left. */
+    /** Where its gateway is now, if its configuration has, or seems to have, an address that the gateway has left. */
     public Optional<InetAddress> movedTo(View view) {
-        return dialled == null ? Optional.empty() : view.member(gateway).flatMap(dialled::replacementAt);
+        return dialled == null ? GatewayPlace.of(gateway, view).filter(place -> place.misses(this)).map(GatewayPlace::address) : view.member(gateway).flatMap(dialled::replacementAt);
     }
 
     /**
@@ -232,7 +233,7 @@ public record Guest(
         if (!firstKey.equals(key)) {
             fields.put(FIRST_KEY, firstKey.toString());
         }
-        if (dialled != null) {
+        if (DialledAddress.NAME.equals(dialled)) { fields.put(DIALS_NAME, "true"); } else if (dialled != null) {
             fields.put(DIALS, dialled.address().getHostAddress());
             fields.put(ANNOUNCED, Boolean.toString(dialled.wasAnnounced()));
         }
@@ -259,7 +260,8 @@ public record Guest(
 
     /** Earlier versions ignore the field, so nonsense in it must not make the guest unreadable. */
     private static @Nullable DialledAddress readDialled(Map<String, String> fields) {
-        String text = fields.get(DIALS);
+        if (fields.containsKey(DIALS_NAME)) { return DialledAddress.NAME; }
+String text = fields.get(DIALS);
         try {
             return text == null
                     ? null

@@ -1,5 +1,6 @@
 package dev.weft.controlplane.ledger.event;
 
+import dev.weft.controlplane.routing.GatewayPlace;
 import dev.weft.controlplane.StopNotice;
 import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.identity.NodeName;
@@ -62,7 +63,8 @@ public enum FactKind {
     FORWARDING("forwarding", false, EntryTopic.ROUTES),
     STRANDED_GUESTS(StrandedGuests.TOPIC.name(), false, EntryTopic.PHONES),
     GATEWAY(Gateway.TOPIC.name(), false, EntryTopic.PHONES),
-    PORT_MAPPING("port-mapping", false, EntryTopic.PHONES),
+    GATEWAY_PLACE(GatewayPlace.TOPIC.name(), false, EntryTopic.BOOKKEEPING),
+PORT_MAPPING("port-mapping", false, EntryTopic.PHONES),
     SEALED_KEY(SealedKey.TOPIC.name(), false, EntryTopic.BOOKKEEPING),
     ACCEPTED("accepted", false, EntryTopic.NAMES),
     TUNNELS("tunnels", false, EntryTopic.BOOKKEEPING),
@@ -169,7 +171,7 @@ public enum FactKind {
 
     /** Whether agents state it by themselves while all is well. */
     public boolean isRoutine() {
-        return this == GATEWAY
+        return this == GATEWAY || this == GATEWAY_PLACE
                 || this == PORT_MAPPING
                 || this == SEALED_KEY
                 || this == ACCEPTED

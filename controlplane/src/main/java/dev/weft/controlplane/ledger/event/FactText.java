@@ -1,5 +1,7 @@
 package dev.weft.controlplane.ledger.event;
 
+import dev.weft.controlplane.routing.GatewayPlace;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.StopNotice;
 import dev.weft.controlplane.Topic;
@@ -76,7 +78,8 @@ public final class FactText {
                 "reported that it has lost the key in the configuration of "
                         + Phrases.count(read(StrandedGuests.TOPIC, fact).marks().size(), "guest");
             case GATEWAY -> gateway(read(Gateway.TOPIC, fact));
-            case PORT_MAPPING -> {
+            case GATEWAY_PLACE -> "reported that guests find it at " + Ranges.text(IpPrefix.host(read(GatewayPlace.TOPIC, fact).address()));
+case PORT_MAPPING -> {
                 String outer = Topic.required(fact.fields(), "outer");
                 yield outer.equals("none")
                         ? "reported that its router does not forward the port for guests"
@@ -122,6 +125,7 @@ public final class FactText {
             case FORWARDING -> "reported that its trouble with carrying traffic is over";
             case STRANDED_GUESTS -> "withdrew its report of a lost key for guests";
             case GATEWAY -> "stopped receiving guests";
+case GATEWAY_PLACE -> "withdrew its report of where guests find it";
             case PORT_MAPPING -> "withdrew its report about the port for guests";
             case ACCEPTED -> "reported that it accepts none of the network's domains";
             case SEALED_KEY -> "removed the encrypted copy of its key for guests";
