@@ -60,6 +60,7 @@ record AllowedEffect(Effect effect, String type, String reason) {
             allow(Effect.CLOCK, "chat.terminal.TerminalInterface", "waits before it connects to the daemon again"),
             allow(Effect.FILE, "controlplane.feed.SqliteFeedStore", "the durable store"),
             allow(Effect.FILE, "controlplane.account.JournalFile", "keeps what this machine has seen of the members"),
+            allow(Effect.FILE, "controlplane.feed.NoteFile", "small notes beside a store"),
             allow(Effect.FILE, "controlplane.feed.DiskReserve", "room kept for a full disk"),
             allow(Effect.FILE, "controlplane.feed.StoreFile", "looks at a store before it is opened"),
             allow(Effect.FILE, "controlplane.feed.SqliteLibrary", "where SQLite unpacks its library"),

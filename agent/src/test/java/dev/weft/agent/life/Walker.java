@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
@@ -147,6 +148,11 @@ public final class Walker {
             }
             story.end(node, fault);
         });
+    }
+
+    /** Ends this fault before its time, if it is under way. */
+    void mend(int node, Fault fault) {
+        Optional.ofNullable(endings.remove(node + " " + fault)).ifPresent(Runnable::run);
     }
 
     private void split() {

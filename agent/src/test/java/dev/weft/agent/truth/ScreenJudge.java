@@ -232,6 +232,9 @@ final class ScreenJudge {
         judge.about(named.size() == 1 ? named.iterator().next() : self, now);
         boolean hasCause = switch (code) {
             case "plane-stale" -> screens.isStale();
+            case "clock-wrong" ->
+                truth.soFar(then -> then.marks().stream()
+                        .anyMatch(mark -> mark.condition() == Condition.AHEAD || mark.condition() == Condition.BEHIND));
             case "fork" -> truth.mayHaveRestored();
             // They speak of what owners have decided, which the judge of access knows.
             case "decisions-conflict", "rules-ineffective", "expectation-broken" -> true;

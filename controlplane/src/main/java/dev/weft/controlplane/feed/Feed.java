@@ -253,6 +253,14 @@ final class Feed {
         return !gone.isEmpty();
     }
 
+    void dropAfter(long sequence) {
+        change();
+        Map<Long, List<Entry>> tail = held.tailMap(sequence, false);
+        size -= tail.values().stream().mapToLong(List::size).sum();
+        tail.clear();
+        recount();
+    }
+
     /** The number after which every entry follows a held one. */
     long wholeFrom() {
         for (Map.Entry<Long, List<Entry>> each : held.descendingMap().entrySet()) {

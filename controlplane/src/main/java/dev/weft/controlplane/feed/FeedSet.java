@@ -162,6 +162,18 @@ public final class FeedSet {
         return dropped[0];
     }
 
+    /** Drops the entries of a held feed that have a higher number. */
+    public void dropAfter(NodeId author, long sequence) {
+        change(author, feed -> feed.dropAfter(sequence));
+    }
+
+    /** A copy without those entries. */
+    public FeedSet upTo(NodeId author, long sequence) {
+        FeedSet copy = copy(rules);
+        copy.dropAfter(author, sequence);
+        return copy;
+    }
+
     /**
      * Returns the part of an incomplete feed that a store must keep.
      *

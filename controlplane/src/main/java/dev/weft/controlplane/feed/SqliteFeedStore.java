@@ -248,6 +248,9 @@ public final class SqliteFeedStore implements FeedStore {
             return;
         }
         commit(sync, () -> {
+            for (Pruning pruning : prunings) {
+                delete(pruning.dropped());
+            }
             insert(entries);
             for (Pruning pruning : prunings) {
                 prune(pruning);
@@ -336,6 +339,18 @@ public final class SqliteFeedStore implements FeedStore {
                 ? ""
                 : "%,d KiB are left on the disk of %s: free some space. Once the disk is full, nothing more can be stored."
                         .formatted(reserve.usableBytes() / 1_024, file);
+    }
+
+    private void delete(List<Entry> entries) throws SQLException {
+        for (Entry entry : entries) {
+            try (PreparedStatement delete =
+                    connection.prepareStatement("DELETE FROM entry WHERE author = ? AND sequence = ? AND hash = ?")) {
+                delete.setBytes(1, entry.author().toBytes());
+                delete.setLong(2, entry.sequence());
+                delete.setLong(3, entry.shortHash());
+                delete.executeUpdate();
+            }
+        }
     }
 
     private void drop(NodeId author) throws SQLException {

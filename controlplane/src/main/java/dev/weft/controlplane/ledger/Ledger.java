@@ -401,6 +401,15 @@ public final class Ledger {
         return droppedFeeds.take();
     }
 
+    /** Drops this node's entries after that number. None of them may bear on trust, which is not worked out again. */
+    public Pruning dropOwnAfter(long sequence) {
+        List<Entry> dropped = feeds.range(self, sequence + 1, Long.MAX_VALUE);
+        feeds.dropAfter(self, sequence);
+        decisions++;
+        rebuild();
+        return feeds.remains(self, 1).dropping(dropped);
+    }
+
     /** See {@link Pruner#prune}. */
     public List<Pruning> prune(long wallMillis, long retentionMillis) {
         boolean isClockRight = records.founder()

@@ -1,6 +1,7 @@
 package dev.weft.controlplane.nodeplane;
 
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.feed.NoteFile;
 import dev.weft.controlplane.feed.StoreException;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.nodeplane.core.NodeCore;
@@ -19,6 +20,8 @@ final class CurrentCore implements Supplier<NodeCore> {
 
     /** Null once the store is known to hold all of the first sync. */
     private @Nullable Runnable endJoining;
+
+    private Runnable saveNotes = () -> {};
 
     /** @param stored loads the ledger from the store */
     CurrentCore(NodeCore first, Supplier<Ledger> stored) {
@@ -41,8 +44,19 @@ final class CurrentCore implements Supplier<NodeCore> {
         core.awaitFirstSync();
     }
 
+    /** Gives the core what its last run has noted beside the ledger, and keeps those notes from now on. */
+    void keepNotesIn(StateFolder folder) {
+        NoteFile unsent = new NoteFile(folder.path(), "unsent");
+        unsent.read(line -> core.unsent().holdAfter(Math.max(1, Long.parseLong(line))));
+        saveNotes = () -> {
+            unsent.write(
+                    core.unsent().isEmpty() ? "" : Long.toString(core.unsent().after()));
+        };
+    }
+
     /** Call it when the store holds all that the core does. The step that ends a first sync is written through. */
     void allIsStored() {
+        saveNotes.run();
         Runnable end = endJoining;
         if (end != null && core.standing() == Snapshot.Standing.MEMBER) {
             endJoining = null;

@@ -16,6 +16,7 @@ import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.TunnelProbe;
 import dev.weft.controlplane.TunnelReport;
 import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.feed.FeedStore;
 import dev.weft.controlplane.feed.MemberStore;
 import dev.weft.controlplane.feed.SqliteFeedStore;
@@ -91,6 +92,7 @@ public final class NodePlane implements ControlPlane, MemberCaller {
         if (folder.isJoining()) {
             core.awaitFirstSync(() -> folder.setJoining(false));
         }
+        core.keepNotesIn(folder);
         this.publisher = new Publisher(core);
         publisher.subscribe((snapshot, events) -> governance.signDue());
     }
@@ -361,6 +363,20 @@ public final class NodePlane implements ControlPlane, MemberCaller {
                     return publisher;
                 })
                 .thenApply(Publisher::snapshot);
+    }
+
+    /** The same for a coordinator, whose word on this node's own feed counts like a member's. */
+    public CompletableFuture<Snapshot> agreesWithCoordinator() {
+        return submit(now -> {
+                    core.get().agreesWithCoordinator();
+                    return publisher;
+                })
+                .thenApply(Publisher::snapshot);
+    }
+
+    /** As {@link #read}, for the entries that may leave this machine. */
+    public <T> CompletableFuture<T> readSent(Function<FeedSet, T> reader) {
+        return submit(now -> reader.apply(core.get().unsent().sentFeeds()));
     }
 
     /** Sets who is handed the entries that each step adds, on the core's thread. */

@@ -166,7 +166,7 @@ final class CoordinatorPlane extends LedPlane {
         @Override
         public void state(CoordinatorState now) {
             if (now.phase() == CoordinatorState.Phase.IN_STEP) {
-                node.tookAll().whenComplete((snapshot, failure) -> inStep.complete(null));
+                node.agreesWithCoordinator().whenComplete((snapshot, failure) -> inStep.complete(null));
             }
         }
     }

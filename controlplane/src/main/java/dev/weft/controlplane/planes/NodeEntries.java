@@ -18,7 +18,7 @@ final class NodeEntries implements LocalEntries {
     @Override
     public <T> T read(Function<FeedSet, T> reader) {
         try {
-            return Surroundings.current().join(node.read(ledger -> reader.apply(ledger.feeds())));
+            return Surroundings.current().join(node.readSent(reader));
         } catch (CompletionException e) {
             throw new IllegalStateException("the node has ended: " + e.getCause(), e);
         }

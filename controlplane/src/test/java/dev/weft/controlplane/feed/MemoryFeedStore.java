@@ -14,6 +14,7 @@ public final class MemoryFeedStore implements FeedStore {
 
     @Override
     public void write(List<Entry> added, List<Pruning> prunings, boolean sync) {
+        prunings.forEach(pruning -> entries.removeAll(pruning.dropped()));
         entries.addAll(added);
         for (Pruning pruning : prunings) {
             entries.removeIf(entry -> entry.author().equals(pruning.author())

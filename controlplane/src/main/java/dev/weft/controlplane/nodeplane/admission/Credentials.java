@@ -89,7 +89,7 @@ public final class Credentials {
 
     /** Each builds on those before it. */
     private List<Introduction> parts(Entry own, NodeId peer) {
-        Introduction plain = new Introduction(own.wire(), ledger.feeds().headSequence(own.author()));
+        Introduction plain = new Introduction(own.wire(), transmitter.unsent().sentHead());
         List<Introduction> parts = new ArrayList<>();
         for (Entry voucher : AdmissionChain.of(own, ledger)) {
             if (voucher.author().equals(peer)) {
@@ -112,6 +112,7 @@ public final class Credentials {
         return Stream.concat(Stream.of(joining.invite().inviterId()), ledger.rights().appointed().stream())
                 .distinct()
                 .flatMap(author -> ledger.feeds().counting(author).stream()
+                        .filter(entry -> !transmitter.unsent().covers(entry))
                         .filter(entry -> Invitees.confirmedBy(entry).contains(admission.author()))
                         .max(Comparator.comparingLong(Entry::sequence))
                         .stream())

@@ -47,6 +47,7 @@ import dev.weft.controlplane.nodeplane.delivery.PeerDirectory;
 import dev.weft.controlplane.nodeplane.delivery.SourceWatch;
 import dev.weft.controlplane.nodeplane.delivery.Transmitter;
 import dev.weft.controlplane.nodeplane.delivery.TunnelPaths;
+import dev.weft.controlplane.nodeplane.delivery.UnsentEntries;
 import dev.weft.controlplane.nodeplane.reach.DirectCalls;
 import dev.weft.controlplane.nodeplane.reach.Firewalls;
 import dev.weft.controlplane.nodeplane.reach.GuestSurvey;
@@ -103,6 +104,8 @@ import org.jspecify.annotations.Nullable;
  *   LEAVING      Left stored                       tells everybody                           see {@link LeaveAnnouncement}
  *   GONE         –                                 nothing                                   a recovery, if expelled
  * </pre>
+ *
+ * <p>A running node recovers once more if its {@link OwnFeedCheck} finds out late that its disk is an old copy.
  */
 public final class NodeCore {
     private final CoreConfig config;
@@ -129,6 +132,7 @@ public final class NodeCore {
     private final RecoverySpread recoverySpread;
     private final GossipRounds gossip;
     private final OwnFeed ownFeed;
+    private final OwnFeedCheck feedCheck;
     private final Announcer announcer;
     private final AnnouncedKey announcedKey = new AnnouncedKey();
     private final Expulsion expulsion;
@@ -148,7 +152,7 @@ public final class NodeCore {
     private final SuccessorSearch successors;
     private final SourceWatch sources = new SourceWatch();
     private Phase phase = Phase.IDLE;
-    private @Nullable Startup startup;
+
     private boolean isExpelled;
     private List<Endpoint> ownEndpoints = List.of();
     private @Nullable DataPath path;
@@ -189,6 +193,8 @@ public final class NodeCore {
         this.ownFeed = new OwnFeed(crypto, keys, ledger);
         this.transmitter =
                 new Transmitter(self, config, ledger, members, sealed, addresses, directory, news, outbox, random);
+        this.feedCheck =
+                new OwnFeedCheck(clock, config.recoveryMillis(), ledger, transmitter, news, outbox, this::peersToAsk);
         this.renewal = new SessionRenewal(clock, ledger, sealed, transmitter, outbox, random);
         this.dialogue = new SyncDialogue(
                 self,
@@ -260,6 +266,7 @@ public final class NodeCore {
         this.cloneEcho = new CloneEcho(clock, ownFeed, intake, announcer::announce);
         Beacons beacons = new Beacons(crypto, ledger.network(), sealed, directory::controlKeyOf, salts);
         this.lan = new LanSearch(self, clock, directory, members, activeRole, beacons, outbox, random);
+        unsent().holdAfter(ownHead());
     }
 
     public NodeId self() {
@@ -283,6 +290,10 @@ public final class NodeCore {
 
     public Ledger ledger() {
         return ledger;
+    }
+
+    public UnsentEntries unsent() {
+        return transmitter.unsent();
     }
 
     public Phase phase() {
@@ -330,6 +341,10 @@ public final class NodeCore {
         setTime(at);
         setFacts(localFacts);
         ledger.feeds().entries().forEach(entry -> ownFeed.witness(entry, at.wallMillis()));
+        if (!members.isSynced()) {
+            // A newcomer's first sync ends only when a member holds its entries.
+            unsent().release();
+        }
         resume();
     }
 
@@ -343,6 +358,11 @@ public final class NodeCore {
         NodeCore next = new NodeCore(config, crypto, keys, stored, List.copyOf(contacts.values()), random);
         next.counters().putAll(counters());
         next.verifyAheadWith(verifier);
+        if (unsent().isHolding()) {
+            next.unsent().holdAfter(unsent().after());
+        } else {
+            next.unsent().release();
+        }
         next.setStoreFailure(storeFailure, at);
         next.setPassive(activeRole.isPassive(), at);
         if (!members.isSynced()) {
@@ -384,10 +404,9 @@ public final class NodeCore {
             republishLeave();
             return;
         }
-        List<NodeId> peers = peersToAsk();
-        startup = new Startup(clock.millis(), config.recoveryMillis(), peers.size(), !ledger.isFounded());
         phase = Phase.RECOVERING;
-        if (peers.isEmpty()) {
+        if (!feedCheck.begin()) {
+            feedCheck.release();
             retention.feedConfirmed();
             begin();
         } else {
@@ -433,7 +452,9 @@ public final class NodeCore {
 
     /** See {@code LedgerMembership#holdsAllOf}. */
     public void holdsAllOf(@Nullable NodeId source) {
-        retention.feedConfirmed();
+        if (source != null || !unsent().isHolding()) {
+            retention.feedConfirmed();
+        }
         if (caretaker.caughtUp() && phase == Phase.RUNNING && members.isSynced()) {
             caretaker.ledgerChanged();
         }
@@ -445,6 +466,15 @@ public final class NodeCore {
                 caretaker.ledgerChanged();
             }
         }
+    }
+
+    /** A coordinator holds the same entries. Unlike a members file, it has followed this node's earlier runs. */
+    public void agreesWithCoordinator() {
+        if (unsent().isHolding() && (phase == Phase.RECOVERING || phase == Phase.RUNNING)) {
+            retention.feedConfirmed();
+            feedCheck.round().ifPresent(round -> round.answered(clock.millis()));
+        }
+        holdsAllOf(null);
     }
 
     /** Announces changed facts. */
@@ -648,7 +678,8 @@ public final class NodeCore {
 
     /** When {@link #wake} has something to do; {@link Long#MAX_VALUE} when never. Monotonic milliseconds. */
     public long nextWakeMillis() {
-        long next = earliest(
+        return earliest(
+                feedCheck.nextWakeMillis(),
                 gossip.nextWakeMillis(),
                 recoverySpread.nextWakeMillis(),
                 joining.nextWakeMillis(),
@@ -657,7 +688,6 @@ public final class NodeCore {
                 detector.nextWakeMillis(),
                 reachability.nextWakeMillis(),
                 phase == Phase.RUNNING ? nextWorkMillis() : Long.MAX_VALUE);
-        return phase == Phase.RECOVERING && startup != null ? Math.min(next, startup.nextWakeMillis()) : next;
     }
 
     /** When {@link #work} has something to do. */
@@ -669,7 +699,10 @@ public final class NodeCore {
                 lan.nextWakeMillis(),
                 successors.nextWakeMillis(),
                 intake.canStore()
-                        ? earliest(sweeper.nextWakeMillis(), retention.nextWakeMillis(), ownTimes.nextWakeMillis())
+                        ? earliest(
+                                unsent().isHolding() ? Long.MAX_VALUE : sweeper.nextWakeMillis(),
+                                retention.nextWakeMillis(),
+                                ownTimes.nextWakeMillis())
                         : Long.MAX_VALUE);
     }
 
@@ -686,7 +719,7 @@ public final class NodeCore {
         setTime(at);
         long millis = at.millis();
         EveryPart.run(
-                phase == Phase.RECOVERING ? this::recoverOwnFeed : () -> {},
+                this::checkOwnFeed,
                 () -> joining.wake(millis),
                 () -> recoverySpread.wake(millis),
                 () -> inbox.wake(millis),
@@ -718,7 +751,10 @@ public final class NodeCore {
 
     private void keepLedger(long now) {
         if (intake.canStore()) {
-            EveryPart.run(() -> retention.wake(now), () -> ownTimes.wake(now), () -> sweeper.wake(now));
+            EveryPart.run(
+                    () -> retention.wake(now),
+                    () -> ownTimes.wake(now),
+                    unsent().isHolding() ? () -> {} : () -> sweeper.wake(now));
         }
     }
 
@@ -745,21 +781,18 @@ public final class NodeCore {
         }
     }
 
-    private void recoverOwnFeed() {
-        Startup current = startup;
-        if (current == null) {
+    private void checkOwnFeed() {
+        if (!feedCheck.advance()) {
             return;
         }
-        long millis = clock.millis();
-        if (current.isDone(ledger.feeds().headSequence(self), millis)) {
+        if (phase == Phase.RECOVERING) {
             begin();
-        } else if (current.shouldAsk(millis)) {
-            peersToAsk().forEach(peer -> transmitter.introduceNow(peer, millis));
+        } else if (phase == Phase.RUNNING) {
+            gossip.soon(clock.millis());
         }
     }
 
     private void begin() {
-        startup = null;
         if (standing() == Standing.LEFT) {
             republishLeave();
             return;
@@ -770,8 +803,15 @@ public final class NodeCore {
                 intake.canStore() ? announcer::announce : () -> {},
                 activeRole.isPassive() ? () -> {} : () -> detector.start(clock.millis(), clock.wallMillis()),
                 this::startWork,
-                this::govern);
+                this::govern,
+                intake.canStore() ? this::restate : () -> {});
         outbox.log("node.started", "node", self.shortText(), "incarnation", ownHead());
+    }
+
+    private void restate() {
+        feedCheck
+                .takeRestatements()
+                .forEach(fact -> intake.commit(new Planner(ledger, crypto, clock.wallMillis()).plan(fact)));
     }
 
     private void startWork() {
@@ -811,6 +851,7 @@ public final class NodeCore {
         detector.stop();
         gossip.stop();
         inbox.stop();
+        feedCheck.stop();
         joining.stop();
         retention.stop();
         ownTimes.stop();
@@ -861,13 +902,37 @@ public final class NodeCore {
         }
 
         @Override
+        public void signed(Entry entry) {
+            feedCheck.signed(entry, activeRole.isPassive());
+        }
+
+        @Override
+        public void ownEntryArrives(Entry entry) {
+            if (phase != Phase.GONE
+                    && !unsent().isEmpty()
+                    && unsent().covers(entry)
+                    && !ledger.feeds().holds(entry)
+                    && entry.hasValidSignature(crypto)
+                    && feedCheck.begin()) {
+                phase = Phase.RECOVERING;
+                detector.stop();
+                gossip.stop();
+                feedCheck.drop();
+                members.changed();
+            }
+        }
+
+        @Override
         public void ownEntryFromOutside(Entry entry, Verdict verdict) {
-            if (phase == Phase.RECOVERING && startup != null && verdict.isEarly() && entry.hasValidSignature(crypto)) {
+            if (verdict.isTaken() && unsent().covers(entry)) {
+                unsent().holdAfter(entry.sequence());
+            }
+            if (phase == Phase.RECOVERING && verdict.isEarly() && entry.hasValidSignature(crypto)) {
                 if (verdict == Verdict.DETACHED) {
-                    startup.contradicted();
+                    feedCheck.round().ifPresent(Startup::contradicted);
                     sealed.startSession(Math.max(ownHead(), entry.sequence()) + 1);
                 }
-                startup.proven(entry.sequence(), clock.millis());
+                feedCheck.round().ifPresent(round -> round.proven(entry.sequence(), clock.millis()));
             } else if (phase == Phase.RUNNING && entry.hasValidSignature(crypto)) {
                 ownFeed.cameFromOutside(clock.wallMillis());
                 // The machine was cloned or rolled back. Peers may know the other run's session, so start a newer one.
@@ -902,6 +967,7 @@ public final class NodeCore {
 
         @Override
         public void heardFrom(NodeId sender, InetSocketAddress from) {
+            feedCheck.heardFrom(sender, from);
             lan.heardFrom(sender);
             sources.heardFrom(sender, from);
         }
@@ -923,12 +989,12 @@ public final class NodeCore {
 
         @Override
         public void introduced(NodeId sender, InetSocketAddress from, Introduced introduced) {
-            if (startup != null && phase == Phase.RECOVERING) {
+            if (phase == Phase.RECOVERING || (phase == Phase.RUNNING && unsent().isHolding())) {
                 if (introduced.headSequence() == ownHead()) {
                     retention.feedConfirmed();
                 }
-                startup.reported(sender, introduced.headSequence(), clock.millis());
-                recoverOwnFeed();
+                feedCheck.round().ifPresent(round -> round.reported(sender, introduced.headSequence(), clock.millis()));
+                checkOwnFeed();
             }
             leaveAnnouncement.reported(sender, introduced.headSequence());
             renewal.introduced(sender);

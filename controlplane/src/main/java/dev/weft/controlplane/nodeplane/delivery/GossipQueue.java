@@ -116,6 +116,12 @@ public final class GossipQueue {
         items.put(entry.ref(), new Item(entry, isRoutine));
     }
 
+    /** Takes entries out that must not be sent any more. */
+    public void remove(List<Entry> entries) {
+        entries.forEach(entry -> items.remove(entry.ref()));
+        own.removeAll(entries);
+    }
+
     public boolean isEmpty() {
         return items.isEmpty();
     }

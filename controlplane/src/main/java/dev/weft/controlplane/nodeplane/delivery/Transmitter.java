@@ -50,6 +50,7 @@ public final class Transmitter {
     private final PeerDirectory directory;
     private final FormerAddresses formerAddresses;
     private final GossipQueue news;
+    private final UnsentEntries unsent;
     private final Outbox outbox;
     private final RandomGenerator random;
     private final LruMap<NodeId, Long> introducedAt = new LruMap<>(MAX_INTRODUCED);
@@ -80,6 +81,12 @@ public final class Transmitter {
         this.news = news;
         this.outbox = outbox;
         this.random = random;
+        this.unsent = new UnsentEntries(ledger);
+    }
+
+    /** What this leaves out of every packet. */
+    public UnsentEntries unsent() {
+        return unsent;
     }
 
     /** Sends the first ping of a probe, in the short form if the peer supports it. */
@@ -207,7 +214,7 @@ public final class Transmitter {
     private void sendPacket(
             NodeId peer,
             List<InetSocketAddress> to,
-            Packet packet,
+            Packet whole,
             Function<PublicKey32, Optional<byte[]>> shortForm,
             Step.@Nullable Probe probe) {
         dropForgottenPeers();
@@ -215,6 +222,7 @@ public final class Transmitter {
         if (key.isEmpty() || !sealed.hasSession()) {
             return;
         }
+        Packet packet = unsent.leaveOutOf(whole);
         String kind = packet.message().kind().word();
         if (packet.message() instanceof Ping ping) {
             sealed.shortForm().sent(peer, ping);
@@ -248,7 +256,7 @@ public final class Transmitter {
 
     public void introduceNow(NodeId peer, long now) {
         ledger.feeds().range(self, 1, 1).forEach(own -> {
-            long head = ledger.feeds().headSequence(self);
+            long head = unsent.sentHead();
             introduceNow(peer, new Introduction(own.wire(), head), now);
         });
     }
@@ -269,7 +277,7 @@ public final class Transmitter {
     /** Introduces this node at the given addresses. */
     public void introduceAt(NodeId peer, List<InetSocketAddress> destinations) {
         ledger.feeds().range(self, 1, 1).forEach(own -> {
-            long head = ledger.feeds().headSequence(self);
+            long head = unsent.sentHead();
             introduce(peer, destinations, new Introduction(own.wire(), head));
         });
     }
@@ -282,7 +290,7 @@ public final class Transmitter {
         }
         vouchedAt.put(peer, now);
         ledger.feeds().range(self, 1, 1).forEach(own -> {
-            long head = ledger.feeds().headSequence(self);
+            long head = unsent.sentHead();
             AdmissionChain.of(own, ledger).stream()
                     .filter(voucher -> !voucher.author().equals(peer))
                     .forEach(voucher -> introduceNow(peer, new Introduction(own.wire(), head, voucher.wire()), now));

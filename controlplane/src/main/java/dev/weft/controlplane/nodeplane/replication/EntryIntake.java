@@ -84,6 +84,12 @@ public final class EntryIntake {
         /** Whether this node is a newcomer that knows of entries that it lacks, and so acts on none of them yet. */
         boolean isCatchingUp();
 
+        /** This node has signed the entry. */
+        default void signed(Entry entry) {}
+
+        /** An entry in this node's name has arrived, and is about to be offered to the ledger. */
+        default void ownEntryArrives(Entry entry) {}
+
         /** One of this node's entries arrived that it did not write in this run, or whose predecessors it lacks. */
         void ownEntryFromOutside(Entry entry, Verdict verdict);
 
@@ -205,6 +211,7 @@ public final class EntryIntake {
         Entry entry = ownFeed.write(event, clock.wallMillis());
         outbox.signed();
         outbox.store(entry, true);
+        listener.signed(entry);
         news.addOwn(entry);
         dropForgotten();
         touch(entry, event);
@@ -327,6 +334,9 @@ public final class EntryIntake {
     /** @param appointments the changes of roles before it in its datagram that the ledger cannot take yet */
     private Verdict takeOne(
             Entry entry, @Nullable NodeId sender, @Nullable InetSocketAddress from, List<Entry> appointments) {
+        if (entry.author().equals(ownFeed.self())) {
+            listener.ownEntryArrives(entry);
+        }
         boolean knowsAuthor =
                 ledger.record(entry.author()).flatMap(NodeRecord::announced).isPresent();
         Verdict verdict = ledger.offer(entry, sender);

@@ -5,8 +5,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Tracks what a starting node has learned about its own feed. The node writes only once it knows that it holds the
- * whole feed: a machine restored from a backup would otherwise reuse a sequence number.
+ * Tracks what a starting node has learned about its own feed. The node sends new entries only once it knows that it
+ * holds the whole feed: a machine restored from a backup would otherwise reuse a sequence number.
  *
  * <p>Startup is done when {@link #ENOUGH_ANSWERS} peers (or all that were asked) have responded and all entries they
  * reported have arrived, or on a timeout. The timeout is shorter once any peer has responded, and longer while a peer
@@ -46,6 +46,7 @@ public final class Startup {
     private boolean patient;
     private boolean proving;
     private boolean forked;
+    private boolean isAnswered;
 
     /**
      * Starts querying peers.
@@ -63,8 +64,19 @@ public final class Startup {
 
     public void reported(NodeId peer, long headSequence, long now) {
         answered.add(peer);
-        deadline = Math.min(deadline, now + OTHERS_MILLIS);
         highestReported = Math.max(highestReported, headSequence);
+        answered(now);
+    }
+
+    /** Records an answer, which may also be a coordinator's. */
+    public void answered(long now) {
+        isAnswered = true;
+        deadline = Math.min(deadline, now + OTHERS_MILLIS);
+    }
+
+    /** Whether somebody has answered, and no entry that could still be fetched is known to be missing. */
+    public boolean isConfirmed(long ownHead) {
+        return isAnswered && (highestProven <= ownHead || forked);
     }
 
     /** Records that a validly signed entry of this node's feed was seen. */

@@ -37,7 +37,8 @@ public final class Outbox {
 
     /** Records what remains of an author's feed; the last call in a step wins. */
     public void prune(Pruning pruning) {
-        prunings.put(pruning.author(), pruning);
+        store.removeAll(pruning.dropped());
+        prunings.merge(pruning.author(), pruning, (earlier, later) -> later.dropping(earlier.dropped()));
     }
 
     /** Whether this step prunes the author's feed. */
