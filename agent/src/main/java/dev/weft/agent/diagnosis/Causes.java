@@ -1,5 +1,6 @@
 package dev.weft.agent.diagnosis;
 
+import dev.weft.controlplane.invite.Contact;
 import java.util.ArrayList;
 import dev.weft.agent.link.Cause;
 import dev.weft.agent.finding.Code;
@@ -32,7 +33,7 @@ private static final Set<Code> OF_ISOLATION = Set.of(Code.MEMBERS_DEAD, Code.TCP
 
 /** What fails besides without a connection. */
 private static final Set<Code> OF_CONNECTION = Set.of(Code.MEMBERS_UNREACHABLE, Code.NO_TUNNEL_WORKS, Code.CONTROL_PORT_BLOCKED, Code.PLANE_STALE,
-Code.DHT_UNREACHABLE, Code.ENDPOINT_UNRESOLVED, Code.IPV4_UNREACHABLE, Code.AGENT_DOWN, Code.MEMBER_UNREPORTED);
+Code.DHT_UNREACHABLE, Code.ENDPOINT_UNRESOLVED, Code.IPV4_UNREACHABLE);
 
 private final Snapshot snapshot;
 private final List<Link> links;
@@ -49,24 +50,30 @@ absences = new Absences(evidence, links, epochSeconds);
 found = new ArrayList<>(findings);
 }
 
-/** @param routes this machine's routes outside the mesh, which are read only if nobody is reached */
+/** @param routes this machine's routes outside the mesh, which are read only if a member is missed */
 public List<Finding> trace(Supplier<List<Route>> routes) {
 if (snapshot.standing() != Snapshot.Standing.MEMBER) { return found; }
-boolean isAlone = links.stream().noneMatch(link -> link.state().works()) && links.stream().anyMatch(link -> link.cause().level() == Cause.Level.BAD);
-if (isAlone && routes.get().stream().noneMatch(this::leadsOut)) {
-Finding cause = Code.MACHINE_OFFLINE.found("this machine is offline: it has no working route to the internet or to a member. Connect this machine by its cable or Wi-Fi");
+
+if (isUnrouted(routes)) {
+Finding cause = Code.MACHINE_OFFLINE.found("this machine is offline: it has no working route to the internet. Connect this machine by its cable or Wi-Fi");
 explain(cause, finding -> followsIsolation(finding) || OF_CONNECTION.contains(finding.code()) || OF_TUNNELS.contains(finding.code()));
 found.add(0, cause);
 } else {
-traceToMembers(isAlone);
+traceToMembers(links.stream().noneMatch(link -> link.state().works()));
 first(Code.NO_TUNNEL_WORKS).ifPresent(cause -> found.replaceAll(finding -> OF_TUNNELS.contains(finding.code()) ? finding.following(cause, finding.evidence(), finding.remedy()) : finding));
 found.addAll(absences.ofFailingRouters(snapshot.self()));
 }
 return found.stream().map(this::namingOwner).toList();
 }
 
-private boolean leadsOut(Route route) {
-return route.hasCarrier() && (route.isDefault() || links.stream().flatMap(link -> link.member().endpoints().stream()).anyMatch(endpoint -> route.destination().contains(endpoint.address())));
+/** Without a way out, a machine still reaches its LAN, so only the members that it misses count. */
+private boolean isUnrouted(Supplier<List<Route>> routes) {
+List<Member> missed = links.stream().filter(link -> link.cause().level() == Cause.Level.BAD).map(Link::member).filter(member -> !member.endpoints().isEmpty()).toList();
+if (missed.isEmpty()) { return false; }
+List<Route> working = routes.get().stream().filter(Route::hasCarrier).toList();
+Predicate<Member> hasNoRoute = member -> member.endpoints().stream().noneMatch(endpoint -> working.stream().anyMatch(route -> route.destination().contains(endpoint.address())));
+return working.stream().noneMatch(Route::isDefault)
+&& (links.stream().map(Link::member).allMatch(hasNoRoute) || missed.stream().filter(hasNoRoute).anyMatch(member -> !member.endpoints().stream().allMatch(Contact::isPrivate)));
 }
 
 private void traceToMembers(boolean isAlone) {

@@ -1,5 +1,6 @@
 package dev.weft.agent.diagnosis;
 
+import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.ledger.event.Invitees;
 import dev.weft.agent.routing.Inbound;
 import java.util.List;
@@ -26,7 +27,7 @@ if (absent.stream().anyMatch(member -> Inbound.of(member, view).isOpen())) {
 ways = ways.and(Remedy.here("If " + name + " runs at a new ADDRESS", "weft locate " + argument + " ADDRESS"));
 }
 if (absent.stream().anyMatch(member -> !Inbound.of(member, view).isOpen())) {
-ways = ways.and(callFrom(name, snapshot));
+ways = ways.and(callFrom(name, absent, snapshot));
 }
 ways = ways.and(Remedy.on("a new machine", "If " + name + " is lost and has a backup", "weft restore FILE"));
 String lost = "If " + name + " is lost and has no backup";
@@ -50,11 +51,15 @@ return owner.map(other -> Remedy.on(Names.where(other, snapshot), restored, "wef
 .and(Remedy.on(absent.name(), "Then", "weft join"));
 }
 
+private static boolean hasFamilyOf(Endpoint endpoint, Member member) {
+return member.endpoints().stream().anyMatch(other -> other.address().getClass() == endpoint.address().getClass());
+}
+
 /** A member behind a NAT cannot be called, so it has to learn where this machine is. */
-private static Remedy callFrom(String name, Snapshot snapshot) {
+private static Remedy callFrom(String name, List<Member> absent, Snapshot snapshot) {
 View view = snapshot.view();
 return view.member(snapshot.self()).filter(self -> Inbound.of(self, view).isOpen())
-.flatMap(self -> self.endpoints().stream().findFirst().map(endpoint -> Remedy.on(name, "If " + name + " is online and stays away",
+.flatMap(self -> self.endpoints().stream().filter(own -> absent.stream().allMatch(member -> hasFamilyOf(own, member))).findFirst().map(endpoint -> Remedy.on(name, "If " + name + " is online and stays away",
 Remedy.quoted(List.of("weft", "locate", Names.argument(self, view), endpoint.toString())))))
 .orElse(Remedy.PERSON);
 }

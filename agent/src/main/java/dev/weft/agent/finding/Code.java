@@ -105,7 +105,7 @@ MEMBER_NEEDED(Symptom.MEMBERSHIP, Severity.WARNING,
 "A member does not answer, and no other does its work as a relay, a gateway, a router, an exit, a DNS server or the only public machine.",
 "Switch it on, and check its connection. If it or this machine has a new address, use 'weft locate'. If it is lost, restore its backup, or let a new machine take its place with 'weft replace NODE'."),
 MACHINE_OFFLINE(Symptom.MEMBERSHIP, Severity.WARNING,
-"This machine has no working route to the internet or to any member.",
+"This machine has no working route to the internet, nor to a member that it misses.",
 "Connect this machine: check its cable or Wi-Fi, and its default route with 'ip route'."),
     MEMBERS_UNREACHABLE(
             Symptom.MEMBERSHIP,

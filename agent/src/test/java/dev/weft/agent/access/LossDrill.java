@@ -1,5 +1,6 @@
 package dev.weft.agent.access;
 
+import dev.weft.agent.world.Node;
 import java.util.stream.Collectors;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -116,7 +117,9 @@ private void resumeChat(String when) {
 if (facts.contains("backup")) {
 assertThat(restoreText).contains("weft-chat setup");
 Folders.replace(folder.resolve("chat"), chats.folder(lost));
-} else if (facts.contains("first-backup")) {
+}
+// Without other members, what is newer than the copy is lost with the disk.
+if (facts.contains("first-backup") || facts.contains("alone")) {
 chats.forgetMessagesOf(lost);
 }
 chats.start(lost);
@@ -194,6 +197,11 @@ isLost = true;
 if (facts.contains("alone")) { provideMachine(); }
 }
 
+private boolean isOn(String name) {
+Node node = sites.node(name);
+return node.isAwake() || (node.hasPower() && !node.runsAgent());
+}
+
 private void provideMachine() {
 sites.reinstall(lost, facts.contains("moved"));
 newest = lost;
@@ -202,7 +210,7 @@ newest = lost;
 @Override
 protected Map<String, Machine> atHand() {
 Map<String, Machine> machines = new LinkedHashMap<>();
-sites.awake().stream().sorted(Comparator.comparing(name -> !name.equals(newest))).forEach(name -> machines.put(name, sites.get(name)));
+names.stream().filter(this::isOn).sorted(Comparator.comparing(name -> !name.equals(newest))).forEach(name -> machines.put(name, sites.get(name)));
 return machines;
 }
 
@@ -234,7 +242,7 @@ case "a new machine" -> lost;
 case "the machine that made the token" -> inviter;
 default -> where;
 };
-if (!sites.node(name).isAwake()) { return false; }
+if (!isOn(name)) { return false; }
 String line = command.replaceFirst("^weft ", "").replace("ADDRESS", sites.get(lost).outerAddress().getHostAddress()).replace("FILE", folder.resolve("backup.tar.gz").toString());
 // The options stand for what a terminal would ask, and for systemd.
 switch (line.split(" ", -1)[0]) {

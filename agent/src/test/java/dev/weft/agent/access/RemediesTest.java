@@ -1,5 +1,7 @@
 package dev.weft.agent.access;
 
+import dev.weft.agent.world.Kind;
+import dev.weft.agent.story.Machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.daemon.AgentPaths;
@@ -73,7 +75,7 @@ class RemediesTest {
         String where = step.group(1);
         String machine = where.equals("here")
                 ? here
-                : where.matches("on an (owner|admin)")
+                : where.matches("on (anna|an owner|an admin)")
                         ? "anna"
                         : List.of(others).stream()
                                 .filter(other ->
@@ -89,7 +91,28 @@ class RemediesTest {
         assertThat(network.findings(machine)).as(network::transcript).doesNotContain(code.word());
     }
 
-    private String setting(String machine, String key) {
+    @Test
+void aLostMachineIsReplacedAsPrinted() {
+begin("router", "laptop");
+network.run("anna", "guest add phone --via router");
+List.of("router", "laptop").forEach(name -> network.machines().get(name).set(Machine.Fault.POWERLESS, true));
+network.pass(Duration.ofSeconds(60));
+mend("anna", Code.MEMBER_NEEDED, 2);
+mend("anna", Code.MEMBERS_DEAD, 2);
+}
+
+@Test
+void aPairWithoutAPathIsToldWhichMachineCanRelay() {
+begin("bob", "eve");
+network.run("anna", "config set relay false");
+List.of("bob", "eve").forEach(name -> network.machines().get(name).moveTo(Kind.SYMMETRIC));
+network.pass(Duration.ofSeconds(90));
+paste("bob", steps("bob", Code.TUNNEL_UNANSWERED).get(0));
+network.pass(Duration.ofSeconds(20));
+assertThat(network.machines().get("bob").pings(network.machines().get("eve"))).isTrue();
+}
+
+private String setting(String machine, String key) {
         return network.get(machine, "/v1/settings").at("/values/" + key).toString();
     }
 

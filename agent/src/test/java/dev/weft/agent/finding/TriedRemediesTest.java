@@ -25,7 +25,9 @@ class TriedRemediesTest {
     private static final Map<String, List<Code>> INDIRECT = Map.of(
             "Diagnosis.java", List.of(Code.NOT_A_MEMBER),
             "FirewallChecks.java", List.of(Code.FIREWALL_CLOSED, Code.MEMBERS_FILTERED, Code.FORWARDING_BLOCKED),
-            // These only add the options that select the network.
+            // This only puts in an owner's name.
+"Causes.java", List.of(),
+// These only add the options that select the network.
             "DoctorCommand.java", List.of(),
             "Views.java", List.of());
 

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /**
  * The life of one network in the world. An owner founds it with a phrase, and lets in a server, phones and perhaps an
  * office, all of which the judge of access knows. A relay and some machines behind NATs join them. Then chapters follow
- * each other: faults pile up and end, the network rests, and the owners take an episode of decisions.
+ * each other: a user ends one outage, faults pile up and end, the network rests, and the owners take an episode of decisions.
  */
 final class Life implements AutoCloseable {
     private static final int CHAPTERS = 2;
@@ -37,6 +37,7 @@ final class Life implements AutoCloseable {
     private final Owners owners;
     private final Weather weather;
     private final Paths paths;
+private final Caretaker user;
 
     /** Every third seed has public machines only, between which the manual promises most, and soonest. */
     Life(Path folder, long seed) {
@@ -72,10 +73,12 @@ final class Life implements AutoCloseable {
             // The judge of access must know of the restores and the clocks of those who sign, and draws them itself.
             walker = new Walker(story, seed, own::contains);
             weather = new Weather(stage.world, story, walker, own);
-            paths = new Paths(stage.world, story, walker, moves, own, hasNats);
+            user = new Caretaker(story, walker);
+paths = new Paths(stage.world, story, walker, user, moves, own, hasNats);
             owners = new Owners(stage, story, network, decisions, all, own, seed);
             story.add(paths);
             story.add(owners);
+user.join();
             Questions.addTo(walker, story);
         } catch (RuntimeException | AssertionError e) {
             stage.close();
@@ -91,7 +94,8 @@ final class Life implements AutoCloseable {
     void live() {
         for (int chapter = 0; chapter < CHAPTERS; chapter++) {
             owners.noteWhatReachesTheLan();
-            walker.useAnyPlane();
+            user.outage();
+walker.useAnyPlane();
             walker.stir(STEPS);
             weather.setClockRight();
             paths.tempt();

@@ -26,7 +26,7 @@ public final class PathMoves {
     private final World world;
     private final SplittableRandom random;
     private final List<SteadyTraffic> traffic = new ArrayList<>();
-    private final Set<Node> movedHubs = new LinkedHashSet<>();
+    
     private int places;
 
     public PathMoves(World world) {
@@ -55,7 +55,7 @@ public final class PathMoves {
     public String moveHub(Node hub, String hostName) {
         hub.moveTo(world.place(hub.place().kind()));
         world.name(hostName, hub.outerAddress());
-        movedHubs.add(hub);
+        
         return hub + " gets new addresses";
     }
 
@@ -129,17 +129,8 @@ public final class PathMoves {
         return node + " gets a new outer address";
     }
 
-    /** Does before a rest what the manual asks of the user after a hub has moved: {@code weft locate}. */
-    public void locateHubs(List<Node> members) {
-        for (Node hub : movedHubs) {
-            members.stream()
-                    .filter(node -> node.isAwake() && hub.isAwake() && !node.equals(hub))
-                    .filter(node -> !world.reaches(node, hub, world.roundTrip().plusSeconds(1)))
-                    .forEach(node -> node.attempt("", List.of("locate", hub.toString(), addressFor(node, hub))));
-        }
-    }
-
-    private static String addressFor(Node node, Node hub) {
+    /** The address of the hub that the machine can use. */
+public static String addressFor(Node node, Node hub) {
         return (node.place().kind() == Kind.IPV6_ONLY
                         ? hub.place().lastIpv6().orElseGet(hub::outerAddress)
                         : hub.outerAddress())

@@ -54,8 +54,10 @@ hasWaited = !hasActed;
 throw new AssertionError("the status does not lead out of it:" + transcript);
 }
 
-/** Follows the first advice that applies, and tells whether there was any. */
-public final boolean act() {
+/** Follows the first advice that applies, if there is any. */
+public final void glance() { pasted.clear(); act(); }
+
+private boolean act() {
 return atHand().entrySet().stream().anyMatch(machine -> {
 String screen = weft(machine.getValue(), "", "status").all();
 return PARAGRAPH.matcher(screen).results().anyMatch(paragraph -> follow(machine.getKey(), paragraph.group()));
@@ -82,7 +84,7 @@ if (purpose.equals("Then")) {
 hasActed = hasActed && paste(machine, step.group(3));
 } else if (hasActed) {
 break;
-} else if (!pasted.contains(deed) && (purpose.matches("|For .*|To start it") || holds(purpose, reader))) {
+} else if (!pasted.contains(deed) && (purpose.matches("|For .*|To start (it|the agent)") || holds(purpose, reader))) {
 hasActed = paste(machine, step.group(3)) && pasted.add(deed);
 }
 }
