@@ -140,6 +140,10 @@ final class Firm {
         Set<Access> found = new HashSet<>(Probes.of(network, cast).keySet());
         // No owner has given that domain a server, so this only says that some guest is in.
         found.remove(Access.PUBLIC_QUERIES);
+        // The server does not vouch for itself, so the probes see it only at the router, which may be out.
+        if (OWNERS.stream().anyMatch(owner -> isIn(owner) && network.isAdmitted(SERVER, owner))) {
+            found.addAll(List.of(Access.key(SERVER), Access.place(SERVER)));
+        }
         if (isRouted()) {
             found.add(ROUTE);
         }
