@@ -151,6 +151,28 @@ class RegainedAccessTest {
     }
 
     @Test
+    void rulesFromBeforeTheTheftHoldAlthoughTheThiefPutTheHeirOutAndLeft() {
+        network.add("dora", "anna", "--owner");
+        network.add("erik", "anna", "--owner");
+        network.run("dora", "rules apply --yes " + network.fileWith("dora", "deny bob to anna"));
+        String theft = network.moment();
+        network.run("dora", "rules apply --yes " + network.fileWith("dora", "allow bob to server"));
+        network.run("dora", "revoke erik --yes");
+        network.run("dora", "leave --yes");
+
+        network.run("erik", "recover dora --since " + theft + " --yes");
+        network.pass(Firm.UPKEEP);
+
+        require(network.reaches("bob", SERVER, WEB));
+        never(network.reaches("bob", SERVER, SSH), "the thief's line has stayed");
+        never(network.reaches("bob", "anna", SSH), "a line from before the theft is lost");
+        network.run("anna", "tag set server carl");
+        network.run("anna", "rules apply --yes " + network.file("allow bob to anna"));
+        network.pass(Firm.UPKEEP);
+        require(network.reaches("bob", "anna", SSH));
+    }
+
+    @Test
     void memberThatAThiefHasReplacedGetsItsPlaceInTheRulesBack() {
         network.add("dora", "anna", "--owner");
         String theft = network.moment();

@@ -108,8 +108,9 @@ public final class Reversal {
     }
 
     /** The texts that a cut would bring back into force, if their signers had not been demoted before it. */
-    public static List<String> lapsed(LedgerCopy ledger) {
-        Set<NodeId> signers = RulesLog.upheldBeyondCut(ledger);
+    public static List<String> lapsed(LedgerCopy ledger, Predicate<NodeId> isConcerned) {
+        List<NodeId> signers =
+                RulesLog.upheldBeyondCut(ledger).stream().filter(isConcerned).toList();
         NodeId founder = ledger.view().owners().founder();
         if (signers.isEmpty() || founder == null) {
             return List.of();
@@ -118,7 +119,6 @@ public final class Reversal {
         return log.latest(log.items()).stream()
                 .filter(item -> signers.contains(item.signer()) && isLapsed(item, ledger))
                 .flatMap(item -> item.version().text().stream())
-                .map(RulesText::withoutPlace)
                 .toList();
     }
 

@@ -4,6 +4,7 @@ import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.feed.HybridTime;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.event.Event;
@@ -17,7 +18,9 @@ import dev.weft.controlplane.rules.RuleException;
 import dev.weft.controlplane.rules.RuleFile;
 import dev.weft.controlplane.rules.RulesInForce;
 import dev.weft.controlplane.rules.SignedText;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -138,11 +141,51 @@ final class ReversalPlan {
         if (Restatements.networkRules(ledger).containsAll(Restatements.networkRules(before))) {
             return List.of();
         }
-        List<String> texts = new ArrayList<>(Reversal.lapsed(ledger.copy()));
+        List<String> texts = new ArrayList<>(Reversal.lapsed(ledger.copy(), signer -> true));
         if (!texts.isEmpty()) {
-            texts.removeAll(Reversal.lapsed(before.copy()));
+            texts.removeAll(Reversal.lapsed(before.copy(), signer -> true));
         }
-        return RulesPlan.beside(ledger, texts);
+        return again(texts);
+    }
+
+    /**
+     * The same after a cut whose signer had not heard of the demotion. An owner who has signed rules since the cut has
+     * seen what is in force, and is not overruled.
+     */
+    List<Event> lapsed() {
+        Instant signedAt = standing.stream()
+                .map(SignedRules::since)
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.MIN);
+        Set<NodeId> cutSince = ledger.rights().appointed().stream()
+                .filter(owner -> ledger.overruledBy(owner)
+                        .filter(this::answersFor)
+                        .filter(cut -> HybridTime.toInstant(cut.time()).isAfter(signedAt))
+                        .isPresent())
+                .collect(Collectors.toSet());
+        return cutSince.isEmpty()
+                ? List.of()
+                : again(Reversal.lapsed(ledger.copy(), cutSince::contains).stream()
+                        .filter(text -> standing.stream()
+                                .noneMatch(rules -> statements(rules.text()).equals(statements(text))))
+                        .toList());
+    }
+
+    /** Each text replaces what it did at first, which would otherwise return and block what it had granted. */
+    private List<Event> again(List<String> texts) {
+        return texts.stream()
+                .flatMap(text -> RulesPlan.beside(
+                        ledger,
+                        List.of(RulesText.withoutPlace(text)),
+                        RulesText.edition(text).orElse(RulesText.Edition.FIRST).replaces())
+                        .stream())
+                .toList();
+    }
+
+    /** One owner does, or there would be several versions: the cut's signer, or else the most senior, as an heir is. */
+    private boolean answersFor(Entry cut) {
+        List<NodeId> owners = ledger.view().owners().bySeniority();
+        return owners.contains(cut.author()) ? cut.author().equals(ledger.self()) : owners.indexOf(ledger.self()) == 0;
     }
 
     private List<String> cleanTexts() {

@@ -177,7 +177,10 @@ public final class Upkeep {
                 .flatMap(each -> FactPlan.merging(each.getKey(), each.getValue().fields(), each.getValue()).stream());
     }
 
-    /** Whoever removed an owner may not have heard of the rules that this node had built on that owner's. */
+    /**
+     * Whoever removed an owner may not have heard of its demotion, or of the rules that this node had built on its
+     * rules.
+     */
     private Stream<Event> rulesBuiltOnVoidOnes(long wallMillis) {
         // A recovery travels ahead of all other entries. A copy of rules that those replace would block the newer ones.
         if (recoveriesAtSync != recoveries()) {
@@ -191,7 +194,9 @@ public final class Upkeep {
         if (formerOwners.isEmpty() || comparedRules.equals(List.of(formerOwners, ledger.rules()))) {
             return Stream.empty();
         }
-        List<Event> events = new ReversalPlan(ledger, wallMillis).beside(self::equals);
+        ReversalPlan reversal = new ReversalPlan(ledger, wallMillis);
+        List<Event> events = new ArrayList<>(reversal.beside(self::equals));
+        events.addAll(reversal.lapsed());
         comparedRules = events.isEmpty() ? List.of(formerOwners, ledger.rules()) : List.of();
         return events.stream();
     }
