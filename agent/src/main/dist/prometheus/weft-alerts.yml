@@ -45,9 +45,9 @@ groups:
           summary: "{{ $labels.node }} cannot apply a revocation or the access rules"
           description: "It has cut off the members concerned, or all. The first line of 'weft status' there says why."
 
-      # Every member warns of another's absent agent, which has its one alert above.
+      # Every member warns of another's absence or wrong clock, each of which has one alert of its own.
       - alert: WeftWarning
-        expr: weft_warnings{job="weft"} > 0 unless weft_warnings == ignoring (code, severity) weft_findings{code="agent-down"}
+        expr: weft_warnings{job="weft"} > 0 unless weft_warnings == sum without (code, severity) (weft_findings{code=~"agent-down|member-needed|clock-wrong"})
         for: 10m
         labels: {severity: warning}
         annotations:

@@ -580,7 +580,7 @@ GUEST_CUT_OFF(
             Severity.WARNING,
             "Another member wrote an entry that lies in this machine's future, so one of the two clocks is wrong."
                     + " Invites and handshakes depend on the time.",
-            "Run 'timedatectl set-ntp true' on both machines.",
+            "Run 'timedatectl set-ntp true' on both machines. If the other's clock was ahead, the finding stays for two more minutes; if by less than an hour, until the entry's time has come.",
             Remedy.here("If this machine's is the wrong one", "timedatectl set-ntp true")),
     CLOCK_UNSYNCHRONISED(
             Symptom.MACHINE,
