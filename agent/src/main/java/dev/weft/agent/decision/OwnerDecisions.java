@@ -81,7 +81,7 @@ public record OwnerDecisions(Signer agent) {
         List<String> names = Objects.requireNonNullElse(request.revoke(), List.of());
         String since = request.since();
         Revoking.checkLosses(names.size(), request.cut() != null, since != null);
-        Instant time = since == null ? null : Times.parse("since", since);
+        Instant time = since == null ? null : Times.parseSince(since, agent.now());
         return new TrustChange.Recover(
                 phrase,
                 names.stream()

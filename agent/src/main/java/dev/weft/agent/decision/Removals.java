@@ -68,7 +68,7 @@ public record Removals(Signer agent) {
                         agent,
                         Origins.removedBy(
                                 removal, agent.controlPlane().snapshot().view()),
-                        Times.parse("since", since),
+                        Times.parseSince(since, agent.now()),
                         removal);
     }
 
@@ -84,7 +84,7 @@ public record Removals(Signer agent) {
             throw Problem.ofField("since", "cut and since exclude each other");
         }
         OptionalLong cut = since != null
-                ? Revoking.cutAt(Times.parse("since", since), target, agent.ledger())
+                ? Revoking.cutAt(Times.parseSince(since, agent.now()), target, agent.ledger())
                 : given == null ? OptionalLong.empty() : OptionalLong.of(given);
         Readmissions all = Statements.await(agent.controlPlane().readmissions(target.id(), cut));
         return Revoking.of(target, cut, all, Objects.requireNonNullElse(request.restore(), List.of()));
@@ -141,7 +141,7 @@ public record Removals(Signer agent) {
 
     public Decision takeBack(TakeBackJson.Request request) {
         String typed = RequestException.required("device", request.device());
-        Instant since = request.since() == null ? Instant.MIN : Times.parse("since", request.since());
+        Instant since = request.since() == null ? Instant.MIN : Times.parseSince(request.since(), agent.now());
         boolean removes = Boolean.TRUE.equals(request.remove());
         Snapshot snapshot = agent.controlPlane().snapshot();
         View view = snapshot.view();
