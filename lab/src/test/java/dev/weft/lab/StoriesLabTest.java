@@ -4,6 +4,7 @@ import dev.weft.agent.story.ClonedMemberTest;
 import dev.weft.agent.story.LostServerTest;
 import dev.weft.agent.story.PlaneSwapTest;
 import dev.weft.agent.story.RelaysTest;
+import dev.weft.agent.story.ResetDiskTest;
 import dev.weft.agent.story.ShortLivedTest;
 import dev.weft.agent.story.Stage;
 import dev.weft.controlplane.LongForm;
@@ -41,6 +42,12 @@ class StoriesLabTest {
     @Test
     void aDiskIsCopied() {
         play(3, new ClonedMemberTest()::clonesAreReportedEverywhereAndOneCommandSeparatesThem);
+    }
+
+    @Test
+    @Timeout(1_800)
+    void aDiskIsResetAtEachOfThirtyBoots() {
+        play(2, stage -> ResetDiskTest.bootFounder(stage, 30));
     }
 
     @Test

@@ -71,7 +71,9 @@ final class Partners {
             } else if (!isJoining && isSpent(stored, search)) {
                 StoredTicket.delete(stateFolder);
             } else if (hasPassed(stored.expiresAtMillis())) {
-                return new Wanted(partners, bootstrap, "the invite has expired: join again with a new one");
+                // The ticket stays, since the clock may be wrong.
+                return new Wanted(
+                        partners, bootstrap, isJoining ? "the invite has expired: join again with a new one" : "");
             } else if (isJoining || search.silent().contains(stored.inviter())) {
                 wasJoining = isJoining;
                 partners.add(new Partner.Issuer(stored));
@@ -87,7 +89,6 @@ final class Partners {
     private boolean isSpent(StoredTicket stored, Search search) {
         return wasJoining
                 || search.snapshot().standing() != Snapshot.Standing.MEMBER
-                || hasPassed(stored.expiresAtMillis())
                 || (!search.silent().contains(stored.inviter())
                         && clock.monotonicMillis() - startMillis > SETTLE_MILLIS);
     }

@@ -100,6 +100,7 @@ class OwnersPageTest {
         // It has no tunnel to old-pc, and so vouches for no caller at that address.
         assertThat(network.get("carl", "/v1/members/old-pc").path("status").asText())
                 .isEqualTo("dead");
+        network.run("carl", "invite");
         network.heal();
         network.attempt("anna", "status");
 

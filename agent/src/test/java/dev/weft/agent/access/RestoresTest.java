@@ -183,6 +183,7 @@ class RestoresTest {
         network.start(SERVER, SERVER);
         network.cutOff(SERVER);
         restore(SERVER, " --yes --exact");
+        network.run(SERVER, "invite");
         network.heal();
     }
 

@@ -1,7 +1,9 @@
 package dev.weft.agent.life;
 
+import dev.weft.agent.story.Machine.Fault;
 import dev.weft.agent.story.WorldStage;
 import dev.weft.agent.truth.Condition;
+import dev.weft.agent.truth.HistoryJudge;
 import dev.weft.agent.truth.Site;
 import dev.weft.agent.truth.Story;
 import dev.weft.agent.world.Node;
@@ -15,9 +17,10 @@ import java.util.SplittableRandom;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 
-/** The faults that only the world has: loss, delay, one-way cuts, sleep and wrong clocks. */
+/** The faults that only the world has: loss, delay, one-way cuts, sleep, wrong clocks and disks that are reset. */
 public final class Weather {
-    private static final Duration WRONG_BY = Duration.ofHours(3);
+    private static final List<Duration> WRONG_BY =
+            List.of(Duration.ofMinutes(4), Duration.ofHours(3), Duration.ofDays(40), Duration.ofDays(3_650));
 
     private final World world;
     private final Story story;
@@ -27,20 +30,30 @@ public final class Weather {
     /** The one machine with a bad clock, since nothing that it dates can be judged afterwards. */
     private final int unpunctual;
 
+    /** The one machine that boots from the same disk again and again. */
+    private final int forgetful;
+
+    private final HistoryJudge history;
+
     /** The machines whose packets suffer, by the trouble that causes it. */
     private final Map<String, List<Integer>> lossy = new HashMap<>();
 
-    Weather(World world, Story story, Walker walker, List<Integer> mayHaveWrongClock) {
+    Weather(World world, Story story, Walker walker, List<Integer> bystanders) {
         this.world = world;
         this.story = story;
         this.walker = walker;
         random = walker.random;
-        unpunctual = walker.any(mayHaveWrongClock);
+        unpunctual = walker.any(bystanders);
+        forgetful = walker.any(bystanders);
+        history = new HistoryJudge(story, unpunctual, bystanders);
+        story.add(history);
         walker.add(1, this::lose);
         walker.add(1, this::delay);
         walker.add(2, this::cutOneWay);
         walker.add(2, this::sleep);
         walker.add(3, this::setClock);
+        walker.add(3, this::bootWithAnotherClock);
+        walker.add(3, this::bootFromTheSameDisk);
     }
 
     private Node node(int number) {
@@ -120,7 +133,34 @@ public final class Weather {
         if (isClockWrong()) {
             setClockRight();
         } else {
-            setClock(story, unpunctual, random.nextInt(3) == 0 ? WRONG_BY.negated() : WRONG_BY);
+            setClock(story, unpunctual, walker.any(WRONG_BY).multipliedBy(random.nextBoolean() ? 1 : -1));
+        }
+    }
+
+    /** An agent prunes when it starts. */
+    private void bootWithAnotherClock() {
+        reboot(unpunctual, () -> {
+            history.release();
+            setClock();
+        });
+    }
+
+    /** The first boot of all takes the image. At the second, the link comes up after the agent. */
+    private void bootFromTheSameDisk() {
+        reboot(forgetful, () -> story.backUpOrRestore(forgetful));
+        story.pass(random.nextLong(10_000));
+        reboot(forgetful, () -> {
+            story.backUpOrRestore(forgetful);
+            walker.harm(forgetful, Fault.UNPLUGGED);
+        });
+    }
+
+    private void reboot(int number, Runnable meanwhile) {
+        if (story.now().acts(number) && story.now().isOnline(number)) {
+            story.begin(number, Fault.POWERLESS);
+            meanwhile.run();
+            story.pass(random.nextLong(3_000));
+            story.end(number, Fault.POWERLESS);
         }
     }
 

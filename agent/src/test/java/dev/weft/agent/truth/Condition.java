@@ -15,9 +15,9 @@ public enum Condition {
     RESTARTING,
     /** Some of its packets are lost or late. The manual promises no time then, nor that nothing gets through. */
     LOSSY,
-    /** Its clock is hours ahead. */
+    /** Its clock is ahead, by minutes or by years. */
     AHEAD,
-    /** Its clock is hours behind. */
+    /** Its clock is behind. */
     BEHIND,
     /** It is not simply a public machine, so its paths may depend on a relay, and take their time. */
     HIDDEN,

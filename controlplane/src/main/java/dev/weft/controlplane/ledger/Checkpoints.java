@@ -2,9 +2,9 @@ package dev.weft.controlplane.ledger;
 
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.FeedSet;
-import dev.weft.controlplane.feed.HybridTime;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.KeptEntries.Kept;
+import dev.weft.controlplane.ledger.event.EntryTimes;
 import dev.weft.controlplane.ledger.event.Event.Checkpoint;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.trust.Limits;
@@ -99,18 +99,14 @@ public final class Checkpoints {
         return base == 1 ? 0 : base;
     }
 
-    /**
-     * The author's newest checkpoint written before {@code beforeMillis} or after {@code afterMillis}. The second case
-     * covers an author whose clock was once wrong: its times never go back, so otherwise none of its checkpoints would
-     * count as old for years.
-     */
-    static Optional<Entry> newestOld(FeedSet feeds, NodeId author, long beforeMillis, long afterMillis) {
+    /** The author's newest checkpoint that was written before that time. */
+    static Optional<Entry> newestOld(FeedSet feeds, EntryTimes times, NodeId author, long beforeMillis) {
         List<Entry> entries = feeds.range(author, 2, Long.MAX_VALUE);
         for (int i = entries.size() - 1; i >= 0; i--) {
             Entry entry = entries.get(i);
-            long time = HybridTime.wallMillis(entry.time());
+
             if (entry.kind() == EventCodec.CHECKPOINT
-                    && (time < beforeMillis || time > afterMillis)
+                    && times.at(entry).toEpochMilli() < beforeMillis
                     && EventCodec.decode(entry) instanceof Checkpoint) {
                 return Optional.of(entry);
             }

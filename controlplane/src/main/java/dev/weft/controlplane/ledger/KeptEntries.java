@@ -1,6 +1,7 @@
 package dev.weft.controlplane.ledger;
 
 import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.feed.HybridTime;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event;
@@ -91,7 +92,12 @@ final class KeptEntries {
         this.newestSelf = ledger.record(author)
                 .map(record -> record.incarnation().sequence())
                 .orElse(0L);
-        this.rules = ledger.publishedRules().mattering(author, wallMillis);
+        // By a clock that lags, replaced rules would seem unfinished, and take the places of decisions in force.
+        long signedMillis = ledger.feeds()
+                .head(author)
+                .map(head -> HybridTime.wallMillis(head.time()))
+                .orElse(0L);
+        this.rules = ledger.publishedRules().mattering(author, Math.max(wallMillis, signedMillis));
         this.replacedRules = RulesVersion.toKeep(ledger.feeds(), author, rules);
         this.facts = ledger.facts().restingOn(author);
         this.removals = ledger.facts().removalsBy(author);

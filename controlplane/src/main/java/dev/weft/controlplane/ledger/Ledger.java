@@ -6,7 +6,6 @@ import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.FeedRules;
 import dev.weft.controlplane.feed.FeedSet;
-import dev.weft.controlplane.feed.HybridTime;
 import dev.weft.controlplane.feed.Pruning;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.Invite;
@@ -412,11 +411,7 @@ public final class Ledger {
 
     /** See {@link Pruner#prune}. */
     public List<Pruning> prune(long wallMillis, long retentionMillis) {
-        boolean isClockRight = records.founder()
-                .flatMap(feeds::first)
-                .filter(first -> HybridTime.wallMillis(first.time()) <= wallMillis)
-                .isPresent();
-        return new Pruner(feeds, trust, wallMillis, isClockRight).prune(retentionMillis);
+        return new Pruner(feeds, trust, times(), wallMillis).prune(retentionMillis);
     }
 
     /**
@@ -425,7 +420,7 @@ public final class Ledger {
      */
     public Optional<Pruning> pruneCrowded(Entry entry) {
         return entry.kind() == EventCodec.CHECKPOINT
-                ? new Pruner(feeds, trust, 0, false).pruneCrowded(entry.author())
+                ? new Pruner(feeds, trust, times(), 0).pruneCrowded(entry.author())
                 : Optional.empty();
     }
 

@@ -2,10 +2,10 @@ package dev.weft.controlplane.ledger;
 
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.FeedSet;
-import dev.weft.controlplane.feed.HybridTime;
 import dev.weft.controlplane.feed.Pruning;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.ledger.event.EntryTimes;
 import dev.weft.controlplane.ledger.event.Event.Checkpoint;
 import dev.weft.controlplane.ledger.event.Event.InviteIssued;
 import dev.weft.controlplane.ledger.event.EventCodec;
@@ -29,19 +29,19 @@ final class Pruner {
     private final FeedSet feeds;
     private final Trust trust;
     private final long wallMillis;
-    private final long latestMillis;
+    private final EntryTimes times;
     private final Map<NodeId, Pruning> dropped = new TreeMap<>();
 
     /**
      * Creates a pruner for a single run.
      *
-     * @param isClockRight whether {@code wallMillis} is plausible; if so, much later entries come from a wrong clock
+     * @param wallMillis by the {@link dev.weft.controlplane.time.AgeClock}
      */
-    Pruner(FeedSet feeds, Trust trust, long wallMillis, boolean isClockRight) {
+    Pruner(FeedSet feeds, Trust trust, EntryTimes times, long wallMillis) {
         this.feeds = feeds;
         this.trust = trust;
         this.wallMillis = wallMillis;
-        this.latestMillis = isClockRight ? wallMillis + HybridTime.MAX_AHEAD_MILLIS : Long.MAX_VALUE;
+        this.times = times;
     }
 
     /**
@@ -86,7 +86,11 @@ final class Pruner {
     private void drop(long retentionMillis) {
         for (NodeId author : List.copyOf(feeds.authors())) {
             if (!trust.fate(author).isCut()) {
-                Checkpoints.newestOld(feeds, author, wallMillis - retentionMillis, latestMillis)
+                Checkpoints.newestOld(
+                                feeds,
+                                times,
+                                author,
+                                retentionMillis == 0 ? Long.MAX_VALUE : wallMillis - retentionMillis)
                         .ifPresent(base -> drop(author, base));
             }
         }

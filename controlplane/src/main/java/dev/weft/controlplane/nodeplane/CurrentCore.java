@@ -1,6 +1,7 @@
 package dev.weft.controlplane.nodeplane;
 
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.feed.AgeFile;
 import dev.weft.controlplane.feed.NoteFile;
 import dev.weft.controlplane.feed.StoreException;
 import dev.weft.controlplane.ledger.Ledger;
@@ -48,7 +49,9 @@ final class CurrentCore implements Supplier<NodeCore> {
     void keepNotesIn(StateFolder folder) {
         NoteFile unsent = new NoteFile(folder.path(), "unsent");
         unsent.read(line -> core.unsent().holdAfter(Math.max(1, Long.parseLong(line))));
+        AgeFile age = new AgeFile(folder.path(), core.age(), core.ledger().feeds());
         saveNotes = () -> {
+            age.saveIfDue(core.age());
             unsent.write(
                     core.unsent().isEmpty() ? "" : Long.toString(core.unsent().after()));
         };

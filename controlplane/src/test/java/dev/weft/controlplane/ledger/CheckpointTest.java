@@ -7,6 +7,7 @@ import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.Pruning;
 import dev.weft.controlplane.feed.SqliteFeedStore;
+import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.Checkpoint;
 import dev.weft.controlplane.ledger.event.Event.InviteIssued;
 import dev.weft.controlplane.ledger.event.Event.Revoked;
@@ -74,10 +75,12 @@ class CheckpointTest extends LedgerStory {
             add(anna.announce("anna"));
         }
         add(anna.write(Checkpoints.parts(ledger, anna.id, now).get(0)));
-        assertThat(ledger.prune(Author.START_MILLIS - 1, RETENTION))
-                .as("with a clock set before the founding")
+        assertThat(ledger.prune(now, RETENTION))
+                .as("this machine's clock may be the wrong one")
                 .isEmpty();
-        assertThat(ledger.prune(now, RETENTION)).isNotEmpty();
+        add(anna.write(new Event.ClockWasAhead(10_000 * DAY)));
+        assertThat(ledger.prune(now + DAY, RETENTION)).isEmpty();
+        assertThat(ledger.prune(now + RETENTION + DAY, RETENTION)).isNotEmpty();
         assertThat(ledger.feeds().size(anna.id)).isLessThan(5);
     }
 

@@ -280,6 +280,7 @@ public final class ChatCore {
         parts.additions.processStep();
         parts.attention.processStep(now);
         parts.files.processStep(now);
+        context.noteAge(now);
         ChatStep step = context.outbox.take();
         parts.feeds.settle();
         parts.signatures.settle();

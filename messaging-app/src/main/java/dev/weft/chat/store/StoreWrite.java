@@ -28,6 +28,7 @@ public sealed interface StoreWrite {
         EVIDENCE_ADDED,
         MARKED_READ,
         OLD_DROPPED,
+        AGED,
         PREFERRED,
         ROOM_CHANGED,
         PERSON_CLAIMED,
@@ -167,6 +168,14 @@ public sealed interface StoreWrite {
         @Override
         public Kind kind() {
             return Kind.OLD_DROPPED;
+        }
+    }
+
+    /** Replaces the note of the {@link dev.weft.controlplane.time.AgeClock}. */
+    record Aged(String note) implements StoreWrite {
+        @Override
+        public Kind kind() {
+            return Kind.AGED;
         }
     }
 

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param preferences the user's notification preferences
  * @param claims each chat's latest signed claim about who uses its machine
  * @param revoked the chats whose machines were revoked
+ * @param ageNote of the last {@link StoreWrite.Aged}; empty if there was none
  */
 public record StoredState(
         long startNumber,
@@ -37,7 +38,8 @@ public record StoredState(
         Map<NodeId, Ranges> heldElsewhere,
         Preferences preferences,
         List<byte[]> claims,
-        List<StoreWrite.Revoked> revoked) {
+        List<StoreWrite.Revoked> revoked,
+        String ageNote) {
     public static final int MAX_ASKABLE = 256;
 
     /**

@@ -31,6 +31,7 @@ public final class MemoryChatStore implements ChatStore {
     private long startNumber;
     private long lastArrival;
     private long lastTime;
+    private String ageNote = "";
     private Preferences preferences = Preferences.NONE;
     private final Map<NodeId, StoreWrite.PeerKnown> peers = new TreeMap<>();
     private final Map<NodeId, StoreWrite.MemberKnown> members = new TreeMap<>();
@@ -55,6 +56,7 @@ public final class MemoryChatStore implements ChatStore {
         copy.startNumber = startNumber;
         copy.lastArrival = lastArrival;
         copy.lastTime = lastTime;
+        copy.ageNote = ageNote;
         copy.preferences = preferences;
         copy.peers.putAll(peers);
         copy.members.putAll(members);
@@ -112,7 +114,8 @@ public final class MemoryChatStore implements ChatStore {
                 elsewhere,
                 preferences,
                 List.copyOf(claims.values()),
-                List.copyOf(revoked.values()));
+                List.copyOf(revoked.values()),
+                ageNote);
     }
 
     @Override
@@ -145,6 +148,8 @@ public final class MemoryChatStore implements ChatStore {
             markRead(read);
         } else if (write instanceof StoreWrite.OldDropped old) {
             dropOld(old);
+        } else if (write instanceof StoreWrite.Aged aged) {
+            ageNote = aged.note();
         } else if (write instanceof StoreWrite.Preferred preferred) {
             preferences = preferred.preferences();
         } else if (write instanceof StoreWrite.RoomChanged changed) {

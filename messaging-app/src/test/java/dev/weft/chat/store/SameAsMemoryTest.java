@@ -160,7 +160,9 @@ class SameAsMemoryTest {
             default -> {
                 return samples.random.nextInt(4) > 0
                         ? new StoreWrite.Forked(author.id, 1 + author.sequence, new byte[] {1})
-                        : new StoreWrite.OldDropped(samples.arrival / 2, samples.arrival / 4);
+                        : samples.arrival % 4 == 0
+                                ? new StoreWrite.Aged(samples.arrival + " 7")
+                                : new StoreWrite.OldDropped(samples.arrival / 2, samples.arrival / 4);
             }
         }
     }

@@ -39,6 +39,9 @@ final class Circle {
     final Map<String, Chat> chats = new LinkedHashMap<>();
     private final Queue<Runnable> inFlight = new ArrayDeque<>();
     long now = 1_000_000;
+    /** How far the wall clocks are ahead. */
+    long aheadMillis;
+
     /** The maximum number of deliveries per call to {@link #settle}. */
     int maxDeliveries = Integer.MAX_VALUE;
 
@@ -149,7 +152,7 @@ final class Circle {
     }
 
     Moment time() {
-        return new Moment(now, 1_800_000_000_000L + now);
+        return new Moment(now, 1_800_000_000_000L + now + aheadMillis);
     }
 
     /** Advances time in steps. */

@@ -2,7 +2,9 @@ package dev.weft.simulator.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.controlplane.LongForm;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.identity.PublicKey32;
@@ -12,6 +14,7 @@ import dev.weft.controlplane.routing.Guest;
 import dev.weft.simulator.mesh.SimulatedNode;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The founder's disk is rolled back, and it starts before its link is up. */
@@ -77,12 +80,58 @@ class RestoredOwnerTest {
     }
 
     @Test
+    @LongForm
+    void aThousandBootsFromOneDiskForkNothing() {
+        SimulatedNode image = founder().copyAs(0);
+        sign(new TrustChange.SignRules("deny all to all\n", 0, false));
+
+        for (int boot = 1; boot <= 1_000; boot++) {
+            long before = member.core().ledger().feeds().headSequence(image.id);
+            mesh.nodes.set(0, image.copyAs(0)).halt();
+            mesh.cutOff(founder());
+            mesh.boot(founder());
+            mesh.run(1_000);
+            mesh.heal();
+            mesh.runUntil(() -> member.core().ledger().feeds().headSequence(image.id) > before, 30_000);
+
+            assertThat(member.core().ledger().feeds().headSequence(image.id))
+                    .as("boot %d", boot)
+                    .isGreaterThan(before);
+            assertThat(member.core().ledger().contradictions(image.id))
+                    .as("boot %d", boot)
+                    .isEmpty();
+        }
+        heal();
+        assertThat(mesh.allShowAlive(SIZE)).isTrue();
+        assertThat(member.core().ledgerView().rules()).hasSize(1);
+        assertThat(founder().loadLedger().digest())
+                .isEqualTo(member.core().ledger().digest());
+    }
+
+    @Test
+    void aFactAboutItselfIsStatedAgainAfterItsPast() {
+        Topic<Map<String, String>> topic = new Topic<>("colour", false, fields -> fields, (key, fields) -> fields);
+        SimulatedNode image = founder().copyAs(0);
+        sign(new TrustChange.State<>(topic, "case", Map.of("is", "red")));
+
+        restore(image, false);
+        sign(new TrustChange.State<>(topic, "case", Map.of("is", "blue")));
+        heal();
+
+        assertThat(member.core().ledgerView().facts().statedBy(image.id, topic, "case"))
+                .contains(Map.of("is", "blue"));
+        assertThat(member.core().ledger().contradictions(image.id)).isEmpty();
+    }
+
+    /** Each decision before the link is up forks the feed. */
+    @Test
     void repeatedRollbacksExpelNobody() {
         SimulatedNode backup = founder().copyAs(0);
         mesh.command(founder(), (core, at) -> core.sign(new TrustChange.SignRules("deny all to all\n", 0, false), at));
         mesh.run(1_000);
         for (int rollback = 1; rollback <= FeedSet.MAX_BRANCHES + 2; rollback++) {
             restore(backup, false);
+            statePhone(2_000_000_000 + rollback);
             heal();
             assertThat(mesh.nodes.subList(1, SIZE))
                     .as("after rollback %d", rollback)

@@ -2,10 +2,16 @@ package dev.weft.simulator.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.controlplane.InviteRequest;
+import dev.weft.controlplane.Topic;
+import dev.weft.controlplane.TrustChange;
+import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.ledger.Checkpoints;
 import dev.weft.controlplane.nodeplane.step.RetentionConfig;
 import dev.weft.simulator.mesh.SimulatedNode;
+import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -13,6 +19,28 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class RetentionTest {
     private static final int STARTS = 2 * RetentionConfig.DEFAULT.checkpointEntries();
+
+    @Test
+    void aCheckpointWithAClockFarAheadKeepsAnOpenInvite() {
+        VirtualMesh mesh = new VirtualMesh(3, 1, 0);
+        mesh.bootAll();
+        SimulatedNode founder = mesh.nodes.get(0);
+        mesh.command(founder, (core, at) -> core.invite(new InviteRequest(Duration.ofDays(1), 1, false), at));
+        FeedSet feeds = founder.core().ledger().feeds();
+        Entry invite = feeds.head(founder.id).orElseThrow();
+        Topic<Map<String, String>> topic = new Topic<>("count", false, fields -> fields, (key, fields) -> fields);
+
+        founder.clockOffsetMillis = Duration.ofDays(400).toMillis();
+        while (Checkpoints.newest(feeds, founder.id) == 0) {
+            mesh.command(
+                    founder,
+                    (core, at) -> core.sign(
+                            new TrustChange.State<>(topic, "entries", Map.of("are", "" + core.lastEntry())), at));
+            mesh.run(100);
+        }
+
+        assertThat(feeds.counting(founder.id)).contains(invite);
+    }
 
     /** Each start writes an announcement, and no run lasts as long as the interval between two checks. */
     @Test

@@ -1,6 +1,7 @@
 package dev.weft.controlplane.coordinator.service;
 
 import dev.weft.controlplane.coordinator.service.core.CoordinatorCore;
+import dev.weft.controlplane.feed.AgeFile;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.SqliteFeedStore;
 import dev.weft.controlplane.feed.StoreException;
@@ -66,16 +67,18 @@ public final class CoordinatorService implements AutoCloseable {
                     LedgerLimits.MAX_ENTRY_BYTES);
             RegistrationStore registrations = registrations(folder, entries);
             stores = new Stores(entries, registrations);
+            Ledger ledger = ledger(network, crypto, entries.load());
             CoordinatorCore core = new CoordinatorCore(
                     settings.times(),
                     crypto,
-                    ledger(network, crypto, entries.load()),
+                    ledger,
                     tls.privateBytes(),
                     tls.name(),
                     folder.readerToken(random),
                     registrations.load(),
                     random,
                     SystemTime.now());
+            stores.keep(core.age(), new AgeFile(settings.folder(), core.age(), ledger.feeds()));
             return open(settings, folder, network, tls, core, stores);
         } catch (RuntimeException e) {
             if (stores != null) {

@@ -2,11 +2,13 @@ package dev.weft.controlplane.coordinator.service;
 
 import dev.weft.controlplane.coordinator.service.core.Effects;
 import dev.weft.controlplane.coordinator.service.core.Effects.Saved;
+import dev.weft.controlplane.feed.AgeFile;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.FeedStore;
 import dev.weft.controlplane.feed.Pruning;
 import dev.weft.controlplane.feed.StoreException;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.time.AgeClock;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,10 +28,15 @@ final class Stores implements AutoCloseable {
     private final Map<NodeId, Saved> machines = new LinkedHashMap<>();
     private String failure = "";
     private long checkAt;
+    private Runnable saveAge = () -> {};
 
     Stores(FeedStore ledger, RegistrationStore registrations) {
         this.ledger = ledger;
         this.registrations = registrations;
+    }
+
+    void keep(AgeClock clock, AgeFile file) {
+        saveAge = () -> file.saveIfDue(clock);
     }
 
     /**
@@ -46,6 +53,7 @@ final class Stores implements AutoCloseable {
             checkAt = now + RETRY_MILLIS;
             failure = flush();
             if (failure.isEmpty() && isDue) {
+                saveAge.run();
                 failure = ledger.maintain();
             }
         }

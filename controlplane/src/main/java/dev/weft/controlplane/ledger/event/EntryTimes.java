@@ -14,7 +14,8 @@ import java.util.TreeMap;
 
 /**
  * Entry times as shown to users. Times in a feed never go back, so an author whose clock ran ahead continues from there
- * and publishes the offset ({@link ClockWasAhead}). The corrected times are used only for display.
+ * and publishes the offset ({@link ClockWasAhead}). The corrected times are used for display and for pruning, and never
+ * decide what counts.
  */
 public final class EntryTimes {
     private final Map<NodeId, NavigableMap<Long, Correction>> byAuthor = new HashMap<>();

@@ -79,6 +79,7 @@ import dev.weft.controlplane.nodeplane.wire.Message.Introduced;
 import dev.weft.controlplane.nodeplane.wire.Message.Refused;
 import dev.weft.controlplane.nodeplane.wire.Packet;
 import dev.weft.controlplane.nodeplane.wire.SealedDatagrams;
+import dev.weft.controlplane.time.AgeClock;
 import dev.weft.controlplane.time.Moment;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -296,6 +297,10 @@ public final class NodeCore {
         return transmitter.unsent();
     }
 
+    public AgeClock age() {
+        return clock.age();
+    }
+
     public Phase phase() {
         return phase;
     }
@@ -358,6 +363,7 @@ public final class NodeCore {
         NodeCore next = new NodeCore(config, crypto, keys, stored, List.copyOf(contacts.values()), random);
         next.counters().putAll(counters());
         next.verifyAheadWith(verifier);
+        next.age().resume(age().note());
         if (unsent().isHolding()) {
             next.unsent().holdAfter(unsent().after());
         } else {

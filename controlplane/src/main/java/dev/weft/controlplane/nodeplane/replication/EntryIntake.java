@@ -185,9 +185,14 @@ public final class EntryIntake {
         return write(event);
     }
 
+    /** A checkpoint releases expired invites for good. */
+    private long releaseMillis() {
+        return clock.age().millis(Checkpoints.LATE_INVITEE_GRACE_MILLIS);
+    }
+
     private void takeCheckpointRoom() {
         if (checkpointRoom <= 0) {
-            checkpointRoom = Checkpoints.room(ledger, ownFeed.self(), clock.wallMillis());
+            checkpointRoom = Checkpoints.room(ledger, ownFeed.self(), releaseMillis());
         }
         if (checkpointRoom <= 0) {
             writeCheckpoint();
@@ -227,12 +232,12 @@ public final class EntryIntake {
     /** Nothing reads the ledger between two parts, since an accusation may be released by one and kept by the next. */
     private void writeCheckpoint() {
         checkpointRoom = 0;
-        int overflow = Checkpoints.overflow(ledger, ownFeed.self(), clock.wallMillis());
+        int overflow = Checkpoints.overflow(ledger, ownFeed.self(), releaseMillis());
         if (overflow > 0) {
             outbox.warn("checkpoint.overflow", "released", overflow);
         }
         Entry before = null;
-        for (Checkpoint part : Checkpoints.parts(ledger, ownFeed.self(), clock.wallMillis())) {
+        for (Checkpoint part : Checkpoints.parts(ledger, ownFeed.self(), releaseMillis())) {
             List<Long> kept = new ArrayList<>(part.kept());
             if (before != null) {
                 kept.add(before.sequence());
@@ -442,7 +447,7 @@ public final class EntryIntake {
 
     /** Prunes the entries that no longer matter. */
     void prune(long retentionMillis) {
-        List<Pruning> dropped = ledger.prune(clock.wallMillis(), retentionMillis);
+        List<Pruning> dropped = ledger.prune(clock.age().millis(retentionMillis), retentionMillis);
         dropped.forEach(outbox::prune);
         if (!dropped.isEmpty()) {
             outbox.count("feeds.pruned", dropped.size());

@@ -238,11 +238,12 @@ public final class DirectOutbox {
 
     /** Expires messages that can no longer be delivered, and resends those whose receipt is overdue. */
     public void expireAndRetry(Moment now) {
+        long aged = context.agedMillis(context.config.directExpiryMillis(), now);
         for (Open found : List.copyOf(open.values())) {
             String gone = peers.hasLost(found.message.to(), found.message.time())
                     ? Peers.REMOVED
                     : peers.goneBecause(found.message.to());
-            if (!gone.isEmpty() || now.wallMillis() >= found.message.expiresAtMillis()) {
+            if (!gone.isEmpty() || aged >= found.message.expiresAtMillis()) {
                 expire(found, gone.isEmpty() ? "it expired before a receipt came" : gone, now);
             } else if (now.millis() >= found.retryAtMillis) {
                 connections.get(found.connection).ifPresent(connection -> transmit(found, connection, now));

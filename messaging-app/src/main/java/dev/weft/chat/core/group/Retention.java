@@ -47,7 +47,8 @@ public final class Retention {
 
     /** Called periodically to prune messages that were stored too long ago. */
     public void age(Moment now) {
-        long oldest = now.wallMillis() - context.config.keptMillis();
+        long aged = context.agedMillis(context.config.keptMillis(), now);
+        long oldest = aged - context.config.keptMillis();
         for (AuthorFeed feed : List.copyOf(feeds.all())) {
             long first = feed.held.first();
             if (first > 0 && first < feed.held.last()) {
@@ -60,8 +61,7 @@ public final class Retention {
         }
         if (now.millis() - oldDroppedAt >= OLD_PERIOD_MILLIS) {
             oldDroppedAt = now.millis();
-            context.outbox.write(
-                    new StoreWrite.OldDropped(oldest, now.wallMillis() - ID_LIVES * context.config.keptMillis()));
+            context.outbox.write(new StoreWrite.OldDropped(oldest, aged - ID_LIVES * context.config.keptMillis()));
         }
     }
 

@@ -38,7 +38,8 @@ public record ChatStep(
 
     private static boolean isElsewhere(StoreWrite write) {
         return switch (write.kind()) {
-            case HEAD_NAMED, HELD_ELSEWHERE -> true;
+            // A note of the age is lost only together with all that was dated after it.
+            case HEAD_NAMED, HELD_ELSEWHERE, AGED -> true;
             case ITEM_ADDED ->
                 ((StoreWrite.ItemAdded) write).item() instanceof ConversationItem.Group group
                         && group.origin() != Origin.WRITTEN;

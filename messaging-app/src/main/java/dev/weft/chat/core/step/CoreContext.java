@@ -11,6 +11,7 @@ import dev.weft.chat.store.StoredState;
 import dev.weft.controlplane.feed.HybridTime;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.time.AgeClock;
 import dev.weft.controlplane.time.Moment;
 import java.util.NavigableSet;
 import java.util.Set;
@@ -21,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 /** State shared by all parts of a core: its identity, dependencies, hybrid clock and counters. */
 public final class CoreContext {
     private static final int MAX_TOO_LATE = 256;
+    /** A shorter run does not age the messages. */
+    private static final long AGE_NOTE_MILLIS = 600_000;
 
     public final ChatConfig config;
     public final ChatIdentity identity;
@@ -37,6 +40,7 @@ public final class CoreContext {
     /** The local user's machines, including this one. */
     private Set<NodeId> own = Set.of();
 
+    private final AgeClock age;
     private long start;
     private long lastTime;
     private long lastArrival;
@@ -57,7 +61,22 @@ public final class CoreContext {
         this.lastTime = Math.min(state.lastTime(), ChatLimits.LATE_TIME);
         witness(state.lastTime());
         this.lastArrival = state.lastArrival();
+        this.age = new AgeClock(Math.max(config.keptMillis(), config.directExpiryMillis()));
+        age.resume(state.ageNote());
+        age.resumeAt(HybridTime.wallMillis(state.lastTime()));
         raiseStart(state.startNumber());
+    }
+
+    /** The time by which something with that lifetime is deleted or given up. */
+    public long agedMillis(long lifetimeMillis, Moment now) {
+        age.see(now);
+        return age.millis(lifetimeMillis);
+    }
+
+    /** Call it for each step, so that a clock that is behind is stored together with what it has dated. */
+    public void noteAge(Moment now) {
+        age.see(now);
+        age.takeNote(AGE_NOTE_MILLIS).ifPresent(note -> outbox.write(new StoreWrite.Aged(note)));
     }
 
     /** Whether the chat belongs to this machine's user. */

@@ -2,6 +2,7 @@ package dev.weft.chat.store.sqlite;
 
 import dev.weft.chat.conversation.Preferences;
 import dev.weft.controlplane.feed.StoreException;
+import dev.weft.controlplane.time.AgeClock;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
@@ -15,6 +16,7 @@ final class Schema {
 
     static final int VERSION = 3;
 
+    private static final String RUNNING_TIME = "running_time";
     private static final String MUTED = "muted";
     private static final String QUIET_UNTIL = "quiet_until";
 
@@ -161,6 +163,17 @@ final class Schema {
 
     static void metaNumber(Sql sql, String key, long value) throws SQLException {
         sql.update("INSERT OR REPLACE INTO meta VALUES (?, ?)", key, Long.toString(value));
+    }
+
+    /** @throws IllegalArgumentException if it is damaged */
+    static String ageNote(Sql sql) throws SQLException {
+        String note = meta(sql, RUNNING_TIME);
+        new AgeClock(0).resume(note);
+        return note;
+    }
+
+    static void ageNote(Sql sql, String note) throws SQLException {
+        sql.update("INSERT OR REPLACE INTO meta VALUES (?, ?)", RUNNING_TIME, note);
     }
 
     static Preferences preferences(Sql sql) throws SQLException {

@@ -145,7 +145,8 @@ public final class SqliteChatStore implements ChatStore {
                 evidence.heldElsewhere(),
                 Schema.preferences(sql),
                 people.claims(),
-                people.revoked()));
+                people.revoked(),
+                Schema.ageNote(sql)));
     }
 
     @Override
@@ -208,6 +209,7 @@ public final class SqliteChatStore implements ChatStore {
             case HELD_ELSEWHERE -> evidence.add((StoreWrite.HeldElsewhere) write);
             case EVIDENCE_ADDED -> lines.add(((StoreWrite.EvidenceAdded) write).evidence());
             case MARKED_READ -> markRead((StoreWrite.MarkedRead) write);
+            case AGED -> Schema.ageNote(sql, ((StoreWrite.Aged) write).note());
             case PREFERRED -> Schema.preferences(sql, ((StoreWrite.Preferred) write).preferences());
             case PERSON_CLAIMED -> people.put((StoreWrite.PersonClaimed) write);
             case REVOKED -> people.put((StoreWrite.Revoked) write);

@@ -19,6 +19,7 @@ import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
+import dev.weft.controlplane.time.AgeClock;
 import dev.weft.controlplane.time.Moment;
 import dev.weft.controlplane.time.TokenBucket;
 import java.net.InetSocketAddress;
@@ -350,6 +351,11 @@ public final class CoordinatorCore {
                     given.entries().size() + " entries: at most " + Bodies.MAX_ENTRIES + " are taken at a time");
         }
         return receiver.take(given.entries(), sender);
+    }
+
+    /** The clock by which the ledger is pruned. */
+    public AgeClock age() {
+        return receiver.age;
     }
 
     private void requireStore() throws RefusedException {

@@ -9,6 +9,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.Verdict;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
+import dev.weft.controlplane.time.AgeClock;
 import dev.weft.controlplane.time.Moment;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,6 +28,8 @@ final class EntryReceiver {
 
     /** The maximum number of refused entries listed in a response. */
     private static final int MAX_NAMED = 20;
+
+    final AgeClock age = new AgeClock(RETENTION_MILLIS);
 
     private final Ledger ledger;
     private final EntryLog log;
@@ -95,9 +98,10 @@ final class EntryReceiver {
 
     /** Periodically prunes the entries that the machines have released. */
     void wake(Moment now) {
+        age.see(now);
         if (now.millis() - prunedAt >= PRUNE_INTERVAL_MILLIS) {
             prunedAt = now.millis();
-            ledger.prune(now.wallMillis(), RETENTION_MILLIS).forEach(effects::prune);
+            ledger.prune(age.millis(RETENTION_MILLIS), RETENTION_MILLIS).forEach(effects::prune);
         }
     }
 }
