@@ -1,12 +1,11 @@
 package dev.weft.agent.daemon;
 
-import dev.weft.agent.link.Link;
-import dev.weft.agent.link.Cause;
-import java.util.Set;
 import dev.weft.agent.diagnosis.RoutingFindings;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.finding.Health;
 import dev.weft.agent.finding.Symptom;
+import dev.weft.agent.link.Cause;
+import dev.weft.agent.link.Link;
 import dev.weft.agent.link.Links;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.reconcile.Reconciler;
@@ -23,6 +22,7 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -54,16 +54,20 @@ record LocalRouting(Reconciler reconciler, Health health, ControlPlane controlPl
                         PeerState::key,
                         peer -> new GuestContact(
                                 peer.latestHandshakeSeconds(),
-                                peer.receivedBytes() > 0 && now - peer.latestHandshakeSeconds() < PeerState.SESSION_SECONDS)));
+                                peer.receivedBytes() > 0
+                                        && now - peer.latestHandshakeSeconds() < PeerState.SESSION_SECONDS)));
     }
 
     @Override
     public Set<NodeId> unreachable() {
-return links.apply(controlPlane.snapshot()).all().stream().filter(link -> link.state() == Link.State.DOWN && link.cause() != Cause.CONNECTING).map(link -> link.member().id()).collect(Collectors.toSet());
-}
+        return links.apply(controlPlane.snapshot()).all().stream()
+                .filter(link -> link.state() == Link.State.DOWN && link.cause() != Cause.CONNECTING)
+                .map(link -> link.member().id())
+                .collect(Collectors.toSet());
+    }
 
-@Override
-public List<NodeId> exits() {
+    @Override
+    public List<NodeId> exits() {
         return reconciler.settings().exit().in(controlPlane.snapshot().view());
     }
 

@@ -1,6 +1,5 @@
 package dev.weft.agent.decision;
 
-import dev.weft.controlplane.routing.DialledAddress;
 import dev.weft.agent.routing.GatewayChoice;
 import dev.weft.agent.routing.GuestConfiguration;
 import dev.weft.agent.routing.GuestEndpoint;
@@ -16,6 +15,7 @@ import dev.weft.controlplane.View;
 import dev.weft.controlplane.ledger.inquiry.ExpectationGuard;
 import dev.weft.controlplane.ledger.plan.GuestPlan;
 import dev.weft.controlplane.ledger.plan.OldMembers;
+import dev.weft.controlplane.routing.DialledAddress;
 import dev.weft.controlplane.routing.Gateway;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.surroundings.Surroundings;

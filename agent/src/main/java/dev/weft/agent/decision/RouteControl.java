@@ -1,6 +1,5 @@
 package dev.weft.agent.decision;
 
-import java.util.Set;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.finding.Severity;
 import dev.weft.agent.http.json.NamedNodeJson;
@@ -29,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,8 +38,10 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
     public RoutesJson list() {
         Snapshot snapshot = controlPlane.snapshot();
         View view = snapshot.view();
-        List<NamedNodeJson> exits = machine.exits().stream().map(exit -> NamedNodeJson.of(exit, view)).toList();
-Set<NodeId> unreachable = machine.unreachable();
+        List<NamedNodeJson> exits = machine.exits().stream()
+                .map(exit -> NamedNodeJson.of(exit, view))
+                .toList();
+        Set<NodeId> unreachable = machine.unreachable();
         List<RoutesJson.RouteJson> routes = OfferedRoute.in(view).stream()
                 .map(route -> json(route, snapshot, unreachable))
                 .toList();
@@ -60,7 +62,8 @@ Set<NodeId> unreachable = machine.unreachable();
         RouteChoices choices = machine.choices();
         return new RoutesJson(
                 routes,
-                exits.isEmpty() ? null : exits.get(0), exits.stream().skip(1).toList(),
+                exits.isEmpty() ? null : exits.get(0),
+                exits.stream().skip(1).toList(),
                 choices.declined().stream().map(Ranges::text).toList(),
                 choices.preferred().stream().map(Ranges::text).toList(),
                 Stream.concat(notes.stream(), remarks.stream()).toList(),
@@ -126,7 +129,9 @@ Set<NodeId> unreachable = machine.unreachable();
         } else if (!route.router().equals(self)
                 && routing != null
                 && routing.local().contains(range)) {
-            return RoutesJson.LOCAL; } else if (unreachable.contains(route.router())) { return RoutesJson.UNREACHABLE;
+            return RoutesJson.LOCAL;
+        } else if (unreachable.contains(route.router())) {
+            return RoutesJson.UNREACHABLE;
         } else if (faults.reason(route.offer()).isPresent()) {
             return RoutesJson.BLOCKED;
         } else if (route.router().equals(self)) {
@@ -134,7 +139,7 @@ Set<NodeId> unreachable = machine.unreachable();
         } else if (route.offer().isExit()) {
             String chosen = routing != null && routing.usesExit() ? RoutesJson.CARRYING : RoutesJson.BLOCKED;
             String unused = machine.exits().contains(route.router()) ? RoutesJson.STANDBY : RoutesJson.AVAILABLE;
-return route.router().equals(machine.exit()) ? chosen : unused;
+            return route.router().equals(machine.exit()) ? chosen : unused;
         }
         NodeId carrier = routing == null ? null : routing.carriers().get(range);
         if (carrier != null) {
@@ -162,12 +167,14 @@ return route.router().equals(machine.exit()) ? chosen : unused;
     }
 
     /** A request without a node ends the use of exits. */
-public RoutesJson useExits(RoutesJson.Request request) {
-List<String> fallbacks = Objects.requireNonNullElse(request.fallbacks(), List.of());
-if (fallbacks.stream().anyMatch(Objects::isNull) || (request.node() == null && !fallbacks.isEmpty())) {
-throw new IllegalArgumentException("name the first exit in node, and a member in each of the fallbacks");
-}
-machine.useExits(Stream.concat(Stream.ofNullable(request.node()), fallbacks.stream()).map(plan()::exitToUse).toList());
+    public RoutesJson useExits(RoutesJson.Request request) {
+        List<String> fallbacks = Objects.requireNonNullElse(request.fallbacks(), List.of());
+        if (fallbacks.stream().anyMatch(Objects::isNull) || (request.node() == null && !fallbacks.isEmpty())) {
+            throw new IllegalArgumentException("name the first exit in node, and a member in each of the fallbacks");
+        }
+        machine.useExits(Stream.concat(Stream.ofNullable(request.node()), fallbacks.stream())
+                .map(plan()::exitToUse)
+                .toList());
         return listAfterChange();
     }
 

@@ -41,7 +41,10 @@ public final class GuestFindings {
     public static Optional<String> move(Guest guest, View view) {
         return guest.movedTo(view)
                 .map(address -> "the gateway of the guest " + guest.name() + " has moved to "
-                        + Ranges.text(IpPrefix.host(address)) + (guest.dialled() == null ? ", and the guest has not connected since" : ", and its configuration has the former address"));
+                        + Ranges.text(IpPrefix.host(address))
+                        + (guest.dialled() == null
+                                ? ", and the guest has not connected since"
+                                : ", and its configuration has the former address"));
     }
 
     private static Optional<String> cause(Guest guest, GuestState state, Snapshot snapshot) {

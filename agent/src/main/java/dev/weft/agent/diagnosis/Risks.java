@@ -1,6 +1,5 @@
 package dev.weft.agent.diagnosis;
 
-import dev.weft.controlplane.routing.DialledAddress;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.routing.Inbound;
@@ -9,6 +8,7 @@ import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.invite.Rendezvous;
+import dev.weft.controlplane.routing.DialledAddress;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.program.command.Remedy;
@@ -87,7 +87,8 @@ public final class Risks {
         List<Guest> guests = Guest.in(view).stream()
                 .map(Fact::value)
                 .filter(guest -> guest.gateway().equals(gateway.id())
-                        && guest.dialled() != null && !DialledAddress.NAME.equals(guest.dialled())
+                        && guest.dialled() != null
+                        && !DialledAddress.NAME.equals(guest.dialled())
                         && !guest.hasExpired(epochSeconds))
                 .toList();
         return guests.stream()

@@ -1,8 +1,5 @@
 package dev.weft.agent.diagnosis;
 
-import java.util.Optional;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.link.Link;
@@ -20,6 +17,9 @@ import dev.weft.controlplane.routing.OfferedRoute;
 import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.program.command.Remedy;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What the offers, the approvals and the tunnels mean for this machine's routes and its exit. */
@@ -57,17 +57,21 @@ public final class RoutingFindings {
      * @param status null before the first pass
      */
     public static List<Finding> ofExit(List<NodeId> chosen, @Nullable RoutingStatus status, Links links) {
-NodeId exit = RoutingStatus.exitAmong(chosen, status);
+        NodeId exit = RoutingStatus.exitAmong(chosen, status);
         if (exit == null) {
             return List.of();
         }
 
         View view = links.snapshot().view();
         if (!exitFault(view, exit, links).isEmpty()) {
-Finding unusable = Code.EXIT_UNUSABLE.found("nothing reaches the internet, because " + chosen.stream().map(each -> exitFault(view, each, links)).filter(fault -> !fault.isEmpty()).collect(Collectors.joining(", and ")));
-return List.of(addingSpare(chosen, links).map(unusable::mendedBy).orElse(unusable));
-}
-String standIn = exit.equals(chosen.get(0)) ? "" : ", which stands in for " + name(view, chosen.get(0));
+            Finding unusable = Code.EXIT_UNUSABLE.found("nothing reaches the internet, because "
+                    + chosen.stream()
+                            .map(each -> exitFault(view, each, links))
+                            .filter(fault -> !fault.isEmpty())
+                            .collect(Collectors.joining(", and ")));
+            return List.of(addingSpare(chosen, links).map(unusable::mendedBy).orElse(unusable));
+        }
+        String standIn = exit.equals(chosen.get(0)) ? "" : ", which stands in for " + name(view, chosen.get(0));
         return List.of(
                 status != null && status.usesExit()
                         ? Code.EXIT_IN_USE.found("all traffic for the internet leaves at " + name(view, exit) + standIn)
@@ -76,20 +80,29 @@ String standIn = exit.equals(chosen.get(0)) ? "" : ", which stands in for " + na
                                         + " is not fully set up on this machine, so traffic may be blocked or may pass beside it"));
     }
 
-    /** An exit reads the traffic, so only the user may add one. The command would refuse those that are none any more. */
-private static Optional<Remedy> addingSpare(List<NodeId> chosen, Links links) {
-View view = links.snapshot().view();
-Topology topology = Topology.of(view, links.snapshot().self(), 0);
-List<NodeId> kept = chosen.stream().filter(topology::isExit).limit(ExitChoice.MAX_EXITS - 1).toList();
-return view.members().stream()
-.filter(spare -> topology.isExit(spare.id()) && !chosen.contains(spare.id()))
-.filter(spare -> spare.status().isPresent() && exitFault(view, spare.id(), links).isEmpty())
-.findFirst()
-.map(spare -> Remedy.here("To let " + spare.name() + " take over",
-Stream.concat(kept.stream().flatMap(exit -> view.member(exit).stream()), Stream.of(spare)).map(exit -> Names.argument(exit, view)).collect(Collectors.joining(" ", "weft exit use ", ""))));
-}
+    /**
+     * An exit reads the traffic, so only the user may add one. The command would refuse those that are none any more.
+     */
+    private static Optional<Remedy> addingSpare(List<NodeId> chosen, Links links) {
+        View view = links.snapshot().view();
+        Topology topology = Topology.of(view, links.snapshot().self(), 0);
+        List<NodeId> kept = chosen.stream()
+                .filter(topology::isExit)
+                .limit(ExitChoice.MAX_EXITS - 1)
+                .toList();
+        return view.members().stream()
+                .filter(spare -> topology.isExit(spare.id()) && !chosen.contains(spare.id()))
+                .filter(spare -> spare.status().isPresent()
+                        && exitFault(view, spare.id(), links).isEmpty())
+                .findFirst()
+                .map(spare -> Remedy.here(
+                        "To let " + spare.name() + " take over",
+                        Stream.concat(kept.stream().flatMap(exit -> view.member(exit).stream()), Stream.of(spare))
+                                .map(exit -> Names.argument(exit, view))
+                                .collect(Collectors.joining(" ", "weft exit use ", ""))));
+    }
 
-private static String exitFault(View view, NodeId exit, Links links) {
+    private static String exitFault(View view, NodeId exit, Links links) {
         String name = name(view, exit);
         if (exit.equals(ExitChoice.UNREADABLE)) {
             return "the file '" + ExitChoice.FILE + "' in the state folder does not say which exit to use";

@@ -1,6 +1,5 @@
 package dev.weft.agent.finding;
 
-import java.util.List;
 import dev.weft.controlplane.Member;
 import dev.weft.program.command.Remedy;
 import java.util.Arrays;

@@ -1,6 +1,5 @@
 package dev.weft.agent.path;
 
-import java.util.stream.Stream;
 import dev.weft.agent.kernel.DesiredPeer;
 import dev.weft.agent.routing.ForwardingFaults;
 import dev.weft.agent.wireguard.PeerState;
@@ -30,6 +29,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,7 +67,7 @@ public final class PathCore {
 
     private final StandingTunnels standing = new StandingTunnels();
     private final RouterChoice routers = new RouterChoice();
-private final ExitTurns exits = new ExitTurns();
+    private final ExitTurns exits = new ExitTurns();
     private final Punching punching;
 
     private Map<PublicKey32, PeerPath> paths = Map.of();
@@ -209,7 +209,9 @@ private final ExitTurns exits = new ExitTurns();
         Predicate<OfferedRoute> isBlocked = route -> ForwardingFaults.statedBy(route.router(), now.view())
                 .reason(route.offer())
                 .isPresent();
-        Stream.concat(routers.observe(now.topology().remoteRoutes(), tunnels, isBlocked, now.millis()).stream(), exits.observe(now, tunnels, isBlocked).stream())
+        Stream.concat(
+                        routers.observe(now.topology().remoteRoutes(), tunnels, isBlocked, now.millis()).stream(),
+                        exits.observe(now, tunnels, isBlocked).stream())
                 .forEach(doubted -> pathTo.apply(doubted)
                         .ifPresent(path -> orders.nudges().add(path.peer().key())));
     }
@@ -217,7 +219,7 @@ private final ExitTurns exits = new ExitTurns();
     private Decisions decide(Situation now) {
         Decisions next = new Decisions(
                 new TreeSet<>(), new HashSet<>(), routers.carriers(), new ArrayList<>(), punching.ranges());
-next.carriers.putAll(exits.carriers());
+        next.carriers.putAll(exits.carriers());
         paths.forEach((key, path) -> {
             if (path.state() == PeerPath.State.SILENT) {
                 next.silent.add(path.peer().member().id());

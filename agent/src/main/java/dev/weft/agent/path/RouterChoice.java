@@ -27,7 +27,10 @@ public final class RouterChoice {
     /** Long enough for several probes to be lost. */
     static final long SILENT_MILLIS = 2_500;
 
-    /** The first router gets its range back once it has answered so long, if the order matters: the user has given that of exits, and without masquerading both sites must choose alike. */
+    /**
+     * The first router gets its range back once it has answered so long, if the order matters: the user has given that
+     * of exits, and without masquerading both sites must choose alike.
+     */
     static final long STEADY_MILLIS = 30_000;
 
     private final Map<IpPrefix, NodeId> carriers = new TreeMap<>();
@@ -46,7 +49,10 @@ public final class RouterChoice {
     public record Tunnel(boolean hasSession, long unansweredMillis, Set<IpPrefix> ranges) {
         public static final Tunnel NONE = new Tunnel(false, 0, Set.of());
 
-boolean answers() { return hasSession && unansweredMillis < SILENT_MILLIS; } }
+        boolean answers() {
+            return hasSession && unansweredMillis < SILENT_MILLIS;
+        }
+    }
 
     /**
      * Returns the routers to probe: those that share a range and owe an answer, unless they have been given up.
@@ -63,15 +69,23 @@ boolean answers() { return hasSession && unansweredMillis < SILENT_MILLIS; } }
                 .map(OfferedRoute::router)
                 .collect(Collectors.toSet());
         health.keySet().retainAll(routers);
-        Set<NodeId> able = routes.values().stream().flatMap(List::stream).filter(isBlocked.negate()).map(OfferedRoute::router).collect(Collectors.toSet());
-routers.forEach(router -> health.put(router, next(health.get(router), tunnels.apply(router), able.contains(router), nowMillis)));
+        Set<NodeId> able = routes.values().stream()
+                .flatMap(List::stream)
+                .filter(isBlocked.negate())
+                .map(OfferedRoute::router)
+                .collect(Collectors.toSet());
+        routers.forEach(router ->
+                health.put(router, next(health.get(router), tunnels.apply(router), able.contains(router), nowMillis)));
         carriers.keySet().retainAll(routes.keySet());
         Set<NodeId> doubted = new TreeSet<>();
         routes.forEach((range, offers) -> {
             NodeId carrier = choose(range, offers, tunnels, isBlocked, nowMillis);
             carriers.put(range, carrier);
-            offers.stream().map(OfferedRoute::router).filter(router -> router.equals(carrier) || healthOf(router).works())
-.filter(router -> offers.size() > 1 && tunnels.apply(router).unansweredMillis() > 0).forEach(doubted::add);
+            offers.stream()
+                    .map(OfferedRoute::router)
+                    .filter(router -> router.equals(carrier) || healthOf(router).works())
+                    .filter(router -> offers.size() > 1 && tunnels.apply(router).unansweredMillis() > 0)
+                    .forEach(doubted::add);
         });
         wakeMillis = routes.values().stream().anyMatch(offers -> offers.size() > 1)
                 ? nowMillis + POLL_MILLIS
@@ -106,7 +120,8 @@ routers.forEach(router -> health.put(router, next(health.get(router), tunnels.ap
         boolean hasFailed = current == null
                 || blocked.contains(current)
                 || nowMillis - healthOf(current).heardMillis() >= SILENT_MILLIS;
-        boolean keepsOrder = offers.stream().anyMatch(offer -> offer.offer().isExit() || !offer.offer().masquerade());
+        boolean keepsOrder = offers.stream()
+                .anyMatch(offer -> offer.offer().isExit() || !offer.offer().masquerade());
         for (NodeId router : routers) {
             Health other = healthOf(router);
             if (router.equals(current) && !hasFailed) {

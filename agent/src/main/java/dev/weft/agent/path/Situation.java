@@ -1,6 +1,5 @@
 package dev.weft.agent.path;
 
-import java.util.List;
 import dev.weft.agent.kernel.DesiredInterface;
 import dev.weft.agent.routing.Topology;
 import dev.weft.agent.wireguard.PeerState;
@@ -13,6 +12,7 @@ import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -29,7 +29,8 @@ import java.util.stream.Stream;
  */
 public record Situation(
         Snapshot snapshot,
-        Topology topology, List<NodeId> exits,
+        Topology topology,
+        List<NodeId> exits,
         DesiredInterface wanted,
         WireGuardState wireguard,
         Uplinks uplinks,

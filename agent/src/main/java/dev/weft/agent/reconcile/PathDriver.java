@@ -107,7 +107,8 @@ final class PathDriver {
     Situation situation(Snapshot snapshot, Topology topology, DesiredInterface wanted, WireGuardState wireguard) {
         return new Situation(
                 snapshot,
-                topology, settings.exit().in(snapshot.view()),
+                topology,
+                settings.exit().in(snapshot.view()),
                 wanted,
                 wireguard,
                 underlay.uplinks(),

@@ -75,7 +75,7 @@ public final class ReconcilePass {
     private final StatusKeeper status;
     private final NetworkNotes notes;
     private final GuestSessions guestSessions;
-private final BootFile bootFile;
+    private final BootFile bootFile;
     private final BootFile addressFile;
     private final Derivation derivation = new Derivation();
     private final RefusedTables refusedTables = new RefusedTables();
@@ -97,7 +97,7 @@ private final BootFile bootFile;
         reader = new KernelReader(machine, interfaceName, addressFile.addresses(), clock);
         applier = new Applier(machine);
         notes = new NetworkNotes(settings.stateFolder());
-guestSessions = new GuestSessions(settings.stateFolder());
+        guestSessions = new GuestSessions(settings.stateFolder());
         bootFile = new BootFile(settings.stateFolder().resolve(BootFile.FILE));
         guard = new InterfaceGuard(machine, settings, notes);
         access = new AccessControl(machine, settings.rules(), clock);
@@ -275,7 +275,7 @@ guestSessions = new GuestSessions(settings.stateFolder());
                     ? step(snapshot, derive(snapshot, before, withoutTable()), mesh.wireguard())
                     : new Orders();
             result = settle(snapshot, before);
-renewGuests(result);
+            renewGuests(result);
             if (result.mesh().failure().isEmpty()) {
                 carryOut(orders, result, mesh.wireguard());
                 if (!result.actual().differsOnlyInTraffic(before, interfaceName)) {
@@ -296,15 +296,15 @@ renewGuests(result);
     }
 
     private void renewGuests(PassResult result) {
-if (result.isInPlace(Feature.GUESTS)) {
-String name = InterfaceNames.forGuests(interfaceName);
-List<Step> steps = guestSessions.renewals(result.actual().of(name).peers(), clock.epochSeconds());
-// A failure must not end the pass. The next one finds and reports what is wrong with that interface.
-applier.apply(Plan.ofPeers(name, steps), true, table -> "");
-}
-}
+        if (result.isInPlace(Feature.GUESTS)) {
+            String name = InterfaceNames.forGuests(interfaceName);
+            List<Step> steps = guestSessions.renewals(result.actual().of(name).peers(), clock.epochSeconds());
+            // A failure must not end the pass. The next one finds and reports what is wrong with that interface.
+            applier.apply(Plan.ofPeers(name, steps), true, table -> "");
+        }
+    }
 
-/** Lets the path core take a step between passes. Unless it decides something new, only WireGuard is read. */
+    /** Lets the path core take a step between passes. Unless it decides something new, only WireGuard is read. */
     synchronized void look(Snapshot snapshot) {
         PassResult result = last;
         if (Derivation.isUnknown(snapshot)) {
@@ -602,7 +602,12 @@ applier.apply(Plan.ofPeers(name, steps), true, table -> "");
     SortedMap<PublicKey32, PeerState> guestPeers() {
         PassResult before = last;
         SortedMap<PublicKey32, PeerState> peers = new TreeMap<>();
-if (before != null) { before.actual().of(InterfaceNames.forGuests(interfaceName)).peers().forEach((key, peer) -> peers.put(key, guestSessions.remembering(peer))); }
-return peers;
+        if (before != null) {
+            before.actual()
+                    .of(InterfaceNames.forGuests(interfaceName))
+                    .peers()
+                    .forEach((key, peer) -> peers.put(key, guestSessions.remembering(peer)));
+        }
+        return peers;
     }
 }

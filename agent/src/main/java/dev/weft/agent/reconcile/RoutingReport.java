@@ -56,7 +56,8 @@ final class RoutingReport {
                 layout.carriers().keySet().stream().filter(layout::isLocal).collect(Collectors.toSet()),
                 result.isInPlace(Feature.ROUTING) ? layout.preferredHosts() : List.of(),
                 layout.inputs().host().essentials(),
-                exit == null ? null : exit.member(), exit != null && hasRoute(Offer.EXIT.range()) ? exit.addresses().get(0) : null,
+                exit == null ? null : exit.member(),
+                exit != null && hasRoute(Offer.EXIT.range()) ? exit.addresses().get(0) : null,
                 result.isInPlace(Feature.ROUTING),
                 gateway(),
                 ForwardingFaults.of(layout.inputs().topology(), layout.disconnected(), this::cause)

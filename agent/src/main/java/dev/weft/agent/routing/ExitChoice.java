@@ -1,9 +1,5 @@
 package dev.weft.agent.routing;
 
-import java.util.List;
-import java.util.Set;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
 import dev.weft.agent.os.MachineException;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
@@ -13,7 +9,10 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The exits that this machine uses, kept in its state folder as one id on each line, the preferred one first. */
 public final class ExitChoice {
@@ -24,7 +23,7 @@ public final class ExitChoice {
 
     public static final int MAX_EXITS = 8;
 
-private static final int MAX_BYTES = 256;
+    private static final int MAX_BYTES = 256;
 
     private final Path file;
     private volatile List<NodeId> chosen;
@@ -35,38 +34,43 @@ private static final int MAX_BYTES = 256;
     }
 
     private static List<NodeId> read(Path file) {
-try (InputStream lines = Files.newInputStream(file)) {
-String text = new String(lines.readNBytes(MAX_BYTES), StandardCharsets.UTF_8);
-return checked(Stream.of(text.strip().split("\\R", -1)).map(NodeId::parse).toList());
-} catch (IOException | IllegalArgumentException e) {
-return List.of(UNREADABLE);
-}
-}
+        try (InputStream lines = Files.newInputStream(file)) {
+            String text = new String(lines.readNBytes(MAX_BYTES), StandardCharsets.UTF_8);
+            return checked(
+                    Stream.of(text.strip().split("\\R", -1)).map(NodeId::parse).toList());
+        } catch (IOException | IllegalArgumentException e) {
+            return List.of(UNREADABLE);
+        }
+    }
 
-private static List<NodeId> checked(List<NodeId> exits) {
-if (exits.size() > MAX_EXITS || Set.copyOf(exits).size() < exits.size()) {
-throw new IllegalArgumentException("name at most " + MAX_EXITS + " exits, and each only once");
-}
-return List.copyOf(exits);
-}
+    private static List<NodeId> checked(List<NodeId> exits) {
+        if (exits.size() > MAX_EXITS || Set.copyOf(exits).size() < exits.size()) {
+            throw new IllegalArgumentException("name at most " + MAX_EXITS + " exits, and each only once");
+        }
+        return List.copyOf(exits);
+    }
 
-/** Whether traffic for the internet is confined to an exit. */
-public boolean isMade() { return !chosen.isEmpty(); }
+    /** Whether traffic for the internet is confined to an exit. */
+    public boolean isMade() {
+        return !chosen.isEmpty();
+    }
 
-public List<NodeId> get() { return chosen; }
+    public List<NodeId> get() {
+        return chosen;
+    }
 
-/** The chosen members or, for those that have been replaced, their successors. */
-public List<NodeId> in(View view) {
-return chosen.stream().map(view::inPlaceOf).distinct().toList();
-}
+    /** The chosen members or, for those that have been replaced, their successors. */
+    public List<NodeId> in(View view) {
+        return chosen.stream().map(view::inPlaceOf).distinct().toList();
+    }
 
-/** @throws IllegalArgumentException if there are too many, or one is there twice */
-public synchronized void set(List<NodeId> wanted) {
-List<NodeId> exits = checked(wanted);
-if (!exits.isEmpty()) {
-String text = exits.stream().map(exit -> exit + "\n").collect(Collectors.joining());
-SecretFiles.write(file, text.getBytes(StandardCharsets.UTF_8));
-} else {
+    /** @throws IllegalArgumentException if there are too many, or one is there twice */
+    public synchronized void set(List<NodeId> wanted) {
+        List<NodeId> exits = checked(wanted);
+        if (!exits.isEmpty()) {
+            String text = exits.stream().map(exit -> exit + "\n").collect(Collectors.joining());
+            SecretFiles.write(file, text.getBytes(StandardCharsets.UTF_8));
+        } else {
             try {
                 Files.deleteIfExists(file);
             } catch (IOException e) {

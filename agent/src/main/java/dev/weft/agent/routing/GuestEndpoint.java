@@ -1,6 +1,5 @@
 package dev.weft.agent.routing;
 
-import java.util.Optional;
 import dev.weft.agent.config.PublicEndpoint;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Endpoint;
@@ -12,6 +11,7 @@ import dev.weft.controlplane.routing.Ranges;
 import java.net.Inet4Address;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,12 +46,13 @@ public record GuestEndpoint(
     }
 
     static Optional<IpPrefix> bestAddress(List<Endpoint> endpoints) {
-return endpoints.stream().map(endpoint -> IpPrefix.host(endpoint.address()))
-// A phone has IPv4 in more places than IPv6.
-.min(Comparator.comparing(Ranges::isPrivate).thenComparing(address -> !address.isIpv4()));
-}
+        return endpoints.stream()
+                .map(endpoint -> IpPrefix.host(endpoint.address()))
+                // A phone has IPv4 in more places than IPv6.
+                .min(Comparator.comparing(Ranges::isPrivate).thenComparing(address -> !address.isIpv4()));
+    }
 
-/** The endpoint that the gateway's router has mapped, or else this one. */
+    /** The endpoint that the gateway's router has mapped, or else this one. */
     public GuestEndpoint behind(GuestMapping router) {
         return router.outer()
                 .filter(outer -> outer.address() instanceof Inet4Address)

@@ -1,6 +1,5 @@
 package dev.weft.agent.routing;
 
-import java.util.Set;
 import dev.weft.agent.finding.Finding;
 import dev.weft.controlplane.GuestContact;
 import dev.weft.controlplane.identity.NodeId;
@@ -9,6 +8,7 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -28,16 +28,18 @@ public interface RoutingMachine {
     Optional<PublicKey32> peerFor(InetAddress address);
 
     /** The members to which the tunnel is down. */
-Set<NodeId> unreachable();
+    Set<NodeId> unreachable();
 
-/** The exits that this machine has chosen, the preferred one first. */
-List<NodeId> exits();
+    /** The exits that this machine has chosen, the preferred one first. */
+    List<NodeId> exits();
 
-/** The one of them that gets the traffic; null if none is chosen. */
-default @Nullable NodeId exit() { return RoutingStatus.exitAmong(exits(), status()); }
+    /** The one of them that gets the traffic; null if none is chosen. */
+    default @Nullable NodeId exit() {
+        return RoutingStatus.exitAmong(exits(), status());
+    }
 
-/** Chooses exits, or none. */
-void useExits(List<NodeId> exits);
+    /** Chooses exits, or none. */
+    void useExits(List<NodeId> exits);
 
     RouteChoices choices();
 

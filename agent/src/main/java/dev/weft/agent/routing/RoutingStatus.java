@@ -37,16 +37,20 @@ public record RoutingStatus(
         Set<IpPrefix> local,
         List<IpPrefix> preferred,
         Set<IpPrefix> essentials,
-        @Nullable NodeId exitMember, @Nullable InetAddress exit,
+        @Nullable NodeId exitMember,
+        @Nullable InetAddress exit,
         boolean isSetUp,
         @Nullable Gateway gateway,
         ForwardingFaults faults) {
     /** The chosen exit whose turn it is, or the first until a pass has followed the choice; null for none. */
-public static @Nullable NodeId exitAmong(List<NodeId> chosen, @Nullable RoutingStatus status) {
-return chosen.stream().filter(exit -> status != null && exit.equals(status.exitMember)).findFirst().orElse(chosen.isEmpty() ? null : chosen.get(0));
-}
+    public static @Nullable NodeId exitAmong(List<NodeId> chosen, @Nullable RoutingStatus status) {
+        return chosen.stream()
+                .filter(exit -> status != null && exit.equals(status.exitMember))
+                .findFirst()
+                .orElse(chosen.isEmpty() ? null : chosen.get(0));
+    }
 
-/** Whether all traffic for the internet is confined to the exit. */
+    /** Whether all traffic for the internet is confined to the exit. */
     public boolean usesExit() {
         return exit != null && isSetUp;
     }

@@ -1,7 +1,5 @@
 package dev.weft.agent.http;
 
-import java.math.BigInteger;
-import dev.weft.controlplane.routing.GatewayPlace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.hosts.AcceptedDomains;
@@ -24,6 +22,7 @@ import dev.weft.controlplane.naming.DnsServers;
 import dev.weft.controlplane.naming.DomainName;
 import dev.weft.controlplane.naming.OwnDomain;
 import dev.weft.controlplane.routing.Gateway;
+import dev.weft.controlplane.routing.GatewayPlace;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.Resident;
@@ -32,6 +31,7 @@ import dev.weft.controlplane.routing.StrandedGuests;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -103,8 +103,12 @@ class FactSentencesTest {
                     Gateway.KEY,
                     Gateway.receiving(Samples.key(2), 51_830, List.of(PHONE)),
                     "reported that it receives 1 guest on port 51830"),
-            new Sample("gateway-place", Gateway.KEY, new GatewayPlace(Endpoint.parseAddress("192.0.2.1"), false, BigInteger.TWO), "reported that guests find it at 192.0.2.1"),
-new Sample(
+            new Sample(
+                    "gateway-place",
+                    Gateway.KEY,
+                    new GatewayPlace(Endpoint.parseAddress("192.0.2.1"), false, BigInteger.TWO),
+                    "reported that guests find it at 192.0.2.1"),
+            new Sample(
                     "port-mapping",
                     "guests",
                     new GuestMapping(Optional.of(Endpoint.parse("192.0.2.1:51830"))),

@@ -81,7 +81,8 @@ class PathCoreTest {
         return core.step(
                 new Situation(
                         snapshot,
-                        Topology.of(snapshot.view(), snapshot.self(), seconds), List.of(),
+                        Topology.of(snapshot.view(), snapshot.self(), seconds),
+                        List.of(),
                         MeshInterface.of(snapshot.view(), snapshot.self(), config, Set.of(), Paths.NONE),
                         new WireGuardState(Optional.of(config.ownKey()), 51_820, peers, List.of()),
                         uplinks,

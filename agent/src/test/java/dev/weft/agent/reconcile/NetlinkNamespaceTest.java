@@ -1,7 +1,5 @@
 package dev.weft.agent.reconcile;
 
-import java.util.stream.IntStream;
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -14,12 +12,14 @@ import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.IpPrefix;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -58,15 +58,21 @@ class NetlinkNamespaceTest {
 
     @Test
     void aRouteOfALargeTableGoesWhenAnotherTypeReplacesIt(@TempDir Path folder) throws IOException {
-        Path batch = Files.write(folder.resolve("routes"), IntStream.range(0, 5_000)
-                .mapToObj(number -> "route add blackhole 10.200.%d.%d".formatted(number / 256, number % 256)).toList());
+        Path batch = Files.write(
+                folder.resolve("routes"),
+                IntStream.range(0, 5_000)
+                        .mapToObj(number -> "route add blackhole 10.200.%d.%d".formatted(number / 256, number % 256))
+                        .toList());
         node.run("ip", "-batch", batch.toString());
         IpPrefix range = IpPrefix.parse("10.9.0.0/24");
         for (String type : List.of("unreachable", "blackhole", "prohibit", "throw")) {
             node.run("ip", "route", "replace", range.toString(), "via", "198.18.0.254");
             assertThat(node.network().routes()).extracting(Route::destination).contains(range);
             node.run("ip", "route", "replace", type, range.toString());
-            assertThat(node.network().routes()).extracting(Route::destination).as(type).doesNotContain(range);
+            assertThat(node.network().routes())
+                    .extracting(Route::destination)
+                    .as(type)
+                    .doesNotContain(range);
         }
     }
 

@@ -1,15 +1,16 @@
 package dev.weft.agent.story;
 
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.agent.story.Machine.Fault;
+import dev.weft.agent.testing.StoredStates;
+import dev.weft.agent.world.Kind;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static java.time.Duration.ofSeconds;
-import dev.weft.agent.world.Kind;
-import dev.weft.agent.testing.StoredStates;
-import dev.weft.agent.story.Machine.Fault;
 
 /** Phones that cannot connect although nothing is wrong with their guest. */
 @Stories

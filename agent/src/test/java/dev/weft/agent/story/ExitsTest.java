@@ -1,15 +1,16 @@
 package dev.weft.agent.story;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.stream.Stream;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.agent.story.Machine.Fault;
+import dev.weft.agent.world.Kind;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static java.time.Duration.ofSeconds;
-import dev.weft.agent.world.Kind;
-import dev.weft.agent.story.Machine.Fault;
 
 /** A laptop, and two exits that it may use. */
 @Stories
@@ -50,22 +51,30 @@ class ExitsTest {
     }
 
     private void browse(Stage stage, Duration time) {
-        assertThat(stage.within(time, () -> !laptop.pings(site))).as("a ping is lost").isFalse();
+        assertThat(stage.within(time, () -> !laptop.pings(site)))
+                .as("a ping is lost")
+                .isFalse();
     }
 
     private void assertSenders(Machine... exits) {
-        assertThat(senders).isEqualTo(Stream.of(exits).map(Machine::outerAddress).toList());
+        assertThat(senders)
+                .isEqualTo(Stream.of(exits).map(Machine::outerAddress).toList());
     }
 
     @Test
     void theSecondTakesOverUntilTheFirstIsSteady(WorldStage stage) {
         build(stage);
-        assertThat(laptop.weft("exit", "use", "home", "cloud")).containsPattern("home +carrying").containsPattern("cloud +standby");
+        assertThat(laptop.weft("exit", "use", "home", "cloud"))
+                .containsPattern("home +carrying")
+                .containsPattern("cloud +standby");
         awaitExit(stage, home, Duration.ZERO);
         home.set(Fault.POWERLESS, true);
         awaitExit(stage, cloud, TAKEOVER);
         browse(stage, Mesh.SOON);
-        assertThat(laptop.weft("exit")).containsPattern("home +unreachable").containsPattern("cloud +carrying").contains("leaves at cloud, which stands in for home");
+        assertThat(laptop.weft("exit"))
+                .containsPattern("home +unreachable")
+                .containsPattern("cloud +carrying")
+                .contains("leaves at cloud, which stands in for home");
         assertThat(Mesh.findings(laptop)).doesNotContain("exit-unusable");
 
         for (int seconds : List.of(10, 20, 26)) {
@@ -112,9 +121,13 @@ class ExitsTest {
         build(stage);
         laptop.weft("exit", "use", "home");
         home.set(Fault.POWERLESS, true);
-        assertThat(stage.within(Mesh.SOON, () -> laptop.pings(site))).as("an exit that was not chosen is used").isFalse();
+        assertThat(stage.within(Mesh.SOON, () -> laptop.pings(site)))
+                .as("an exit that was not chosen is used")
+                .isFalse();
         assertThat(laptop.weft("exit")).containsPattern("home +unreachable").containsPattern("cloud +available");
-        assertThat(Mesh.says(laptop, "status")).contains("weft exit use home cloud").doesNotContain("weft exit off");
+        assertThat(Mesh.says(laptop, "status"))
+                .contains("weft exit use home cloud")
+                .doesNotContain("weft exit off");
         laptop.weft("exit", "use", "home", "cloud");
         awaitExit(stage, cloud, Duration.ZERO);
 
@@ -134,9 +147,12 @@ class ExitsTest {
         laptop.weft("exit", "use", "home", "cloud");
         assertThat(Mesh.says(laptop, "exit", "use", "cloud", "cloud")).contains("only once");
         assertThat(Mesh.says(laptop, "exit", "use", "cloud", "laptop")).contains("offers no exit");
-        assertThat(laptop.attempt("{\"exit\": \"home\"}", List.of("inventory", "host")).out()).contains("cloud");
+        assertThat(laptop.attempt("{\"exit\": \"home\"}", List.of("inventory", "host"))
+                        .out())
+                .contains("cloud");
         assertThat(laptop.get("/v1/routes").at("/exit/name").asText()).isEqualTo("home");
-        assertThat(laptop.get("/v1/routes").get("fallbacks").findValuesAsText("name")).containsExactly("cloud");
+        assertThat(laptop.get("/v1/routes").get("fallbacks").findValuesAsText("name"))
+                .containsExactly("cloud");
 
         laptop.attempt("{\"exit\": \"home\", \"prune\": true}", List.of("inventory", "host"));
         assertThat(laptop.weft("exit")).containsPattern("home +carrying").containsPattern("cloud +available");

@@ -1,6 +1,5 @@
 package dev.weft.agent.testing;
 
-import java.util.Set;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.routing.RouteChoices;
 import dev.weft.agent.routing.RoutingMachine;
@@ -12,6 +11,7 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -40,14 +40,18 @@ public final class FakeRouting implements RoutingMachine {
     }
 
     @Override
-    public Set<NodeId> unreachable() { return Set.of(); }
-
-@Override
-public List<NodeId> exits() { return exits;
+    public Set<NodeId> unreachable() {
+        return Set.of();
     }
 
     @Override
-    public void useExits(List<NodeId> chosen) { exits = chosen;
+    public List<NodeId> exits() {
+        return exits;
+    }
+
+    @Override
+    public void useExits(List<NodeId> chosen) {
+        exits = chosen;
     }
 
     @Override

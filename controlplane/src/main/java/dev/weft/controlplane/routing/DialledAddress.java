@@ -14,9 +14,9 @@ import java.util.Optional;
  */
 public record DialledAddress(InetAddress address, boolean wasAnnounced) {
     /** Stands for a DNS name, which follows the gateway. */
-public static final DialledAddress NAME = new DialledAddress(Endpoint.parseAddress("0.0.0.0"), false);
+    public static final DialledAddress NAME = new DialledAddress(Endpoint.parseAddress("0.0.0.0"), false);
 
-/** For a configuration that is written now. */
+    /** For a configuration that is written now. */
     public static DialledAddress of(InetAddress address, Member gateway) {
         return new DialledAddress(
                 address, gateway.endpoints().stream().map(Endpoint::address).anyMatch(address::equals));

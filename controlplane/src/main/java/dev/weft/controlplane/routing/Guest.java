@@ -59,7 +59,7 @@ public record Guest(
     private static final String FIRST_KEY = "first-key";
     private static final String DIALS = "dials";
     private static final String DIALS_NAME = "dials-name";
-private static final String ANNOUNCED = "announced";
+    private static final String ANNOUNCED = "announced";
     private static final byte[] ID_DOMAIN = "weft-guest".getBytes(StandardCharsets.US_ASCII);
 
     public Guest {
@@ -107,7 +107,11 @@ private static final String ANNOUNCED = "announced";
 
     /** Where its gateway is now, if its configuration has, or seems to have, an address that the gateway has left. */
     public Optional<InetAddress> movedTo(View view) {
-        return dialled == null ? GatewayPlace.of(gateway, view).filter(place -> place.misses(this)).map(GatewayPlace::address) : view.member(gateway).flatMap(dialled::replacementAt);
+        return dialled == null
+                ? GatewayPlace.of(gateway, view)
+                        .filter(place -> place.misses(this))
+                        .map(GatewayPlace::address)
+                : view.member(gateway).flatMap(dialled::replacementAt);
     }
 
     /**
@@ -233,7 +237,9 @@ private static final String ANNOUNCED = "announced";
         if (!firstKey.equals(key)) {
             fields.put(FIRST_KEY, firstKey.toString());
         }
-        if (DialledAddress.NAME.equals(dialled)) { fields.put(DIALS_NAME, "true"); } else if (dialled != null) {
+        if (DialledAddress.NAME.equals(dialled)) {
+            fields.put(DIALS_NAME, "true");
+        } else if (dialled != null) {
             fields.put(DIALS, dialled.address().getHostAddress());
             fields.put(ANNOUNCED, Boolean.toString(dialled.wasAnnounced()));
         }
@@ -260,8 +266,10 @@ private static final String ANNOUNCED = "announced";
 
     /** Earlier versions ignore the field, so nonsense in it must not make the guest unreadable. */
     private static @Nullable DialledAddress readDialled(Map<String, String> fields) {
-        if (fields.containsKey(DIALS_NAME)) { return DialledAddress.NAME; }
-String text = fields.get(DIALS);
+        if (fields.containsKey(DIALS_NAME)) {
+            return DialledAddress.NAME;
+        }
+        String text = fields.get(DIALS);
         try {
             return text == null
                     ? null

@@ -153,14 +153,18 @@ final class HostCommand extends MatchCommand<Host> {
             }
         }
         if (exit != null && !exit.equals(Host.NONE)) {
-            useExit(exit, now, wanted.prune()); }
+            useExit(exit, now, wanted.prune());
+        }
     }
 
     /** The exit may be joining, or be approved, later in the same rollout. */
-    private void useExit(String exit, RoutesJson now, boolean prunes) { NamedNodeJson used = now.exit();
+    private void useExit(String exit, RoutesJson now, boolean prunes) {
+        NamedNodeJson used = now.exit();
         try {
-            if (used != null && ask(Api.member(exit)).id().equals(used.id()) && (!prunes || now.fallbacks().isEmpty())) {
-now.fallbacks().forEach(other -> report.unlisted.add("its fallback to the exit " + other.name()));
+            if (used != null
+                    && ask(Api.member(exit)).id().equals(used.id())
+                    && (!prunes || now.fallbacks().isEmpty())) {
+                now.fallbacks().forEach(other -> report.unlisted.add("its fallback to the exit " + other.name()));
                 return;
             }
             change(

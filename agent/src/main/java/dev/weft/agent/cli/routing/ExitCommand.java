@@ -1,6 +1,5 @@
 package dev.weft.agent.cli.routing;
 
-import java.util.List;
 import dev.weft.agent.cli.command.NextStep;
 import dev.weft.agent.daemon.AgentLauncher;
 import dev.weft.agent.http.client.AgentNotRunningException;
@@ -8,6 +7,7 @@ import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.RoutesJson;
 import dev.weft.agent.routing.ExitChoice;
 import dev.weft.controlplane.routing.Offer;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -50,21 +50,21 @@ public final class ExitCommand extends RoutesCommand {
             footer = {
                 "",
                 "The local network and incoming connections go on working. If the exit fails, the next one that you have named",
-"takes over until it is back. If all fail, nothing gets out until 'weft exit off'. An exit can read whatever is",
-"not encrypted.",
-"",
-"Examples:",
-"  weft exit use node2",
-"  weft exit use home cloud",
+                "takes over until it is back. If all fail, nothing gets out until 'weft exit off'. An exit can read whatever is",
+                "not encrypted.",
+                "",
+                "Examples:",
+                "  weft exit use node2",
+                "  weft exit use home cloud",
             })
     static final class Use extends RoutesCommand {
         @Parameters(arity = "1..*", paramLabel = "NODE", description = NODE)
-private List<String> nodes;
+        private List<String> nodes;
 
         @Override
         protected void run() {
             List<String> fallbacks = nodes.subList(1, nodes.size());
-show(ask(Api.useExit(new RoutesJson.Request(Offer.EXIT_KEY, nodes.get(0), null, null, fallbacks))), true);
+            show(ask(Api.useExit(new RoutesJson.Request(Offer.EXIT_KEY, nodes.get(0), null, null, fallbacks))), true);
         }
     }
 

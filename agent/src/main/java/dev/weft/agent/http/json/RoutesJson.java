@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record RoutesJson(
         List<RouteJson> routes,
-        @Nullable NamedNodeJson exit, List<NamedNodeJson> fallbacks,
+        @Nullable NamedNodeJson exit,
+        List<NamedNodeJson> fallbacks,
         List<String> declined,
         List<String> preferred,
         List<String> notes,
@@ -32,15 +33,16 @@ public record RoutesJson(
     public static final String PENDING = "pending";
 
     /** The tunnel to its router is down. */
-public static final String UNREACHABLE = "unreachable";
+    public static final String UNREACHABLE = "unreachable";
 
-public static final String BLOCKED = "blocked";
+    public static final String BLOCKED = "blocked";
     public static final String OWN = "own";
     public static final String LOCAL = "local";
     public static final String DECLINED = "declined";
 
     /** An older agent omits the choices. */
-    public RoutesJson { fallbacks = Objects.requireNonNullElse(fallbacks, List.of());
+    public RoutesJson {
+        fallbacks = Objects.requireNonNullElse(fallbacks, List.of());
         declined = Objects.requireNonNullElse(declined, List.of());
         preferred = Objects.requireNonNullElse(preferred, List.of());
     }
@@ -69,15 +71,22 @@ public static final String BLOCKED = "blocked";
      * @param range a range, or {@code exit}
      * @param node the router or the exit
      * @param as the range under which the members reach it
-     * @param fallbacks the exits that take over from that one; left out if empty, since an older agent refuses the field
+     * @param fallbacks the exits that take over from that one; left out if empty, since an older agent refuses the
+     *     field
      */
     public record Request(
             @Nullable String range,
             @Nullable String node,
             @Nullable String as,
-            @Nullable Boolean masquerade, @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<String> fallbacks) {
-public Request(@Nullable String range, @Nullable String node, @Nullable String as, @Nullable Boolean masquerade) { this(range, node, as, masquerade, null); }
-}
+            @Nullable Boolean masquerade,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
+            List<String> fallbacks) {
+        public Request(
+                @Nullable String range, @Nullable String node, @Nullable String as, @Nullable Boolean masquerade) {
+            this(range, node, as, masquerade, null);
+        }
+    }
 
     /** Declines, prefers or resets a range or a host. */
     public record Choice(@Nullable String range) {}

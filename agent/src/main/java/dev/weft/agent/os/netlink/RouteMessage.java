@@ -37,8 +37,8 @@ sealed interface RouteMessage {
 
     int UNREACHABLE = 7;
 
-/** RTN_BLACKHOLE, _UNREACHABLE, _PROHIBIT and _THROW. Each may replace a route, whose end is then not reported. */
-Set<Integer> DEAD_ENDS = Set.of(6, UNREACHABLE, 8, 9);
+    /** RTN_BLACKHOLE, _UNREACHABLE, _PROHIBIT and _THROW. Each may replace a route, whose end is then not reported. */
+    Set<Integer> DEAD_ENDS = Set.of(6, UNREACHABLE, 8, 9);
 
     /** The metric that the kernel gives an IPv6 route that names none. */
     int DEFAULT_IPV6_METRIC = 1_024;

@@ -53,10 +53,13 @@ public record Rule(
 
     /** The selector for packets that have this bit of their mark set. */
     public static String marked(int bit) {
-        return marked(bit, 0); }
+        return marked(bit, 0);
+    }
 
-/** The selector for packets that have this bit set, and none of the others. */
-public static String marked(int bit, int others) { return "fwmark 0x%x/0x%x".formatted(bit, bit | others); }
+    /** The selector for packets that have this bit set, and none of the others. */
+    public static String marked(int bit, int others) {
+        return "fwmark 0x%x/0x%x".formatted(bit, bit | others);
+    }
 
     /** The arguments of {@code ip rule del}, and of {@code add} without {@link #OWNER}. */
     public String words() {

@@ -70,15 +70,21 @@ final class ExitChains {
     }
 
     private String markingReplies() {
-return chain("replies", "filter hook prerouting priority dstnat - 10", join(
-List.of("iifname " + inside + " accept"),
-byFamily("%1$s saddr %2$s %1$s daddr %2$s fib daddr type != local accept", own.nearby()),
-List.of(Marks.clearing(Marks.BESIDE_EXIT), "ct direction reply " + PASS_EXIT,
-// For a container's published port, a strict rp_filter must find the route that the reply takes.
-"fib daddr type local " + PASS_EXIT)));
-}
+        return chain(
+                "replies",
+                "filter hook prerouting priority dstnat - 10",
+                join(
+                        List.of("iifname " + inside + " accept"),
+                        byFamily("%1$s saddr %2$s %1$s daddr %2$s fib daddr type != local accept", own.nearby()),
+                        List.of(
+                                Marks.clearing(Marks.BESIDE_EXIT),
+                                "ct direction reply " + PASS_EXIT,
+                                // For a container's published port, a strict rp_filter must find the route that the
+                                // reply takes.
+                                "fib daddr type local " + PASS_EXIT)));
+    }
 
-private static String authorities(String family, String type) {
+    private static String authorities(String family, String type) {
         return "  set authorities_" + family + " { type " + type + "; size " + MAX_AUTHORITIES
                 + "; flags dynamic, timeout; timeout " + AUTHORITY_SECONDS + "s; }\n";
     }

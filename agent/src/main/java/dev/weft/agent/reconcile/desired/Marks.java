@@ -2,7 +2,10 @@ package dev.weft.agent.reconcile.desired;
 
 import dev.weft.agent.os.network.ContainerNetworks;
 
-/** The bits of a packet's mark by which the tables tell the routing rules what they have decided. No bit is Weft's alone, since Cilium and Calico use the whole upper half, so a table clears a bit before it decides. */
+/**
+ * The bits of a packet's mark by which the tables tell the routing rules what they have decided. No bit is Weft's
+ * alone, since Cilium and Calico use the whole upper half, so a table clears a bit before it decides.
+ */
 final class Marks {
     /** Lets a packet pass the rules of the mesh's interfaces. Without the routing table, no packet has it. */
     static final int ADMITTED = 0x0200_0000;
@@ -20,10 +23,12 @@ final class Marks {
     static final int TO_SELF = 0x2000_0000;
 
     /** Where Cilium says that the upper half is an identity. */
-static final int CILIUM_MAGIC = 0x0f00;
+    static final int CILIUM_MAGIC = 0x0f00;
 
-private Marks() {}
+    private Marks() {}
 
-/** The statement that takes a bit out of the mark. */
-static String clearing(int bit) { return "meta mark set meta mark & 0x%x".formatted(~bit); }
+    /** The statement that takes a bit out of the mark. */
+    static String clearing(int bit) {
+        return "meta mark set meta mark & 0x%x".formatted(~bit);
+    }
 }

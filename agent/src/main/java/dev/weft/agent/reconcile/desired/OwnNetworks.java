@@ -1,9 +1,9 @@
 package dev.weft.agent.reconcile.desired;
 
-import dev.weft.agent.os.network.UnderlayRoutes;
 import dev.weft.agent.kernel.Sysctl;
 import dev.weft.agent.os.network.ContainerNetworks;
 import dev.weft.agent.os.network.Route;
+import dev.weft.agent.os.network.UnderlayRoutes;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.routing.Ranges;
 import java.util.Comparator;
@@ -41,11 +41,13 @@ record OwnNetworks(Inputs.Host host) {
     }
 
     /** The ranges that the machine routes in the same way with any mark, so that a pod's packet can keep its own. */
-List<IpPrefix> nearby() {
-return Stream.concat(host.onLink().stream(), routedRanges().stream()).filter(range -> range.prefixLength() > UnderlayRoutes.MAX_DEFAULT_PREFIX_LENGTH).toList();
-}
+    List<IpPrefix> nearby() {
+        return Stream.concat(host.onLink().stream(), routedRanges().stream())
+                .filter(range -> range.prefixLength() > UnderlayRoutes.MAX_DEFAULT_PREFIX_LENGTH)
+                .toList();
+    }
 
-/** The networks whose hosts may have this machine as their gateway. Containers' engines see to their own. */
+    /** The networks whose hosts may have this machine as their gateway. Containers' engines see to their own. */
     List<IpPrefix> served() {
         return widest(
                 host.routes().stream()

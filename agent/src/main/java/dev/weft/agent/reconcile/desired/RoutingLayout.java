@@ -74,8 +74,11 @@ public record RoutingLayout(
                                 .findFirst()
                                 .orElse(offers.get(0).router())));
         NodeId turn = inputs.tunnels().carriers().get(Offer.EXIT.range());
-NodeId chosen = inputs.settings().exits().stream().map(view::inPlaceOf)
-.min(Comparator.comparing((NodeId each) -> !topology.isExit(each)).thenComparing(each -> !each.equals(turn))).orElse(null);
+        NodeId chosen = inputs.settings().exits().stream()
+                .map(view::inPlaceOf)
+                .min(Comparator.comparing((NodeId each) -> !topology.isExit(each))
+                        .thenComparing(each -> !each.equals(turn)))
+                .orElse(null);
         Exit exit = chosen == null
                 ? null
                 : new Exit(

@@ -26,8 +26,10 @@ final class RoutingRules {
     private static final String MAIN = Rule.LOOKUP_MAIN;
     private static final String LOCAL = "lo";
 
-/** Neither matches a connection that has no source yet. */
-private static final List<String> ANY_IPV6_SOURCE = Stream.of("::/1", "8000::/1").map(half -> "from " + IpPrefix.parse(half) + " ").toList();
+    /** Neither matches a connection that has no source yet. */
+    private static final List<String> ANY_IPV6_SOURCE = Stream.of("::/1", "8000::/1")
+            .map(half -> "from " + IpPrefix.parse(half) + " ")
+            .toList();
 
     private final RoutingLayout layout;
     private final Footprint names;
@@ -149,7 +151,7 @@ private static final List<String> ANY_IPV6_SOURCE = Stream.of("::/1", "8000::/1"
         }
         if (!mesh.isIpv4() && layout.marksIpv6Sources()) {
             String fromMesh = Rule.marked(Marks.FROM_MESH, Marks.CILIUM_MAGIC);
-block(0, LOCAL, null, fromMesh + " lookup " + names.routesTable());
+            block(0, LOCAL, null, fromMesh + " lookup " + names.routesTable());
             block(0, LOCAL, null, fromMesh + " lookup " + names.exitTable());
         }
         layout.remoteRanges().stream()
@@ -190,7 +192,7 @@ block(0, LOCAL, null, fromMesh + " lookup " + names.routesTable());
 
     private void addExit() {
         lead("", null, "");
-        
+
         // A new connection has no source address yet. One with an address of another interface is a reply, which
         // leaves where its request came in; the nftables table drops whatever else has such a source.
         String toExit = " goto " + names.priority(8);
@@ -198,12 +200,12 @@ block(0, LOCAL, null, fromMesh + " lookup " + names.routesTable());
                 .forEach(source -> block(6, LOCAL, null, "from " + source + toExit));
         if (mesh.isIpv4()) {
             block(6, LOCAL, null, "from 0.0.0.0/32" + toExit);
-            }
-// A socket may have any mark, so that counts only once the machine's new connections have been sent on.
-for (String source : mesh.isIpv4() ? List.of("") : ANY_IPV6_SOURCE) {
-block(7, LOCAL, null, source + MAIN);
-block(7, "", null, source + Rule.marked(Marks.BESIDE_EXIT) + " " + MAIN);
-}
+        }
+        // A socket may have any mark, so that counts only once the machine's new connections have been sent on.
+        for (String source : mesh.isIpv4() ? List.of("") : ANY_IPV6_SOURCE) {
+            block(7, LOCAL, null, source + MAIN);
+            block(7, "", null, source + Rule.marked(Marks.BESIDE_EXIT) + " " + MAIN);
+        }
         block(8, "", null, "lookup " + names.exitTable());
         // The route in that table goes with the interface.
         block(9, "", null, Rule.PROHIBIT);

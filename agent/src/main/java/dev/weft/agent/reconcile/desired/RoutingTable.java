@@ -102,12 +102,20 @@ final class RoutingTable {
      */
     private List<String> admitReversePaths() {
         String outside = "iifname != " + inside + " ";
-        List<String> intoMesh = byFamily(outside + "%s daddr %s " + ADMIT, join(topology.mesh(), topology.guestRanges(), layout.carriers().keySet()));
-return layout.exit() == null ? intoMesh : join(intoMesh, byFamily(outside + "%s daddr %s accept", new OwnNetworks(layout.host()).nearby()), List.of(outside + "fib daddr type != local " + ADMIT));
+        List<String> intoMesh = byFamily(
+                outside + "%s daddr %s " + ADMIT,
+                join(topology.mesh(), topology.guestRanges(), layout.carriers().keySet()));
+        return layout.exit() == null
+                ? intoMesh
+                : join(
+                        intoMesh,
+                        byFamily(outside + "%s daddr %s accept", new OwnNetworks(layout.host()).nearby()),
+                        List.of(outside + "fib daddr type != local " + ADMIT));
     }
 
     private void admit() {
-        List<String> rules = join(admitReversePaths(), List.of("iifname != " + inside + " accept", Marks.clearing(Marks.ADMITTED)));
+        List<String> rules =
+                join(admitReversePaths(), List.of("iifname != " + inside + " accept", Marks.clearing(Marks.ADMITTED)));
         for (Guest guest : topology.ownGuests()) {
             Instant expires = guest.expires();
             if (expires != null) {

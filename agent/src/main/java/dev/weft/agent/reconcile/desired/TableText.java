@@ -286,7 +286,8 @@ final class TableText {
                 "iifname " + inside + " %s daddr %s fib daddr type local meta mark set meta mark | " + Marks.TO_SELF,
                 topology.ownRoutes().stream().map(Offer::range).toList());
         List<String> clearing = List.of("iifname " + inside + " " + Marks.clearing(Marks.TO_SELF));
-objects.append(NftText.chain("own_addresses", "filter hook prerouting priority dstnat - 10", NftText.join(clearing, rules)));
+        objects.append(NftText.chain(
+                "own_addresses", "filter hook prerouting priority dstnat - 10", NftText.join(clearing, rules)));
     }
 
     private static String hook(String name, String priority) {

@@ -1,6 +1,5 @@
 package dev.weft.controlplane.ledger.event;
 
-import dev.weft.controlplane.routing.GatewayPlace;
 import dev.weft.controlplane.StopNotice;
 import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.identity.NodeName;
@@ -11,6 +10,7 @@ import dev.weft.controlplane.naming.DnsServers;
 import dev.weft.controlplane.naming.DomainName;
 import dev.weft.controlplane.naming.OwnDomain;
 import dev.weft.controlplane.routing.Gateway;
+import dev.weft.controlplane.routing.GatewayPlace;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.Resident;
@@ -64,7 +64,7 @@ public enum FactKind {
     STRANDED_GUESTS(StrandedGuests.TOPIC.name(), false, EntryTopic.PHONES),
     GATEWAY(Gateway.TOPIC.name(), false, EntryTopic.PHONES),
     GATEWAY_PLACE(GatewayPlace.TOPIC.name(), false, EntryTopic.BOOKKEEPING),
-PORT_MAPPING("port-mapping", false, EntryTopic.PHONES),
+    PORT_MAPPING("port-mapping", false, EntryTopic.PHONES),
     SEALED_KEY(SealedKey.TOPIC.name(), false, EntryTopic.BOOKKEEPING),
     ACCEPTED("accepted", false, EntryTopic.NAMES),
     TUNNELS("tunnels", false, EntryTopic.BOOKKEEPING),
@@ -171,7 +171,8 @@ PORT_MAPPING("port-mapping", false, EntryTopic.PHONES),
 
     /** Whether agents state it by themselves while all is well. */
     public boolean isRoutine() {
-        return this == GATEWAY || this == GATEWAY_PLACE
+        return this == GATEWAY
+                || this == GATEWAY_PLACE
                 || this == PORT_MAPPING
                 || this == SEALED_KEY
                 || this == ACCEPTED

@@ -1,10 +1,9 @@
 package dev.weft.controlplane.ledger.event;
 
-import dev.weft.controlplane.routing.GatewayPlace;
-import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.StopNotice;
 import dev.weft.controlplane.Topic;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.NodeName;
@@ -13,6 +12,7 @@ import dev.weft.controlplane.ledger.event.Event.Stated;
 import dev.weft.controlplane.naming.DomainName;
 import dev.weft.controlplane.naming.OwnDomain;
 import dev.weft.controlplane.routing.Gateway;
+import dev.weft.controlplane.routing.GatewayPlace;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.Ranges;
@@ -78,8 +78,11 @@ public final class FactText {
                 "reported that it has lost the key in the configuration of "
                         + Phrases.count(read(StrandedGuests.TOPIC, fact).marks().size(), "guest");
             case GATEWAY -> gateway(read(Gateway.TOPIC, fact));
-            case GATEWAY_PLACE -> "reported that guests find it at " + Ranges.text(IpPrefix.host(read(GatewayPlace.TOPIC, fact).address()));
-case PORT_MAPPING -> {
+            case GATEWAY_PLACE ->
+                "reported that guests find it at "
+                        + Ranges.text(
+                                IpPrefix.host(read(GatewayPlace.TOPIC, fact).address()));
+            case PORT_MAPPING -> {
                 String outer = Topic.required(fact.fields(), "outer");
                 yield outer.equals("none")
                         ? "reported that its router does not forward the port for guests"
@@ -125,7 +128,7 @@ case PORT_MAPPING -> {
             case FORWARDING -> "reported that its trouble with carrying traffic is over";
             case STRANDED_GUESTS -> "withdrew its report of a lost key for guests";
             case GATEWAY -> "stopped receiving guests";
-case GATEWAY_PLACE -> "withdrew its report of where guests find it";
+            case GATEWAY_PLACE -> "withdrew its report of where guests find it";
             case PORT_MAPPING -> "withdrew its report about the port for guests";
             case ACCEPTED -> "reported that it accepts none of the network's domains";
             case SEALED_KEY -> "removed the encrypted copy of its key for guests";
