@@ -59,11 +59,13 @@ class ExitUserLabTest {
             List<Long> millis = new ArrayList<>();
             for (int cut = 0; cut < 3; cut++) {
                 if (cut > 0) {
-                    network.start(2);
+                    network.heal(); network.start(2);
                 }
                 sites.awaitPage(1, SITE, "site sees 198.18.0.2");
                 long start = System.nanoTime();
-                network.powerOff(2);
+                // The node's kernel lives on, and its refusals would hasten the verdict.
+network.isolate(2);
+network.powerOff(2);
                 awaitSpare(sites);
                 millis.add(Duration.ofNanos(System.nanoTime() - start).toMillis());
             }
@@ -99,8 +101,8 @@ class ExitUserLabTest {
             sites.sh(INTERNET, "nft reset counters");
             assertThat(stranded(sites, SITE)).as("in version 0.7").hasSize(4);
 
-            RunningPing ping = RunningPing.start(network.lab, POD, SITE, 20);
             Reboot.withoutAgent(network, sites, 1);
+RunningPing ping = RunningPing.start(network.lab, POD, SITE, 20);
             assertThat(Reboot.isGuarded(sites, 1)).isTrue();
             sites.sh(1, "echo 1 | tee /proc/sys/net/ipv4/conf/*/forwarding");
             mark(sites, MARKS.get(MARKS.size() - 1));
