@@ -49,9 +49,9 @@ public final class ExitCommand extends RoutesCommand {
             description = "Send all traffic for the internet through a member, DNS included.",
             footer = {
                 "",
-                "The local network and incoming connections go on working. If the exit fails, the next one that you have named",
-                "takes over until it is back. If all fail, nothing gets out until 'weft exit off'. An exit can read whatever is",
-                "not encrypted.",
+                "The local network and incoming connections go on working. If the exit fails, the next one that you",
+"have named takes over until it is back. If all fail, nothing gets out until 'weft exit off'. An exit",
+"can read whatever is not encrypted.",
                 "",
                 "Examples:",
                 "  weft exit use node2",
