@@ -68,6 +68,19 @@ public class LostServerTest {
         Mesh.awaitPing(stage, home, cloud, ofMinutes(1));
     }
 
+    @Test
+    void neitherItsPlaceNorItsPortAloneMakesARelay(Stage stage) {
+        Machine home = Mesh.of(stage, "home", "cloud").get(0);
+        Machine laptop = stage.join(stage.machine("laptop", Kind.EASY), home);
+        Machine successor = stage.machine("successor", Kind.SYMMETRIC);
+        successor.join(home.weft("replace", "cloud", "--yes"));
+        Mesh.awaitPing(stage, laptop, successor, ofMinutes(1));
+
+        assertThat(Mesh.findings(home)).contains("relays-by-default");
+        assertThat(Mesh.findings(laptop)).doesNotContain("relays-by-default");
+        assertThat(Mesh.findings(successor)).doesNotContain("relays-by-default");
+    }
+
     private static void joinAsTold(Stage stage, Machine server, Machine home, String token) {
         server.join(token);
         Matcher command = LOCATE.matcher("");

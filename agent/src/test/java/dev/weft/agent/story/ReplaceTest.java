@@ -3,6 +3,7 @@ package dev.weft.agent.story;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
 import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.story.Machine.Fault;
@@ -95,6 +96,43 @@ class ReplaceTest {
         assertThat(Mesh.says(all.get(2), "replace", "cloud"))
                 .containsPattern("Run on home: (sudo )?weft replace cloud");
         assertThat(Mesh.says(home, "replace", "home")).contains("cannot replace itself");
+    }
+
+    @Test
+    void whatIsAskedAboutADeadMachineLeadsToItsReplacement(Stage stage) throws IOException {
+        List<Machine> all = Mesh.of(stage, "home", "cloud");
+        Machine home = all.get(0);
+        assertThat(home.weft("explain", "cloud") + home.weft("revoke", "cloud", "--dry-run")).doesNotContain("weft replace");
+        lose(stage, all.get(1), home, "cloud");
+
+        assertThat(List.of(
+                        home.weft("--help"),
+                        home.weft("explain", "cloud"),
+                        home.weft("revoke", "cloud", "--dry-run"),
+                        home.weft("revoke", "cloud"),
+                        home.attempt(Files.readString(stage.phraseFile()), List.of("recover", "cloud")).out()))
+                .allSatisfy(text -> assertThat(text).contains("weft replace cloud"));
+        succeed(stage, "second", home.weft("replace", "cloud"), home, "member");
+    }
+
+    @Test
+    void aSuccessorGoesByTheNameAndTheAddressesOfItsPlace(Stage stage) {
+        Machine home = Mesh.of(stage, "home", "cloud").get(0);
+        String former = member(home, "cloud").id();
+        Machine successor = succeed(stage, "second", home.weft("replace", "cloud", "--yes"), home, "member");
+        Machine laptop = stage.join(stage.machine("laptop", Kind.PUBLIC), home);
+        Mesh.settle(stage, List.of(home, successor, laptop));
+
+        assertSoftly(all -> {
+            all.assertThat(Mesh.says(laptop, "revoke", "cloud")).contains("cloud can only be revoked");
+            all.assertThat(home.weft("members").lines().filter(row -> row.contains("revoked"))).singleElement().asString().doesNotContain("10.86.").contains(former.substring(0, 8));
+            all.assertThat(home.weft("explain", former)).doesNotContain("weft replace");
+            all.assertThat(Mesh.says(successor, "config", "set", "name", "attic")).contains("weft name add attic --to cloud").doesNotContain("runs with it");
+            successor.set(Fault.STOPPED, true);
+            all.assertThat(Mesh.says(successor, "config", "set", "name", "attic")).contains("nothing was changed");
+        });
+        successor.weft("config", "set", "name", "cloud");
+        home.weft("name", "add", "attic", "--to", "cloud");
     }
 
     private static String moment(Stage stage) {
