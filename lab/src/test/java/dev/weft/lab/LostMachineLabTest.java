@@ -46,9 +46,9 @@ class LostMachineLabTest {
         NEW_PHRASE("weft recover --new-phrase"),
         INVITE_OWNER("weft invite --owner"),
         PROMOTE("weft role set node2 owner"),
+        REPLACE("weft replace node1"),
         REVOKE("weft revoke node4"),
         REVOKE_DEAD("weft revoke --dead-for 30d --dry-run"),
-        REPLACE("weft invite --replace node1 --owner"),
         RECOVER("weft recover node1 node2"),
         REVOKE_STOLEN("weft revoke node3 --since " + SINCE),
         RECOVER_STOLEN("weft recover node1 --since " + SINCE);
