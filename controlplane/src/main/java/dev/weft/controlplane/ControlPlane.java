@@ -87,6 +87,11 @@ public interface ControlPlane extends AutoCloseable {
         return Set.of();
     }
 
+    /** Returns the members whose name another has too, in the order in which they took it. Never blocks. */
+    default List<NodeId> namesakes() {
+        return List.of();
+    }
+
     /**
      * Issues an invite.
      *

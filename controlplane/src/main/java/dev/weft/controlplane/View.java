@@ -83,6 +83,11 @@ public record View(
                 .filter(member -> member.status() != MemberStatus.LEFT && member.status() != MemberStatus.REVOKED);
     }
 
+    /** The former members whose place this one has. It bears their name, whatever it calls itself. */
+    public List<Member> predecessorsOf(NodeId member) {
+        return members.stream().filter(old -> member.equals(successors.get(old.id()))).toList();
+    }
+
     public Optional<Member> member(NodeId id) {
         for (Member member : members) {
             if (member.id().equals(id)) {

@@ -103,7 +103,7 @@ static void ofFiles(Diagnosis diagnosis, RunningSettings settings) {
         diagnosis
                 .add(CloneWatch.findings(links.snapshot(), parts.facts().runsTwice()))
                 .tunnels(links, parts.facts().listenPort(), parts.routes().last());
-        diagnosis.members(status.skipped(), controlPlane.closedPorts());
+        diagnosis.members(status.skipped(), controlPlane.closedPorts(), controlPlane.namesakes());
         FactsSource facts = parts.facts();
         // Members see a cloned machine at the address of its copy, which looks like a NAT.
         if (facts.config().publicEndpoint() == null && !facts.runsTwice()) {

@@ -111,9 +111,10 @@ public final class Diagnosis {
      *
      * @param skipped members that get no peer, and why
      * @param closedPorts members whose agent answers only through the tunnel
+     * @param namesakes members that share a name, in the order in which they took it
      */
-    public Diagnosis members(List<String> skipped, Set<NodeId> closedPorts) {
-        return add(PortFindings.of(snapshot, closedPorts)).add(MemberFindings.of(snapshot, skipped));
+    public Diagnosis members(List<String> skipped, Set<NodeId> closedPorts, List<NodeId> namesakes) {
+        return add(PortFindings.of(snapshot, closedPorts)).add(MemberFindings.of(snapshot, skipped, namesakes));
     }
 
     /** Reports the links that need attention, and a route in their way. */

@@ -29,14 +29,14 @@ final class MemberFindings {
     private MemberFindings() {}
 
     /** @param skipped members that get no peer, and why */
-    static List<Finding> of(Snapshot snapshot, List<String> skipped) {
+    static List<Finding> of(Snapshot snapshot, List<String> skipped, List<NodeId> namesakes) {
         List<Finding> findings = new ArrayList<>();
         HostNames.of(snapshot.view())
                 .ambiguous()
                 .forEach((name, instead) -> findings.add(Code.NAME_SHARED
                         .found(instead.size() + " members are called '" + name + "', so they are reached as "
                                 + String.join(" and ", domains(instead)))
-                        .mendedBy(revokingNamesake(name, snapshot).and(renamingNamesakes(name, snapshot)))));
+                        .mendedBy(revokingNamesake(name, snapshot).and(renamingLatest(name, snapshot, namesakes)))));
         findings.addAll(ofReservedNames(snapshot));
         snapshot.view().members().stream()
                 .filter(member -> snapshot.account(member).keepsRestarting())
@@ -63,16 +63,20 @@ final class MemberFindings {
                 .orElse(Remedy.PERSON);
     }
 
-    private static Remedy renamingNamesakes(String name, Snapshot snapshot) {
+    /** Renaming any other would hand the name, and all who connect to it, to the one that came last. */
+    private static Remedy renamingLatest(String name, Snapshot snapshot, List<NodeId> namesakes) {
         return snapshot.view().members().stream()
-                .filter(member -> member.name().equals(name) && member.status().isPresent())
-                .max(Comparator.comparing((Member member) -> member.id().equals(snapshot.self())))
+                .filter(member -> member.name().equals(name) && MemberNames.isCurrent(member))
+                .max(Comparator.comparing(member -> namesakes.indexOf(member.id())))
                 .map(member -> renaming(member, snapshot))
                 .orElse(Remedy.PERSON);
     }
 
     /** The name alone does not tell which machine is meant, so its id goes with it. */
     private static Remedy renaming(Member member, Snapshot snapshot) {
+        if (!snapshot.view().predecessorsOf(member.id()).isEmpty()) {
+            return Remedy.PERSON;
+        }
         Set<String> taken = new HashSet<>(ReservedNames.in(snapshot.view()).hosts());
         Guest.withMembers(snapshot.view()).forEach(other -> taken.add(other.name()));
         String stem = member.name().substring(0, Math.min(member.name().length(), MAX_STEM));

@@ -23,14 +23,14 @@ import org.junit.jupiter.api.Test;
 class MemberFindingsTest {
     @Test
     void healthyMeshHasNoFindings() {
-        assertThat(MemberFindings.of(Samples.snapshot(), List.of())).isEmpty();
+        assertThat(MemberFindings.of(Samples.snapshot(), List.of(), List.of())).isEmpty();
     }
 
     @Test
     void memberWithAGivenNameIsReported() {
         Snapshot snapshot = SampleFacts.withName(Samples.snapshot(), "node2", "192.168.1.20");
 
-        assertThat(MemberFindings.of(snapshot, List.of())).singleElement().satisfies(finding -> {
+        assertThat(MemberFindings.of(snapshot, List.of(), List.of())).singleElement().satisfies(finding -> {
             assertThat(finding.code()).isEqualTo(Code.NAME_RESERVED);
             assertThat(finding.evidence())
                     .contains(
@@ -45,7 +45,7 @@ class MemberFindingsTest {
                 Samples.member(1, "node1", MemberStatus.ALIVE),
                 Samples.member(2, "web", MemberStatus.ALIVE),
                 Samples.member(3, "web", MemberStatus.DEAD));
-        assertThat(MemberFindings.of(snapshot, List.of()))
+        assertThat(MemberFindings.of(snapshot, List.of(), List.of()))
                 .singleElement()
                 .extracting(Finding::evidence)
                 .asString()
@@ -60,7 +60,7 @@ class MemberFindingsTest {
     void skippedMemberAndUnwritableHostsFileAreReported() {
         List<Finding> warnings = report(new Diagnosis(Samples.snapshot())
                 .add(MemberFindings.of(
-                        Samples.snapshot(), List.of("node2 (aaaabbbb): it claims the WireGuard key of another member")))
+                        Samples.snapshot(), List.of("node2 (aaaabbbb): it claims the WireGuard key of another member"), List.of()))
                 .hostsFile("/etc/hosts: this user may not write it; weft hosts --apply")
                 .add(Code.DISK_FULL, "5 KiB are left on the disk: make room"));
         assertThat(warnings)
@@ -93,7 +93,7 @@ class MemberFindingsTest {
                 new TreeSet<>(),
                 new TreeSet<>(List.of(Samples.node(2), Samples.node(3))));
         assertThat(MemberFindings.of(
-                        new Snapshot(all.version(), all.self(), all.standing(), all.view(), reach), List.of()))
+                        new Snapshot(all.version(), all.self(), all.standing(), all.view(), reach), List.of(), List.of()))
                 .singleElement()
                 .satisfies(warning ->
                         assertThat(warning.evidence()).contains("node2, node3", "IPv4 addresses", "firewall"));
@@ -105,7 +105,7 @@ class MemberFindingsTest {
                 .mapToObj(number -> "node" + number)
                 .toList();
         List<Finding> warnings =
-                report(new Diagnosis(Samples.snapshot()).add(MemberFindings.of(Samples.snapshot(), skipped)));
+                report(new Diagnosis(Samples.snapshot()).add(MemberFindings.of(Samples.snapshot(), skipped, List.of())));
         assertThat(warnings).hasSize(Health.MAX_PER_CODE + 1);
         assertThat(warnings.get(Health.MAX_PER_CODE).evidence()).startsWith("5 more");
     }
@@ -125,6 +125,6 @@ class MemberFindingsTest {
         Reach reach = new Reach(
                 List.of(), List.of(), new TreeMap<>(Map.of(Samples.node(2), Samples.node(3))), new TreeSet<>());
         return MemberFindings.of(
-                new Snapshot(before.version(), before.self(), before.standing(), before.view(), reach), List.of());
+                new Snapshot(before.version(), before.self(), before.standing(), before.view(), reach), List.of(), List.of());
     }
 }

@@ -533,6 +533,11 @@ public final class NodePlane implements ControlPlane, MemberCaller {
     }
 
     @Override
+    public List<NodeId> namesakes() {
+        return publisher.namesakes();
+    }
+
+    @Override
     public CompletableFuture<String> invite(InviteRequest request) {
         return submit(now -> core.get().invite(request, now));
     }

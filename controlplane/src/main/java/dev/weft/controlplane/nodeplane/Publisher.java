@@ -3,6 +3,7 @@ package dev.weft.controlplane.nodeplane;
 import dev.weft.controlplane.ControlPlane.Listener;
 import dev.weft.controlplane.ControlPlane.Subscription;
 import dev.weft.controlplane.ControlPlaneStatus;
+import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MembershipEvent;
 import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Snapshot;
@@ -12,7 +13,9 @@ import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Contradictions;
+import dev.weft.controlplane.ledger.inquiry.NamingOrder;
 import dev.weft.controlplane.nodeplane.core.NodeCore;
+import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.time.SystemTime;
 import java.util.HexFormat;
 import java.util.List;
@@ -20,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** Publishes the core's state to other threads. Only the core's thread calls {@link #publish}. */
 final class Publisher {
@@ -30,6 +34,7 @@ final class Publisher {
     private volatile Snapshot snapshot;
     private volatile Map<NodeId, TunnelProbe> tunnelProbes = Map.of();
     private volatile Set<NodeId> closedPorts = Set.of();
+    private volatile List<NodeId> namesakes;
     volatile Consumer<List<Entry>> arrivals = entries -> {};
     private volatile ControlPlaneStatus status;
 
@@ -43,6 +48,7 @@ final class Publisher {
                 view,
                 core.get().reachability().reach(),
                 LedgerEvidence.of(view, core.get().ledger()));
+        this.namesakes = NamingOrder.of(view, core.get().ledger());
         this.status = currentStatus("", "");
     }
 
@@ -78,6 +84,10 @@ final class Publisher {
         return closedPorts;
     }
 
+    List<NodeId> namesakes() {
+        return namesakes;
+    }
+
     /** Notifies the listeners if anything has changed since the last snapshot. */
     synchronized void publish() {
         View view = core.get().shownView();
@@ -96,6 +106,9 @@ final class Publisher {
                 view,
                 core.get().ledger()::overruledBy,
                 core.get().ledger().times()::at);
+        if (!hasSameNames(snapshot.view().members(), view.members())) {
+            namesakes = NamingOrder.of(view, core.get().ledger());
+        }
         long version = sameView ? snapshot.version() : snapshot.version() + 1;
         snapshot = new Snapshot(
                 version,
@@ -105,6 +118,15 @@ final class Publisher {
                 reach,
                 LedgerEvidence.of(view, core.get().ledger()));
         listeners.tell(snapshot, events);
+    }
+
+    /** Most views differ only in who is alive, and must cost no reading of feeds. */
+    private static boolean hasSameNames(List<Member> before, List<Member> after) {
+        return before.size() == after.size()
+                && IntStream.range(0, after.size())
+                        .allMatch(i -> before.get(i).id().equals(after.get(i).id())
+                                && before.get(i).name().equals(after.get(i).name())
+                                && MemberNames.isCurrent(before.get(i)) == MemberNames.isCurrent(after.get(i)));
     }
 
     private ControlPlaneStatus currentStatus(String failure, String storeTrouble) {

@@ -169,6 +169,11 @@ abstract class LedPlane implements ControlPlane {
     }
 
     @Override
+    public final List<NodeId> namesakes() {
+        return node.namesakes();
+    }
+
+    @Override
     public CompletableFuture<String> invite(InviteRequest request) {
         return node.invite(request);
     }

@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -309,6 +310,11 @@ public final class PlaneSwitch implements ControlPlane {
     @Override
     public Set<NodeId> closedPorts() {
         return node.closedPorts();
+    }
+
+    @Override
+    public List<NodeId> namesakes() {
+        return node.namesakes();
     }
 
     @Override
