@@ -54,7 +54,7 @@ tests:
           - exp_labels: {severity: warning, job: weft, node: e}
             exp_annotations:
               summary: "Members that miss e: 3"
-              description: "'weft explain e' says since when, and why. Whoever is gone for good leaves the list with 'weft revoke'."
+              description: "'weft explain e' says since when, and why. Whoever is gone for good leaves the list with 'weft replace' or 'weft revoke'."
       - {alertname: WeftMemberDead, eval_time: 7m}
 
   - interval: 1m

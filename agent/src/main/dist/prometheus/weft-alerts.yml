@@ -20,7 +20,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Members that miss {{ $labels.node }}: {{ $value }}"
-          description: "'weft explain {{ $labels.node }}' says since when, and why. Whoever is gone for good leaves the list with 'weft revoke'."
+          description: "'weft explain {{ $labels.node }}' says since when, and why. Whoever is gone for good leaves the list with 'weft replace' or 'weft revoke'."
 
       - alert: WeftTunnelDown
         expr: weft_tunnels{job="weft", state="down"} > 0

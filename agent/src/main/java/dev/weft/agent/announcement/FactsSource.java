@@ -8,9 +8,11 @@ import dev.weft.agent.routing.Inbound;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.LocalFacts;
+import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Metered;
 import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Service;
+import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.invite.NamedEndpoint;
 import dev.weft.controlplane.nodeplane.NodePlane;
@@ -50,6 +52,7 @@ public final class FactsSource {
     private volatile boolean passesIpv6;
     private volatile boolean relaysByDefault;
     private volatile boolean inheritsReach;
+    private volatile String name;
     private volatile PortMapping mapping;
     private volatile boolean carriesIpv6 = true;
     private volatile Set<InetAddress> inVpns = Set.of();
@@ -63,6 +66,7 @@ public final class FactsSource {
 
     public FactsSource(AgentConfig config, PublicKey32 wireguardKey, SlowStart start) {
         this.config = config;
+        this.name = config.name();
         this.start = start;
         this.mapping = config.mapsPorts() ? PortMapping.PENDING : PortMapping.NONE;
         this.wireguardKey = wireguardKey;
@@ -109,9 +113,13 @@ public final class FactsSource {
         }
     }
 
-    /** Records the decision of {@link InheritedReach}. */
-    void inheritsReach(boolean now) {
-        inheritsReach = now;
+    /**
+     * Records what this machine has from a predecessor. It announces that name, so that the texts which quote its entries
+     * use one that commands accept.
+     */
+    void inherit(Snapshot snapshot) {
+        inheritsReach = InheritedReach.holds(snapshot, config.listenPort());
+        name = snapshot.view().predecessorsOf(snapshot.self()).stream().findAny().map(Member::name).orElse(config.name());
     }
 
     public void mapping(PortMapping now) {
@@ -252,7 +260,7 @@ public final class FactsSource {
         PortMapping mapped = mapping;
         boolean isConfirmed = mapped.isConfirmedBy(reach.sightings());
         return new LocalFacts(
-                config.name(),
+ name,
                 wireguardKey,
                 endpoints(
                         configured(config.endpoints(), outer -> outer.wireguardPort(config.listenPort())),

@@ -29,13 +29,7 @@ final class InheritedReach {
                 .filter(at -> at.address() instanceof Inet4Address && !Contact.isPrivate(at))
                 .toList();
         return seen.stream().allMatch(at -> at.port() == listenPort)
-                && (held || (!seen.isEmpty() && predecessors(snapshot).anyMatch(old -> wasReached(old, view))));
-    }
-
-    private static Stream<Member> predecessors(Snapshot snapshot) {
-        return snapshot.view().successors().entrySet().stream()
-                .filter(step -> step.getValue().equals(snapshot.self()))
-                .flatMap(step -> snapshot.view().member(step.getKey()).stream());
+                && (held || (!seen.isEmpty() && view.predecessorsOf(snapshot.self()).stream().anyMatch(old -> wasReached(old, view))));
     }
 
     /** A port mapping is not inherited, since the successor asks its router itself. */

@@ -129,11 +129,11 @@ private final FaultStatements faults = new FaultStatements();
                         isStarting ? PortMapping.PENDING : facts.mapping(),
                         !isStarting && reconciler.status().attributes().containsKey(Service.MESH_RULES));
         facts.relaysByDefault(isOffered);
-        facts.inheritsReach(InheritedReach.holds(snapshot, facts.listenPort()));
         reconciler.settings().relays(facts.isRelay());
     }
 
     public LocalFacts currentFacts() {
+        facts.inherit(controlPlane.snapshot());
         decideRelay(controlPlane.snapshot(), addresses.now(), false);
         return facts.facts(addresses.now(), reach, services);
     }

@@ -2,6 +2,7 @@ package dev.weft.agent.cli;
 
 import dev.weft.agent.cli.command.OutputOptions;
 import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.cli.membership.ReplaceHint;
 import dev.weft.agent.cli.rules.AccessQuestion;
 import dev.weft.agent.cli.text.FieldPrinter;
 import dev.weft.agent.cli.text.Screen;
@@ -11,6 +12,8 @@ import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.ExplanationJson;
 import dev.weft.agent.http.json.LookupJson;
 import dev.weft.agent.rules.AccessJson;
+import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Observation;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -113,5 +116,10 @@ final class ExplainCommand extends WeftCommand {
         explanation
                 .conclusion()
                 .forEach(sentence -> out().println(TimeText.local(sentence).replace(state, painted)));
+        // A host that refuses is still there.
+        if (explanation.status().equals(MemberStatus.DEAD.word())
+                && !explanation.reason().equals(Observation.Reason.REFUSED.word())) {
+            ReplaceHint.lines(this, explanation.id(), "If it is lost and has no backup").forEach(out()::println);
+        }
     }
 }

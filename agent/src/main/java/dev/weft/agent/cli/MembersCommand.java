@@ -88,7 +88,8 @@ final class MembersCommand extends PageCommand<MembersJson> {
                 : "";
         String tunnelState = withTunnels || member.self() ? live : "-";
         boolean isOut = member.status().equals("left") || member.status().equals("revoked");
-        String meshIp4 = member.meshIp4();
+        boolean hasAddresses = member.replacedBy() == null;
+        String meshIp4 = hasAddresses ? member.meshIp4() : null;
         table.add(
                 Table.Cell.of(member.name()),
                 new Table.Cell(
@@ -97,7 +98,7 @@ final class MembersCommand extends PageCommand<MembersJson> {
                 new Table.Cell(tunnelState + remark, Style.ofStatus(tunnelState)),
                 Table.Cell.of(withTunnels ? roundTrip(tunnel) : "-"),
                 Table.Cell.of(meshIp4 == null ? "-" : meshIp4),
-                Table.Cell.of(member.meshIp6()),
+                Table.Cell.of(hasAddresses ? member.meshIp6() : "-"),
                 Table.Cell.of(
                         member.endpoints().isEmpty() ? "-" : member.endpoints().get(0)),
                 Table.Cell.of(isOut ? "-" : member.role()),

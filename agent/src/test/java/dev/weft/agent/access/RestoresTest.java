@@ -230,7 +230,7 @@ class RestoresTest {
         String address = network.address("nas");
         String theft = network.moment();
         network.run("laptop", "revoke nas");
-        String invite = "invite --replace " + network.id("nas");
+        String invite = "replace " + network.id("nas");
         assertThat(network.run(SERVER, "revoke laptop --since " + theft + " --restore nas")
                         .out())
                 .contains(invite);

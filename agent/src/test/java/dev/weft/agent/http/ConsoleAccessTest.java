@@ -174,6 +174,10 @@ class ConsoleAccessTest {
             TestHttp.problem(ask(route, session, "{}"), 403, "Unix socket");
         }
         TestHttp.problem(ask("POST /v1/previews", session, "{\"recovery\":{}}"), 403, "phrase");
+        String replacement = "{\"replace\":\"node2\",\"phrase\":\"words\"}";
+        TestHttp.problem(ask("POST /v1/invites", session, replacement), 403, "phrase");
+        TestHttp.problem(ask("POST /v1/previews/invites", session, replacement), 403, "phrase");
+        TestHttp.problem(ask("POST /v1/previews", session, "{\"replacement\":" + replacement + "}"), 403, "phrase");
     }
 
     @Test

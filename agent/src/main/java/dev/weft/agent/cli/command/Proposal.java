@@ -72,7 +72,7 @@ public final class Proposal<T> {
      * @param shorter leaves out of the text what they make needless
      */
     public Proposal<T> endingWith(List<String> lines, UnaryOperator<PreviewJson> shorter) {
-        closing = "\n" + String.join("\n", lines);
+        closing = lines.stream().map(line -> "\n" + line).collect(Collectors.joining());
         abridged = shorter;
         return this;
     }

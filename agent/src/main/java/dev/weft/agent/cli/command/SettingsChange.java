@@ -1,6 +1,7 @@
 package dev.weft.agent.cli.command;
 
 import dev.weft.agent.cli.text.ErrorText;
+import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.AgentConfigReader;
 import dev.weft.agent.config.ConfigException;
 import dev.weft.agent.config.ConfigKey;
@@ -8,8 +9,12 @@ import dev.weft.agent.config.SettingValues;
 import dev.weft.agent.config.SettingsFault;
 import dev.weft.agent.config.SettingsFile;
 import dev.weft.agent.finding.Code;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.FindingJson;
+import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.os.HostName;
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.Snapshot;
 import dev.weft.program.command.CliException;
 import dev.weft.program.command.Remedy;
 import java.io.IOException;
@@ -72,8 +77,36 @@ public final class SettingsChange {
                         + ", and its next run would undo this. Change weft_settings or weft_host_settings, and run"
                         + " the playbook");
             }
-            return edit.apply(before);
+            SettingsFile after = edit.apply(before);
+            String name = ConfigKey.NAME.key();
+            if (keys.contains(name) && after.faults().isEmpty() && after.keys().contains(name)) {
+                requireEffectOfName(after.config(HostName.read()));
+            }
+            return after;
         });
+    }
+
+    private void requireEffectOfName(AgentConfig wanted) {
+        inheritedName(wanted).filter(name -> !name.equals(wanted.name())).ifPresent(name -> {
+            throw new CliException(
+                    "this machine has taken the place of " + name + " and keeps that name, so nothing was changed",
+                    Remedy.on("an owner", "For a second name", "weft name add " + wanted.name() + " --to " + name));
+        });
+    }
+
+    private Optional<String> inheritedName(AgentConfig config) {
+        Optional<Restart> agent = Restart.of(command);
+        if (agent.isPresent()) {
+            String self = agent.get().status().node().id();
+            return command.ask(Api.members()).members().stream()
+                    .filter(member -> self.equals(member.replacedBy()))
+                    .findAny()
+                    .map(MemberJson::name);
+        } else if (!Setup.exists(command.paths().stateFolder())) {
+            return Optional.empty();
+        }
+        Snapshot last = Setup.lastKnown(command.paths(), config);
+        return last.view().predecessorsOf(last.self()).stream().findAny().map(Member::name);
     }
 
     /** Like {@link #make}, also for the keys that an inventory sets. */

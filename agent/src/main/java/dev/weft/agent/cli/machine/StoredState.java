@@ -33,7 +33,7 @@ record StoredState(Snapshot snapshot, LedgerCopy ledger) {
             if (forged.isPresent()) {
                 throw new IOException("its entry " + forged.get().ref().shortText()
                         + " has a false signature, so somebody has altered it, and may have its keys. Replace that"
-                        + " member: run 'weft invite --replace NODE' on an owner");
+                        + " member: run 'weft replace NODE' on an owner");
             }
             return new StoredState(plane.snapshot(), plane.storedLedger());
         }

@@ -32,6 +32,7 @@ import picocli.CommandLine.Parameters;
             "",
             "On a terminal the command asks for the phrase, and shows the outcome before it signs. Otherwise it reads the",
             "phrase from standard input. --new-phrase, on the founder, is for a network that has none.",
+            "If a new machine is to take a lost one's place, 'weft replace' does both at once.",
             "",
             "Examples:",
             "  weft recover node1",
@@ -78,6 +79,7 @@ public final class RecoverCommand extends DecidingCommand {
                     commandLine(),
                     "--recovery-file is for --new-phrase; to read the phrase from a file: weft recover NODE < FILE");
         }
+        List<String> lost = nodes.stream().map(node -> ask(Api.member(named(node, "member"))).id()).distinct().toList();
         String phrase = PhraseInput.read(this);
         Call<RecoveryJson> trial = Api.recover(request(phrase, true));
         String question = "Make this machine the most senior owner"
@@ -93,8 +95,10 @@ public final class RecoverCommand extends DecidingCommand {
                 .undoneBy(since == null ? "take-back" : null)
                 .foreseeing(preview -> ask(trial))
                 .confirmedAt(Api.enforcementOfAll());
-        proposal.then(outcome -> out().println(text(outcome) + "Signed with the recovery key. "
-                + proposal.report().text()));
+        proposal.then(outcome -> {
+            out().println(text(outcome) + "Signed with the recovery key. " + proposal.report().text());
+            lost.forEach(id -> ReplaceHint.afterRevoking(this, id).forEach(out()::println));
+        });
     }
 
     private RecoveryRequestJson request(String phrase, boolean onlyTry) {

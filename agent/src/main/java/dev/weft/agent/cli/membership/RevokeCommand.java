@@ -24,6 +24,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -42,6 +43,7 @@ import picocli.CommandLine.Parameters;
             "up to the cut counts, what it signs later does not, and whoever it invited after the cut is out too. Without",
             "--cut and --since, everything counts that is known of it now. For a stolen machine, say since when it is not",
             "yours. The command first shows all that would change, and on a terminal it asks.",
+            "If a new machine is to take its place, use 'weft replace'.",
             "",
             "On an owner, --since also undoes what the machine or the guest has decided in any owner's console, as",
             "'weft take-back' does. It also works for a device that is out already.",
@@ -136,7 +138,8 @@ public final class RevokeCommand extends DecidingCommand {
         String question = "Revoke " + member.name() + " (" + member.id() + ", " + member.status()
                 + "). Everybody stops talking to it, for good." + cut.text();
         boolean isOwner = member.role().equals(Role.OWNER.word());
-        Proposal<RevocationJson> proposal = propose(question, Api.revoke(request))
+        List<String> replacing = member.status().equals(MemberStatus.DEAD.word()) ? ReplaceHint.afterRevoking(this, member.id()) : List.of();
+        Proposal<RevocationJson> proposal = propose(question, Api.revoke(request)).endingWith(replacing, UnaryOperator.identity())
                 .asking()
                 .urgent()
                 .undoneBy(cut.hasTime() ? null : "revoke")
@@ -144,7 +147,10 @@ public final class RevokeCommand extends DecidingCommand {
         if (cut.isGiven()) {
             proposal.neverUnseen();
         }
-        proposal.then(done -> print(done, isOwner, proposal));
+        proposal.then(done -> {
+            print(done, isOwner, proposal);
+            replacing.forEach(out()::println);
+        });
     }
 
     /** The guest that has this name, unless a current member has it too. */
@@ -234,7 +240,7 @@ public final class RevokeCommand extends DecidingCommand {
                                     "an owner",
                                     "If " + member.name()
                                             + " stays away, for a token that keeps its name and addresses",
-                                    "weft invite --replace " + member.id()))
+                                    "weft replace " + member.id()))
                             .forEach(out()::println));
         }
     }

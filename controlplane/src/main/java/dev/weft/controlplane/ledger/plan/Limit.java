@@ -42,7 +42,7 @@ public enum Limit {
     FORKS(
             "forks in its feed, each from a start without a link after its state was restored",
             "Members refuse a further one, so after a restore start the agent only once its link is up."
-                    + " 'weft invite --replace' on another owner gives the machine a new feed"),
+                    + " 'weft replace' on another owner gives the machine a new feed"),
     GUESTS("guests", "Remove one that is no longer needed"),
     ENTRIES(
             "entries that it cannot release, such as revocations and withdrawals",

@@ -68,8 +68,8 @@ public final class RolePlan {
             if (upheld.size() > most) {
                 String name = new MemberNames(ledger.view()).of(member);
                 throw new ControlPlaneException(name + " has " + upheld.size() + " decisions and invites in force,"
-                        + " and a demotion can uphold " + most + ": 'weft invite --replace " + name
-                        + "' lets that machine join again as a plain member");
+                        + " and a demotion can uphold " + most + ": 'weft replace " + name
+ + " --role member' lets that machine join again as a plain member");
             }
             // Without its list, a forgotten member's use of an invite is free until an owner has signed the list again.
             List<Entry> forgettings = ledger.feeds().counting(member).stream()
@@ -211,8 +211,7 @@ public final class RolePlan {
                                             + " this role would put into force ('weft ledger --author " + target.name()
                                             + "')")
                             + ". Let it join again"
-                            + " instead: weft invite --replace " + target.name()
-                            + (role == Role.MEMBER ? "" : " --" + role.word()));
+                            + " instead: weft replace " + target.name() + " --role " + role.word());
         }
     }
 

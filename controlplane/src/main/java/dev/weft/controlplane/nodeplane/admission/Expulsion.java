@@ -66,7 +66,7 @@ public final class Expulsion {
         if (self.equals(forked) && ledger.feeds().isFullOfForks(self)) {
             return "this machine's state was restored or copied too often, so the members refuse what it has signed"
                     + " since. Restore it once more, and start the agent only once its link is up; or run"
-                    + " 'weft invite --replace' for it on an owner, and join with that token. If other members say that"
+                    + " 'weft replace' for it on an owner, and join with that token. If other members say that"
                     + " they are out too, 'weft status' there has the remedy";
         } else if (forked != null && ledger.feeds().isFullOfForks(forked)) {
             return "this node is no longer a member: it joined through " + forked.shortText()

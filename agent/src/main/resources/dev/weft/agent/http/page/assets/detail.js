@@ -137,7 +137,7 @@ function whereabouts(member) {
     ['Exit to', exit],
     ['Gateway of', guests],
     ['Host name', [member.hostName], true],
-    ['Addresses', [member.meshIp4, member.meshIp6], true],
+    ['Addresses', member.replacedBy ? [] : [member.meshIp4, member.meshIp6], true],
     ['Endpoints', member.endpoints, true],
     ['Services', words.offered(member).map((service) => `${service.name} (port ${service.port})`)],
     ['Role', [{ owner: 'Owner', admin: 'Admin', member: 'Member' }[member.role]]],

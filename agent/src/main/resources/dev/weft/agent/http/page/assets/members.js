@@ -140,8 +140,8 @@ function memberLine(member) {
     tags: [member.self && SELF, member.admin && member.role, ...words.tags(member)].filter(Boolean),
     status: { text: words.status(member), mark: words.mark(member) },
     dispute: dispute ? `${words.statusLabel(dispute.status)} for ${dispute.by}` : '',
-    ip4: member.meshIp4 ?? '',
-    addresses: [member.meshIp4 ?? member.meshIp6, member.hostName].filter(Boolean),
+    ip4: member.replacedBy ? '' : member.meshIp4 ?? '',
+    addresses: member.replacedBy ? [] : [member.meshIp4 ?? member.meshIp6, member.hostName].filter(Boolean),
     path: words.tunnel(member),
     seen: {
       text: words.lastSeen(member),
