@@ -33,6 +33,7 @@ import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.TrustChange;
+import dev.weft.controlplane.View;
 import dev.weft.controlplane.account.JournalLine;
 import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.RecoveryPhrase;
@@ -166,6 +167,7 @@ class OpenApiTest {
         String explain = "/v1/members/{idOrName}/explain";
         check("GET", explain, "node2", http.get(explain.replace("{idOrName}", "node2")));
         checkAnAccount(explain);
+        checkAReplacedMember();
         mesh.state(1, Gateway.TOPIC, Gateway.KEY, new Gateway(Samples.key(7), 51825, null));
         mesh.invite(Role.MEMBER, JoinTerms.replacing(mesh.id(3), List.of("ci")));
         mesh.invite(Role.MEMBER, new JoinTerms(List.of(), 600));
@@ -193,6 +195,14 @@ class OpenApiTest {
 
         assertThat(called).as("every route is called").isEqualTo(new TreeSet<>(server.routes()));
         assertThat(schema.seen).as("everything described occurs").containsAll(describedInAnswers());
+    }
+
+    private void checkAReplacedMember() throws IOException {
+        Snapshot now = agent.controlPlane.snapshot;
+        View view = now.view();
+        agent.controlPlane.snapshot = new Snapshot(now.version(), now.self(), now.standing(), new View(view.network(), view.networkName(), view.ipv4Range(), view.ipv6Range(), view.members(), view.rules(), view.owners(), view.facts(), Map.of(view.members().get(0).id(), view.members().get(1).id())));
+        check("GET", "/v1/members", "a replaced member", http.get("/v1/members"));
+        agent.controlPlane.snapshot = now;
     }
 
     private void checkSession(MadeUpMesh mesh) throws IOException {
