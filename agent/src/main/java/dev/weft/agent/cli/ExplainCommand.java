@@ -11,9 +11,11 @@ import dev.weft.agent.cli.text.TimeText;
 import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.ExplanationJson;
 import dev.weft.agent.http.json.LookupJson;
+import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.rules.AccessJson;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Observation;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -100,6 +102,11 @@ final class ExplainCommand extends WeftCommand {
         }
     }
 
+    private boolean hasTunnel(String id) {
+        TunnelJson tunnel = ask(Api.member(id)).tunnel();
+        return tunnel != null && List.of(TunnelJson.UP, TunnelJson.RELAYED).contains(tunnel.state());
+    }
+
     private void explainMember(String idOrName) {
 
         ExplanationJson explanation = ask(Api.explain(named(idOrName, "member")));
@@ -116,9 +123,9 @@ final class ExplainCommand extends WeftCommand {
         explanation
                 .conclusion()
                 .forEach(sentence -> out().println(TimeText.local(sentence).replace(state, painted)));
-        // A host that refuses is still there.
+        // A host that refuses, or whose tunnel responds, is still there.
         if (explanation.status().equals(MemberStatus.DEAD.word())
-                && !explanation.reason().equals(Observation.Reason.REFUSED.word())) {
+                && !explanation.reason().equals(Observation.Reason.REFUSED.word()) && !hasTunnel(explanation.id())) {
             ReplaceHint.lines(this, explanation.id(), "If it is lost and has no backup").forEach(out()::println);
         }
     }
