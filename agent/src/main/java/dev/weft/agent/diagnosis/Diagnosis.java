@@ -11,6 +11,7 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.invite.Contact;
+import dev.weft.controlplane.nodeplane.Enrolment;
 import dev.weft.program.command.Remedy;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -101,7 +102,7 @@ public final class Diagnosis {
         return note.isEmpty()
                 ? List.of()
                 : List.of(
-                        snapshot.standing() == Snapshot.Standing.REVOKED
+                        snapshot.standing() == Snapshot.Standing.REVOKED || Enrolment.isTurnedAway(note)
                                 ? finding.mendedBy(Remedies.JOIN_AGAIN)
                                 : finding);
     }

@@ -135,6 +135,24 @@ class ReplaceTest {
         home.weft("name", "add", "attic", "--to", "cloud");
     }
 
+    /** A newcomer cannot verify this refusal, since the proof lacks the appointment of its inviter's inviter. */
+    @Test
+    void aUsedTokenOfASuccessorIsNoDeadEnd(Stage stage) throws IOException {
+        Machine home = Mesh.of(stage, "cloud", "home").get(1);
+        Printed replaced = home.attempt(Files.readString(stage.phraseFile()), List.of("replace", "cloud", "--yes"));
+        Machine successor = succeed(stage, "second", replaced.out(), home, "owner");
+        String token = successor.weft("invite");
+        Machine early = stage.machine("early", Kind.PUBLIC);
+        early.join(token);
+        Mesh.settle(stage, List.of(home, successor, early));
+        Machine late = stage.machine("late", Kind.PUBLIC);
+        late.join(token);
+        stage.pass(Mesh.SOON);
+
+        assertThat(Mesh.says(late, "status")).contains("needs a new token", "weft invite");
+        Mesh.awaitPing(stage, stage.join(late, successor), home, Mesh.SOON);
+    }
+
     private static String moment(Stage stage) {
         stage.pass(ofSeconds(2));
         String now = Instant.ofEpochMilli(stage.millis()).toString();

@@ -25,6 +25,7 @@ import dev.weft.controlplane.ledger.event.Event.Genesis;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
 import dev.weft.controlplane.ledger.trust.RecoveryKeys;
+import dev.weft.controlplane.nodeplane.admission.Joining;
 import dev.weft.controlplane.time.SystemTime;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -275,5 +276,10 @@ public final class Enrolment {
                     EventCodec.kind(event),
                     EventCodec.encode(event));
         }
+    }
+
+    /** Whether a node with this note in its status was never admitted, and has been told that its invite is spent. */
+    public static boolean isTurnedAway(String note) {
+        return note.endsWith(Joining.NEEDS_TOKEN);
     }
 }

@@ -13,6 +13,7 @@ import dev.weft.agent.instance.Service;
 import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.ledger.event.Phrases;
+import dev.weft.controlplane.nodeplane.Enrolment;
 import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.program.command.CliException;
 import dev.weft.program.command.Remedy;
@@ -163,7 +164,7 @@ final class Startup {
                 }
             }
             entries = held;
-            if (status.isPresent() && status.get().node().standing().equals("revoked")) {
+            if (status.isPresent() && (status.get().node().standing().equals("revoked") || Enrolment.isTurnedAway(status.get().controlPlane().note()))) {
                 throw new CliException(status.get().controlPlane().note(), Remedies.JOIN_AGAIN);
             }
             if (status.isPresent() && hasArrived(status.get(), start)) {

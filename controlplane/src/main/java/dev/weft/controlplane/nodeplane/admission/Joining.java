@@ -4,6 +4,7 @@ import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.ledger.Ledger;
+import dev.weft.controlplane.ledger.Verdict;
 import dev.weft.controlplane.nodeplane.delivery.ActiveRole;
 import dev.weft.controlplane.nodeplane.delivery.LedgerMembership;
 import dev.weft.controlplane.nodeplane.delivery.Transmitter;
@@ -24,6 +25,11 @@ import org.jspecify.annotations.Nullable;
  * the others, or changed its address since. Also provides the join status for the user.
  */
 public final class Joining {
+    /** Ends the note of a join whose invite no longer counts, until the proof of that is verified, if it ever is. */
+    public static final String NEEDS_TOKEN = ", so this machine needs a new token";
+
+    private static final Set<String> FINAL_REFUSALS = Set.of(Verdict.INVITE_USED_UP.word(), Verdict.INVITE_WITHDRAWN.word());
+
     /** The first retry delay; it then doubles up to the regular introduction interval. */
     private static final long FIRST_MILLIS = 125;
 
@@ -188,7 +194,7 @@ public final class Joining {
             refuser = by;
             askAgainAt = clock.millis() + ExpulsionProof.PART_MILLIS;
         } else {
-            note = "joining was refused by " + by.shortText() + ": " + reason;
+            note = "joining was refused by " + by.shortText() + ": " + reason + (FINAL_REFUSALS.contains(reason) ? NEEDS_TOKEN : "");
             if (refusals.isDue(by + " " + reason)) {
                 outbox.warn("join.refused", "by", by.shortText(), "reason", reason);
             }
