@@ -85,7 +85,9 @@ public record View(
 
     /** The former members whose place this one has. It bears their name, whatever it calls itself. */
     public List<Member> predecessorsOf(NodeId member) {
-        return members.stream().filter(old -> member.equals(successors.get(old.id()))).toList();
+        return members.stream()
+                .filter(old -> member.equals(successors.get(old.id())))
+                .toList();
     }
 
     public Optional<Member> member(NodeId id) {

@@ -114,12 +114,15 @@ public final class FactsSource {
     }
 
     /**
-     * Records what this machine has from a predecessor. It announces that name, so that the texts which quote its entries
-     * use one that commands accept.
+     * Records what this machine has from a predecessor. It announces that name, so that the texts which quote its
+     * entries use one that commands accept.
      */
     void inherit(Snapshot snapshot) {
         inheritsReach = InheritedReach.holds(snapshot, config.listenPort());
-        name = snapshot.view().predecessorsOf(snapshot.self()).stream().findAny().map(Member::name).orElse(config.name());
+        name = snapshot.view().predecessorsOf(snapshot.self()).stream()
+                .findAny()
+                .map(Member::name)
+                .orElse(config.name());
     }
 
     public void mapping(PortMapping now) {
@@ -260,7 +263,7 @@ public final class FactsSource {
         PortMapping mapped = mapping;
         boolean isConfirmed = mapped.isConfirmedBy(reach.sightings());
         return new LocalFacts(
- name,
+                name,
                 wireguardKey,
                 endpoints(
                         configured(config.endpoints(), outer -> outer.wireguardPort(config.listenPort())),

@@ -29,7 +29,10 @@ final class InheritedReach {
                 .filter(at -> at.address() instanceof Inet4Address && !Contact.isPrivate(at))
                 .toList();
         return seen.stream().allMatch(at -> at.port() == listenPort)
-                && (held || (!seen.isEmpty() && view.predecessorsOf(snapshot.self()).stream().anyMatch(old -> wasReached(old, view))));
+                && (held
+                        || (!seen.isEmpty()
+                                && view.predecessorsOf(snapshot.self()).stream()
+                                        .anyMatch(old -> wasReached(old, view))));
     }
 
     /** A port mapping is not inherited, since the successor asks its router itself. */

@@ -1,7 +1,5 @@
 package dev.weft.agent.announcement;
 
-import dev.weft.agent.routing.GatewayMoves;
-import dev.weft.controlplane.routing.GatewayPlace;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.hosts.AcceptedDomains;
 import dev.weft.agent.hosts.DomainConsent;
@@ -10,6 +8,7 @@ import dev.weft.agent.path.StandingWish;
 import dev.weft.agent.portmap.PortMapping;
 import dev.weft.agent.reconcile.InterfaceStatus;
 import dev.weft.agent.reconcile.Reconciler;
+import dev.weft.agent.routing.GatewayMoves;
 import dev.weft.agent.routing.GuestMapping;
 import dev.weft.agent.routing.GuestsKey;
 import dev.weft.agent.routing.RoutingStatus;
@@ -25,6 +24,7 @@ import dev.weft.controlplane.StopNotice;
 import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.ledger.event.Invitees;
 import dev.weft.controlplane.routing.Gateway;
+import dev.weft.controlplane.routing.GatewayPlace;
 import dev.weft.controlplane.routing.Resident;
 import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Loops;
@@ -53,7 +53,7 @@ public final class OwnAnnouncement {
     private final ControlPlane controlPlane;
     private final OwnAddresses addresses;
     private final GatewayMoves moves = new GatewayMoves();
-private final FaultStatements faults = new FaultStatements();
+    private final FaultStatements faults = new FaultStatements();
     private final InviteeStatements invitees =
             new InviteeStatements(Clock.system().monotonicMillis());
 
@@ -219,8 +219,12 @@ private final FaultStatements faults = new FaultStatements();
                             controlPlane, Resident.TOPIC, key, residents.isEmpty() ? null : residents));
             invitees.due(snapshot.self(), snapshot.view(), Clock.system().monotonicMillis())
                     .forEach((key, members) -> state(Invitees.TOPIC, key, members));
-            moves.due(snapshot, reconciler.guestPeers(), () -> Statements.await(controlPlane.ledger()).entries()).ifPresent(place -> state(GatewayPlace.TOPIC, Gateway.KEY, place));
-stating.worked();
+            moves.due(
+                            snapshot,
+                            reconciler.guestPeers(),
+                            () -> Statements.await(controlPlane.ledger()).entries())
+                    .ifPresent(place -> state(GatewayPlace.TOPIC, Gateway.KEY, place));
+            stating.worked();
         } catch (RuntimeException e) {
             LOG.debug("cannot announce the data plane's facts yet", e);
             // A refusal, as on a full disk, has a finding of its own, and no restart would end it.

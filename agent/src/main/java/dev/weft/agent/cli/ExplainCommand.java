@@ -125,8 +125,10 @@ final class ExplainCommand extends WeftCommand {
                 .forEach(sentence -> out().println(TimeText.local(sentence).replace(state, painted)));
         // A host that refuses, or whose tunnel responds, is still there.
         if (explanation.status().equals(MemberStatus.DEAD.word())
-                && !explanation.reason().equals(Observation.Reason.REFUSED.word()) && !hasTunnel(explanation.id())) {
-            ReplaceHint.lines(this, explanation.id(), "If it is lost and has no backup").forEach(out()::println);
+                && !explanation.reason().equals(Observation.Reason.REFUSED.word())
+                && !hasTunnel(explanation.id())) {
+            ReplaceHint.lines(this, explanation.id(), "If it is lost and has no backup")
+                    .forEach(out()::println);
         }
     }
 }

@@ -48,8 +48,8 @@ class TrustCommandsTest {
         assertThat(print("revoke", "node2", "--since", "2026-01-02T04:04:09+01:00")
                         .lines())
                 .hasSize(4)
-.anyMatch(line -> line.endsWith("weft replace node2"))
-.anyMatch(line -> line.startsWith("Revoked node2 (")
+                .anyMatch(line -> line.endsWith("weft replace node2"))
+                .anyMatch(line -> line.startsWith("Revoked node2 (")
                         && line.contains("In force on 0 of 1 machine; waiting for: node1 ("))
                 .contains("What it signed up to its entry 1 counts, nothing after that.")
                 .contains("Nobody else is out because of it.");

@@ -30,13 +30,15 @@ class MemberFindingsTest {
     void memberWithAGivenNameIsReported() {
         Snapshot snapshot = SampleFacts.withName(Samples.snapshot(), "node2", "192.168.1.20");
 
-        assertThat(MemberFindings.of(snapshot, List.of(), List.of())).singleElement().satisfies(finding -> {
-            assertThat(finding.code()).isEqualTo(Code.NAME_RESERVED);
-            assertThat(finding.evidence())
-                    .contains(
-                            "an owner has given to a host",
-                            "node2-" + Samples.node(2).shortText() + ".weft");
-        });
+        assertThat(MemberFindings.of(snapshot, List.of(), List.of()))
+                .singleElement()
+                .satisfies(finding -> {
+                    assertThat(finding.code()).isEqualTo(Code.NAME_RESERVED);
+                    assertThat(finding.evidence())
+                            .contains(
+                                    "an owner has given to a host",
+                                    "node2-" + Samples.node(2).shortText() + ".weft");
+                });
     }
 
     @Test
@@ -60,7 +62,9 @@ class MemberFindingsTest {
     void skippedMemberAndUnwritableHostsFileAreReported() {
         List<Finding> warnings = report(new Diagnosis(Samples.snapshot())
                 .add(MemberFindings.of(
-                        Samples.snapshot(), List.of("node2 (aaaabbbb): it claims the WireGuard key of another member"), List.of()))
+                        Samples.snapshot(),
+                        List.of("node2 (aaaabbbb): it claims the WireGuard key of another member"),
+                        List.of()))
                 .hostsFile("/etc/hosts: this user may not write it; weft hosts --apply")
                 .add(Code.DISK_FULL, "5 KiB are left on the disk: make room"));
         assertThat(warnings)
@@ -93,7 +97,9 @@ class MemberFindingsTest {
                 new TreeSet<>(),
                 new TreeSet<>(List.of(Samples.node(2), Samples.node(3))));
         assertThat(MemberFindings.of(
-                        new Snapshot(all.version(), all.self(), all.standing(), all.view(), reach), List.of(), List.of()))
+                        new Snapshot(all.version(), all.self(), all.standing(), all.view(), reach),
+                        List.of(),
+                        List.of()))
                 .singleElement()
                 .satisfies(warning ->
                         assertThat(warning.evidence()).contains("node2, node3", "IPv4 addresses", "firewall"));
@@ -104,8 +110,8 @@ class MemberFindingsTest {
         List<String> skipped = IntStream.range(0, Health.MAX_PER_CODE + 5)
                 .mapToObj(number -> "node" + number)
                 .toList();
-        List<Finding> warnings =
-                report(new Diagnosis(Samples.snapshot()).add(MemberFindings.of(Samples.snapshot(), skipped, List.of())));
+        List<Finding> warnings = report(
+                new Diagnosis(Samples.snapshot()).add(MemberFindings.of(Samples.snapshot(), skipped, List.of())));
         assertThat(warnings).hasSize(Health.MAX_PER_CODE + 1);
         assertThat(warnings.get(Health.MAX_PER_CODE).evidence()).startsWith("5 more");
     }
@@ -125,6 +131,8 @@ class MemberFindingsTest {
         Reach reach = new Reach(
                 List.of(), List.of(), new TreeMap<>(Map.of(Samples.node(2), Samples.node(3))), new TreeSet<>());
         return MemberFindings.of(
-                new Snapshot(before.version(), before.self(), before.standing(), before.view(), reach), List.of(), List.of());
+                new Snapshot(before.version(), before.self(), before.standing(), before.view(), reach),
+                List.of(),
+                List.of());
     }
 }

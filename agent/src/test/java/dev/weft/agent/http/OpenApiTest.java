@@ -200,7 +200,20 @@ class OpenApiTest {
     private void checkAReplacedMember() throws IOException {
         Snapshot now = agent.controlPlane.snapshot;
         View view = now.view();
-        agent.controlPlane.snapshot = new Snapshot(now.version(), now.self(), now.standing(), new View(view.network(), view.networkName(), view.ipv4Range(), view.ipv6Range(), view.members(), view.rules(), view.owners(), view.facts(), Map.of(view.members().get(0).id(), view.members().get(1).id())));
+        agent.controlPlane.snapshot = new Snapshot(
+                now.version(),
+                now.self(),
+                now.standing(),
+                new View(
+                        view.network(),
+                        view.networkName(),
+                        view.ipv4Range(),
+                        view.ipv6Range(),
+                        view.members(),
+                        view.rules(),
+                        view.owners(),
+                        view.facts(),
+                        Map.of(view.members().get(0).id(), view.members().get(1).id())));
         check("GET", "/v1/members", "a replaced member", http.get("/v1/members"));
         agent.controlPlane.snapshot = now;
     }

@@ -102,7 +102,8 @@ class ReplaceTest {
     void whatIsAskedAboutADeadMachineLeadsToItsReplacement(Stage stage) throws IOException {
         List<Machine> all = Mesh.of(stage, "home", "cloud");
         Machine home = all.get(0);
-        assertThat(home.weft("explain", "cloud") + home.weft("revoke", "cloud", "--dry-run")).doesNotContain("weft replace");
+        assertThat(home.weft("explain", "cloud") + home.weft("revoke", "cloud", "--dry-run"))
+                .doesNotContain("weft replace");
         lose(stage, all.get(1), home, "cloud");
 
         assertThat(List.of(
@@ -110,7 +111,8 @@ class ReplaceTest {
                         home.weft("explain", "cloud"),
                         home.weft("revoke", "cloud", "--dry-run"),
                         home.weft("revoke", "cloud"),
-                        home.attempt(Files.readString(stage.phraseFile()), List.of("recover", "cloud")).out()))
+                        home.attempt(Files.readString(stage.phraseFile()), List.of("recover", "cloud"))
+                                .out()))
                 .allSatisfy(text -> assertThat(text).contains("weft replace cloud"));
         succeed(stage, "second", home.weft("replace", "cloud"), home, "member");
     }
@@ -125,11 +127,18 @@ class ReplaceTest {
 
         assertSoftly(all -> {
             all.assertThat(Mesh.says(laptop, "revoke", "cloud")).contains("cloud can only be revoked");
-            all.assertThat(home.weft("members").lines().filter(row -> row.contains("revoked"))).singleElement().asString().doesNotContain("10.86.").contains(former.substring(0, 8));
+            all.assertThat(home.weft("members").lines().filter(row -> row.contains("revoked")))
+                    .singleElement()
+                    .asString()
+                    .doesNotContain("10.86.")
+                    .contains(former.substring(0, 8));
             all.assertThat(home.weft("explain", former)).doesNotContain("weft replace");
-            all.assertThat(Mesh.says(successor, "config", "set", "name", "attic")).contains("weft name add attic --to cloud").doesNotContain("runs with it");
+            all.assertThat(Mesh.says(successor, "config", "set", "name", "attic"))
+                    .contains("weft name add attic --to cloud")
+                    .doesNotContain("runs with it");
             successor.set(Fault.STOPPED, true);
-            all.assertThat(Mesh.says(successor, "config", "set", "name", "attic")).contains("nothing was changed");
+            all.assertThat(Mesh.says(successor, "config", "set", "name", "attic"))
+                    .contains("nothing was changed");
         });
         successor.weft("config", "set", "name", "cloud");
         home.weft("name", "add", "attic", "--to", "cloud");

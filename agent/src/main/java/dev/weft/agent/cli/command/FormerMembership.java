@@ -143,7 +143,11 @@ public final class FormerMembership {
     private static Stage stage(AgentPaths paths) {
         Optional<StatusJson> running = ask(paths);
         if (running.isPresent()) {
-            return Enrolment.isTurnedAway(running.get().controlPlane().note()) ? Stage.UNANSWERED : stage(running.get().node().standing(), running.get().network().name());
+            return Enrolment.isTurnedAway(running.get().controlPlane().note())
+                    ? Stage.UNANSWERED
+                    : stage(
+                            running.get().node().standing(),
+                            running.get().network().name());
         }
         if (Departure.read(paths.stateFolder()).isPresent()) {
             return Stage.OVER;

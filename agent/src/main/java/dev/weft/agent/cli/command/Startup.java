@@ -164,7 +164,10 @@ final class Startup {
                 }
             }
             entries = held;
-            if (status.isPresent() && (status.get().node().standing().equals("revoked") || Enrolment.isTurnedAway(status.get().controlPlane().note()))) {
+            if (status.isPresent()
+                    && (status.get().node().standing().equals("revoked")
+                            || Enrolment.isTurnedAway(
+                                    status.get().controlPlane().note()))) {
                 throw new CliException(status.get().controlPlane().note(), Remedies.JOIN_AGAIN);
             }
             if (status.isPresent() && hasArrived(status.get(), start)) {

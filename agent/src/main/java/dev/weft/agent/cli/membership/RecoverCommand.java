@@ -79,7 +79,10 @@ public final class RecoverCommand extends DecidingCommand {
                     commandLine(),
                     "--recovery-file is for --new-phrase; to read the phrase from a file: weft recover NODE < FILE");
         }
-        List<String> lost = nodes.stream().map(node -> ask(Api.member(named(node, "member"))).id()).distinct().toList();
+        List<String> lost = nodes.stream()
+                .map(node -> ask(Api.member(named(node, "member"))).id())
+                .distinct()
+                .toList();
         String phrase = PhraseInput.read(this);
         Call<RecoveryJson> trial = Api.recover(request(phrase, true));
         String question = "Make this machine the most senior owner"
@@ -96,7 +99,8 @@ public final class RecoverCommand extends DecidingCommand {
                 .foreseeing(preview -> ask(trial))
                 .confirmedAt(Api.enforcementOfAll());
         proposal.then(outcome -> {
-            out().println(text(outcome) + "Signed with the recovery key. " + proposal.report().text());
+            out().println(text(outcome) + "Signed with the recovery key. "
+                    + proposal.report().text());
             lost.forEach(id -> ReplaceHint.afterRevoking(this, id).forEach(out()::println));
         });
     }

@@ -19,14 +19,17 @@ public final class ReplaceHint {
                 .toList();
         // Without another owner, the command asks for the phrase here.
         String machine = members.stream()
-                .filter(member -> member.role().equals(Role.OWNER.word()) && member.isPresent() && !member.id().equals(id))
+                .filter(member -> member.role().equals(Role.OWNER.word())
+                        && member.isPresent()
+                        && !member.id().equals(id))
                 .max(Comparator.comparing(MemberJson::self))
                 .filter(owner -> !owner.self())
                 .map(MemberJson::name)
                 .orElse("");
         return members.stream()
                 .filter(member -> member.id().equals(id) && !member.self() && member.ephemeralSeconds() == null)
-                .flatMap(lost -> command.lines(Remedy.on(machine, purpose, "weft replace " + word(lost, members))).stream())
+                .flatMap(lost ->
+                        command.lines(Remedy.on(machine, purpose, "weft replace " + word(lost, members))).stream())
                 .toList();
     }
 
@@ -36,6 +39,11 @@ public final class ReplaceHint {
     }
 
     private static String word(MemberJson lost, List<MemberJson> members) {
-        return members.stream().filter(member -> member.name().equals(lost.name())).count() == 1 ? lost.name() : lost.id();
+        return members.stream()
+                                .filter(member -> member.name().equals(lost.name()))
+                                .count()
+                        == 1
+                ? lost.name()
+                : lost.id();
     }
 }

@@ -138,8 +138,11 @@ public final class RevokeCommand extends DecidingCommand {
         String question = "Revoke " + member.name() + " (" + member.id() + ", " + member.status()
                 + "). Everybody stops talking to it, for good." + cut.text();
         boolean isOwner = member.role().equals(Role.OWNER.word());
-        List<String> replacing = member.status().equals(MemberStatus.DEAD.word()) ? ReplaceHint.afterRevoking(this, member.id()) : List.of();
-        Proposal<RevocationJson> proposal = propose(question, Api.revoke(request)).endingWith(replacing, UnaryOperator.identity())
+        List<String> replacing = member.status().equals(MemberStatus.DEAD.word())
+                ? ReplaceHint.afterRevoking(this, member.id())
+                : List.of();
+        Proposal<RevocationJson> proposal = propose(question, Api.revoke(request))
+                .endingWith(replacing, UnaryOperator.identity())
                 .asking()
                 .urgent()
                 .undoneBy(cut.hasTime() ? null : "revoke")

@@ -69,7 +69,7 @@ public final class RolePlan {
                 String name = new MemberNames(ledger.view()).of(member);
                 throw new ControlPlaneException(name + " has " + upheld.size() + " decisions and invites in force,"
                         + " and a demotion can uphold " + most + ": 'weft replace " + name
- + " --role member' lets that machine join again as a plain member");
+                        + " --role member' lets that machine join again as a plain member");
             }
             // Without its list, a forgotten member's use of an invite is free until an owner has signed the list again.
             List<Entry> forgettings = ledger.feeds().counting(member).stream()

@@ -28,7 +28,8 @@ public final class Joining {
     /** Ends the note of a join whose invite no longer counts, until the proof of that is verified, if it ever is. */
     public static final String NEEDS_TOKEN = ", so this machine needs a new token";
 
-    private static final Set<String> FINAL_REFUSALS = Set.of(Verdict.INVITE_USED_UP.word(), Verdict.INVITE_WITHDRAWN.word());
+    private static final Set<String> FINAL_REFUSALS =
+            Set.of(Verdict.INVITE_USED_UP.word(), Verdict.INVITE_WITHDRAWN.word());
 
     /** The first retry delay; it then doubles up to the regular introduction interval. */
     private static final long FIRST_MILLIS = 125;
@@ -194,7 +195,8 @@ public final class Joining {
             refuser = by;
             askAgainAt = clock.millis() + ExpulsionProof.PART_MILLIS;
         } else {
-            note = "joining was refused by " + by.shortText() + ": " + reason + (FINAL_REFUSALS.contains(reason) ? NEEDS_TOKEN : "");
+            note = "joining was refused by " + by.shortText() + ": " + reason
+                    + (FINAL_REFUSALS.contains(reason) ? NEEDS_TOKEN : "");
             if (refusals.isDue(by + " " + reason)) {
                 outbox.warn("join.refused", "by", by.shortText(), "reason", reason);
             }
