@@ -11,6 +11,7 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.invite.Contact;
+import dev.weft.controlplane.nodeplane.Enrolment;
 import dev.weft.program.command.Remedy;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -101,7 +102,7 @@ public final class Diagnosis {
         return note.isEmpty()
                 ? List.of()
                 : List.of(
-                        snapshot.standing() == Snapshot.Standing.REVOKED
+                        snapshot.standing() == Snapshot.Standing.REVOKED || Enrolment.isTurnedAway(note)
                                 ? finding.mendedBy(Remedies.JOIN_AGAIN)
                                 : finding);
     }
@@ -111,9 +112,10 @@ public final class Diagnosis {
      *
      * @param skipped members that get no peer, and why
      * @param closedPorts members whose agent answers only through the tunnel
+     * @param namesakes members that share a name, in the order in which they took it
      */
-    public Diagnosis members(List<String> skipped, Set<NodeId> closedPorts) {
-        return add(PortFindings.of(snapshot, closedPorts)).add(MemberFindings.of(snapshot, skipped));
+    public Diagnosis members(List<String> skipped, Set<NodeId> closedPorts, List<NodeId> namesakes) {
+        return add(PortFindings.of(snapshot, closedPorts)).add(MemberFindings.of(snapshot, skipped, namesakes));
     }
 
     /** Reports the links that need attention, and a route in their way. */
