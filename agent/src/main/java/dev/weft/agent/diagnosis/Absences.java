@@ -92,7 +92,7 @@ lack(losses, ranges(member).map(Offer::key), "router");
 lack(losses, domains.stream()
 .filter(domain -> domain.addresses(view).stream().anyMatch(server -> leadsTo(member, server)))
 .filter(domain -> domain.addresses(view).stream().allMatch(server -> offline.values().stream().anyMatch(other -> leadsTo(other, server))))
-.map(domain -> "'" + domain.domain() + "'"), "DNS server");
+.map(domain -> domain.domain().isRoot() ? "the network" : domain.domain().toString()), "DNS server");
 if (behind(member).isEmpty() && open.contains(member) && publicOnes() == open.size()) {
 losses.add("no member can be reached from outside");
 }

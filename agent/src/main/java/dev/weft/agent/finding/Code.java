@@ -368,7 +368,7 @@ GUEST_CUT_OFF(
             Symptom.NAMES,
             Severity.WARNING,
             "Several members have the same name, so each gets its short id added.",
-            "Run 'weft config set name NAME' on all but one, or revoke the member that no longer exists."),
+            "Run 'weft config set name NAME' on the member that took the name last, or revoke the member that no longer exists."),
     SHORT_NAME_UNKNOWN(
             Symptom.NAMES,
             Severity.NOTE,
