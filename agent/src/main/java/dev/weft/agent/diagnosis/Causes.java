@@ -79,12 +79,10 @@ return working.stream().noneMatch(Route::isDefault)
 private void traceToMembers(boolean isAlone) {
 List<Member> rest = new ArrayList<>(absences.unexplained());
 found.stream().filter(finding -> finding.code() == Code.RESTORED_ELSEWHERE).forEach(finding -> rest.removeIf(member -> member.id().equals(finding.member())));
-Optional<Finding> isolation = first(Code.MEMBERS_UNREACHABLE);
-List<Finding> causes = new ArrayList<>();
-if (isolation.isPresent() && absences.publicOnes() > 1) {
 // Several servers rarely fail at once.
-explain(isolation.get(), this::followsIsolation);
-} else {
+Optional<Finding> isolation = first(Code.MEMBERS_UNREACHABLE).filter(any -> absences.publicOnes() > 1);
+List<Finding> causes = new ArrayList<>();
+if (isolation.isEmpty()) {
 for (Member member : List.copyOf(rest)) {
 needed(member, isAlone).filter(cause -> causes.size() < Health.MAX_PER_CODE).ifPresent(cause -> {
 causes.add(cause);
@@ -99,6 +97,7 @@ first(Code.MEMBERS_DEAD).ifPresent(note -> found.set(found.indexOf(note), Code.M
 explain(causes.get(0), finding -> finding.code() == Code.MEMBERS_DEAD);
 }
 found.addAll(0, causes);
+isolation.ifPresent(cause -> explain(cause, this::followsIsolation));
 // The relay's tunnel is still being asked, or only its agent is missing.
 links.stream().map(Link::member).filter(relay -> !absences.behind(relay).isEmpty()).forEach(relay ->
 found.stream().filter(finding -> finding.code() == Code.AGENT_DOWN && relay.id().equals(finding.member())).findFirst()

@@ -1,5 +1,7 @@
 package dev.weft.agent.diagnosis;
 
+import dev.weft.agent.routing.Inbound;
+import dev.weft.controlplane.View;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.controlplane.Endpoint;
@@ -45,8 +47,10 @@ private static final String GUESSES = ": they may be off or have new addresses, 
                             + ": a firewall on this machine or on its way out may block " + ownPort(snapshot)
                             + "; without tunnels it would be cut off"));
         }
-        return inside.stream()
-                .map(member -> Code.CONTROL_PORT_BLOCKED.found(
+        // A NAT drops a public machine's calls without any firewall. The member behind it can call out, and judges that path.
+View view = snapshot.view();
+boolean isPublic = view.member(snapshot.self()).filter(self -> Inbound.of(self, view).isOpen()).isPresent();
+return inside.stream().filter(member -> !isPublic || Inbound.of(member, view) != Inbound.CLOSED).map(member -> Code.CONTROL_PORT_BLOCKED.found(
                         member,
                         member.name() + ": its agent answers through the tunnel alone" + tried(Stream.of(member))
                                 + ": a firewall there, here or on the way may block that UDP port; without the tunnel"

@@ -93,7 +93,7 @@ class RemediesTest {
 
     @Test
 void aLostMachineIsReplacedAsPrinted() {
-begin("router", "laptop");
+begin("router", "laptop", "bob");
 network.run("anna", "guest add phone --via router");
 List.of("router", "laptop").forEach(name -> network.machines().get(name).set(Machine.Fault.POWERLESS, true));
 network.pass(Duration.ofSeconds(60));

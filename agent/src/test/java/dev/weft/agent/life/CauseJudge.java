@@ -17,8 +17,8 @@ private static final Set<String> NOT_OF_FAULTS = Set.of("decisions-conflict", "r
 
 private static final Set<String> OF_ISOLATION = Set.of("machine-offline", "members-unreachable");
 
-/** A machine corrects its entries two minutes after its clock, and a closed port is tried once a minute. */
-private static final Duration CLEARED_WITHIN = Duration.ofSeconds(150);
+/** An entry from a clock that was four minutes ahead is not corrected, and lies in the future for that long. */
+private static final Duration CLEARED_WITHIN = Duration.ofMinutes(4);
 
 private final Story story;
 
