@@ -17,8 +17,8 @@ public record TunnelProbe(
     /** This many consecutive unanswered probes, sent within a few seconds, mean that no traffic gets through. */
     public static final int SILENT_PROBES = 5;
 
-/** A line that loses 30 % each way swallows five probes once in 29 times, and this many once in 3,200. */
-public static final int BLOCKED_PROBES = 12;
+    /** A line that loses 30 % each way swallows five probes once in 29 times, and this many once in 3,200. */
+    public static final int BLOCKED_PROBES = 12;
 
     /** Creates an instance for a member that is not dead. */
     public TunnelProbe(OptionalLong roundTripMillis, int unansweredProbes, OptionalInt packetBytes) {

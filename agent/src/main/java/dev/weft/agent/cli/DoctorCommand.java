@@ -140,7 +140,9 @@ final class DoctorCommand extends WeftCommand {
                 case TROUBLE -> Style.RED;
             };
             facts.print(
-                    finding.follows() == null ? finding.topic() : StatusDetails.CONSEQUENCE, style, (finding.follows() != null || finding.topic().equals(Doctor.WARNING)
+                    finding.follows() == null ? finding.topic() : StatusDetails.CONSEQUENCE,
+                    style,
+                    (finding.follows() != null || finding.topic().equals(Doctor.WARNING)
                                     ? ""
                                     : finding.state().word() + ": ")
                             + finding.text()

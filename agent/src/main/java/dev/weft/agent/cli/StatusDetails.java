@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The status with everything in it. Scripts read these lines. */
 final class StatusDetails {
-/** The label of a finding that stands beneath its cause. */
-static final String CONSEQUENCE = "so";
+    /** The label of a finding that stands beneath its cause. */
+    static final String CONSEQUENCE = "so";
 
     private final FieldPrinter facts;
     private final boolean withSudo;
@@ -56,7 +56,8 @@ static final String CONSEQUENCE = "so";
                 "agent",
                 status.version() + ",",
                 "control plane " + status.controlPlane().kind().replace("nodeplane", "gossip"));
-        FindingJson.byCause(status.findings()).stream().filter(finding -> !finding.has(Severity.ERROR))
+        FindingJson.byCause(status.findings()).stream()
+                .filter(finding -> !finding.has(Severity.ERROR))
                 .forEach(this::print);
         if (!status.findings().isEmpty()) {
             facts.print("help", Style.PLAIN, DoctorCommand.CODES_HELP);

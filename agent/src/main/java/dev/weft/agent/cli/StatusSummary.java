@@ -1,7 +1,5 @@
 package dev.weft.agent.cli;
 
-import dev.weft.agent.link.Link;
-import java.util.Optional;
 import dev.weft.agent.cli.text.FieldPrinter;
 import dev.weft.agent.cli.text.NaturalOrder;
 import dev.weft.agent.cli.text.Screen;
@@ -15,12 +13,14 @@ import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.link.Cause;
+import dev.weft.agent.link.Link;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -79,12 +79,13 @@ final class StatusSummary {
         }
         boolean hasTrouble = others.stream().anyMatch(member -> cause(member) == Cause.NO_HANDSHAKE);
         List<FindingJson> shown = FindingJson.byCause(status.findings()).stream()
-// Its cause says what follows, so only a way around it is news.
-.filter(finding -> finding.follows() == null || !finding.commands().isEmpty())
+                // Its cause says what follows, so only a way around it is news.
+                .filter(finding ->
+                        finding.follows() == null || !finding.commands().isEmpty())
                 .filter(finding ->
                         DETAILS.stream().noneMatch(finding::has) || (hasTrouble && finding.has(Code.BEHIND_NAT)))
                 .toList();
-        
+
         Map<String, FindingJson> lastOfKind = shown.stream()
                 .filter(FindingJson::lacksAdvice)
                 .collect(Collectors.toMap(FindingJson::code, finding -> finding, (earlier, later) -> later));
@@ -94,36 +95,50 @@ final class StatusSummary {
                 facts.print("to do", Style.PLAIN, finding.remedy());
             }
         }
-        if (shown.stream().noneMatch(FindingJson::needsAction)) { printOutlook(shown.isEmpty()); }
-facts.print("details", Style.PLAIN, (withSudo ? "sudo " : "") + "weft status --wide");
+        if (shown.stream().noneMatch(FindingJson::needsAction)) {
+            printOutlook(shown.isEmpty());
+        }
+        facts.print("details", Style.PLAIN, (withSudo ? "sudo " : "") + "weft status --wide");
     }
 
     /** "Nothing" is a promise, so it waits until each doubt has become a finding or has passed. */
-private void printOutlook(boolean hasNoFinding) {
-Optional<MemberJson> doubted = others.stream().filter(StatusSummary::isInDoubt).findFirst();
-List<String> waysBack = status.remedy(Code.MEMBERS_DEAD).lines(withSudo);
-if (doubted.isPresent()) {
-String name = doubted.get().name();
-facts.print("to do", Style.YELLOW, "not known yet: '" + (withSudo ? "sudo " : "") + "weft ping " + name + "' tests the tunnel to " + name);
-} else if (!waysBack.isEmpty()) {
-facts.print("to do", Style.PLAIN, (hasNoFinding ? "nothing, unless" : "if") + " you need a machine that is away: then switch it on, or check its connection");
-// The rarer cases are in the details.
-facts.printWhole(waysBack.stream().filter(line -> line.contains(" replace ")).limit(1).toList());
-} else if (hasNoFinding) {
-facts.print("to do", Style.GREEN, "nothing");
-}
-}
+    private void printOutlook(boolean hasNoFinding) {
+        Optional<MemberJson> doubted =
+                others.stream().filter(StatusSummary::isInDoubt).findFirst();
+        List<String> waysBack = status.remedy(Code.MEMBERS_DEAD).lines(withSudo);
+        if (doubted.isPresent()) {
+            String name = doubted.get().name();
+            facts.print(
+                    "to do",
+                    Style.YELLOW,
+                    "not known yet: '" + (withSudo ? "sudo " : "") + "weft ping " + name + "' tests the tunnel to "
+                            + name);
+        } else if (!waysBack.isEmpty()) {
+            facts.print(
+                    "to do",
+                    Style.PLAIN,
+                    (hasNoFinding ? "nothing, unless" : "if")
+                            + " you need a machine that is away: then switch it on, or check its connection");
+            // The rarer cases are in the details.
+            facts.printWhole(waysBack.stream()
+                    .filter(line -> line.contains(" replace "))
+                    .limit(1)
+                    .toList());
+        } else if (hasNoFinding) {
+            facts.print("to do", Style.GREEN, "nothing");
+        }
+    }
 
-private static boolean isInDoubt(MemberJson member) {
-return switch (cause(member)) {
-case CONNECTING, UNSTEADY, NO_ANSWER, NO_RELAY -> true;
-case UNTESTED, UNREPORTED -> tunnel(member).state().equals(Link.State.UNKNOWN.word());
-case STOPPED, RESTARTING -> tunnel(member).state().equals(Link.State.DOWN.word());
-default -> member.statusText().equals("suspect");
-};
-}
+    private static boolean isInDoubt(MemberJson member) {
+        return switch (cause(member)) {
+            case CONNECTING, UNSTEADY, NO_ANSWER, NO_RELAY -> true;
+            case UNTESTED, UNREPORTED -> tunnel(member).state().equals(Link.State.UNKNOWN.word());
+            case STOPPED, RESTARTING -> tunnel(member).state().equals(Link.State.DOWN.word());
+            default -> member.statusText().equals("suspect");
+        };
+    }
 
-private void printOthers() {
+    private void printOthers() {
         if (others.isEmpty()) {
             facts.print(
                     Cause.WORKS.summary(),

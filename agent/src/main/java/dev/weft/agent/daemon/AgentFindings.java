@@ -1,22 +1,20 @@
 package dev.weft.agent.daemon;
 
+import dev.weft.agent.announcement.FactsSource;
 import dev.weft.agent.diagnosis.Causes;
 import dev.weft.agent.diagnosis.ClockFindings;
-import dev.weft.agent.finding.Finding;
-import java.time.Instant;
-import dev.weft.agent.os.network.InterfaceNames;
-import dev.weft.agent.os.MachineException;
-import java.util.stream.Stream;
-import dev.weft.agent.announcement.FactsSource;
 import dev.weft.agent.diagnosis.CloneWatch;
 import dev.weft.agent.diagnosis.Diagnosis;
 import dev.weft.agent.diagnosis.GuestFindings;
 import dev.weft.agent.diagnosis.RoutingFindings;
 import dev.weft.agent.finding.Code;
+import dev.weft.agent.finding.Finding;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.link.Cause;
 import dev.weft.agent.link.Links;
 import dev.weft.agent.os.Clock;
+import dev.weft.agent.os.MachineException;
+import dev.weft.agent.os.network.InterfaceNames;
 import dev.weft.agent.portmap.NatKind;
 import dev.weft.agent.reconcile.InterfaceStatus;
 import dev.weft.agent.reconcile.Reconciler;
@@ -28,6 +26,7 @@ import dev.weft.program.command.Remedy;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,20 +68,23 @@ final class AgentFindings {
     }
 
     static List<Finding> traced(List<Finding> findings, AgentDaemon.Parts parts, Links links) {
-List<NodeId> exits = parts.reconciler().settings().exit().in(links.snapshot().view());
-String mesh = parts.facts().config().interfaceName();
-// A route with several next hops names no device, and counts.
-List<String> own = List.of(mesh, InterfaceNames.forGuests(mesh));
-try {
-return new Causes(links, exits, findings, Clock.system().epochSeconds())
-.trace(() -> parts.machine().routes().stream().filter(route -> !own.contains(route.device())).toList());
-} catch (MachineException e) {
-// The status must answer even if the kernel does not.
-return findings;
-}
-}
+        List<NodeId> exits =
+                parts.reconciler().settings().exit().in(links.snapshot().view());
+        String mesh = parts.facts().config().interfaceName();
+        // A route with several next hops names no device, and counts.
+        List<String> own = List.of(mesh, InterfaceNames.forGuests(mesh));
+        try {
+            return new Causes(links, exits, findings, Clock.system().epochSeconds())
+                    .trace(() -> parts.machine().routes().stream()
+                            .filter(route -> !own.contains(route.device()))
+                            .toList());
+        } catch (MachineException e) {
+            // The status must answer even if the kernel does not.
+            return findings;
+        }
+    }
 
-static void ofFiles(Diagnosis diagnosis, RunningSettings settings) {
+    static void ofFiles(Diagnosis diagnosis, RunningSettings settings) {
         diagnosis.add(settings.findings());
         diagnosis.restored(settings.paths().stateFolder(), Clock.system().epochSeconds());
         Path phrase = settings.paths().recoveryPhraseFile().toAbsolutePath();
@@ -118,8 +120,9 @@ static void ofFiles(Diagnosis diagnosis, RunningSettings settings) {
                     Code.RELAYS_BY_DEFAULT,
                     "this machine relays for members without a direct path, and cannot read their traffic");
         }
-        diagnosis.add(ClockFindings.of(links.snapshot(), Instant.ofEpochSecond(Clock.system().epochSeconds())));
-diagnosis.hostsFile(parts.names().problem());
+        diagnosis.add(ClockFindings.of(
+                links.snapshot(), Instant.ofEpochSecond(Clock.system().epochSeconds())));
+        diagnosis.hostsFile(parts.names().problem());
 
         ofRouting(diagnosis, controlPlane.snapshot(), parts.reconciler(), links);
         diagnosis.add(Code.PLANE_STALE, parts.planes().state().trouble());

@@ -1,149 +1,230 @@
 package dev.weft.agent.diagnosis;
 
-import dev.weft.controlplane.invite.Contact;
-import java.util.ArrayList;
-import dev.weft.agent.link.Cause;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.finding.Health;
+import dev.weft.agent.link.Cause;
 import dev.weft.agent.link.Link;
 import dev.weft.agent.link.Links;
-import java.util.List;
-import dev.weft.controlplane.Member;
-import dev.weft.controlplane.identity.NodeId;
-import java.util.Optional;
-import dev.weft.controlplane.ledger.event.Phrases;
-import java.util.function.Predicate;
-import dev.weft.program.command.Remedy;
 import dev.weft.agent.os.network.Route;
-import java.util.Set;
+import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.invite.TcpUrl;
+import dev.weft.controlplane.ledger.event.Phrases;
+import dev.weft.program.command.Remedy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
 /**
- * Traces findings to what they have in common: this machine's connection, or a member that others need. Programs rely on
- * the codes, so a consequence stays in the list, and is marked.
+ * Traces findings to what they have in common: this machine's connection, or a member that others need. Programs rely
+ * on the codes, so a consequence stays in the list, and is marked.
  */
 public final class Causes {
-private static final Set<Code> OF_TUNNELS = Set.of(Code.TUNNEL_UNANSWERED, Code.TUNNEL_SILENT, Code.RELAY_SILENT);
+    private static final Set<Code> OF_TUNNELS = Set.of(Code.TUNNEL_UNANSWERED, Code.TUNNEL_SILENT, Code.RELAY_SILENT);
 
-/** What fails whenever nobody is reached. */
-private static final Set<Code> OF_ISOLATION = Set.of(Code.MEMBERS_DEAD, Code.TCP_FAILED, Code.DNS_SERVER_FAILING, Code.EXIT_UNUSABLE);
+    /** What fails whenever nobody is reached. */
+    private static final Set<Code> OF_ISOLATION =
+            Set.of(Code.MEMBERS_DEAD, Code.TCP_FAILED, Code.DNS_SERVER_FAILING, Code.EXIT_UNUSABLE);
 
-/** What fails besides without a connection. */
-private static final Set<Code> OF_CONNECTION = Set.of(Code.MEMBERS_UNREACHABLE, Code.NO_TUNNEL_WORKS, Code.CONTROL_PORT_BLOCKED, Code.PLANE_STALE,
-Code.DHT_UNREACHABLE, Code.ENDPOINT_UNRESOLVED, Code.IPV4_UNREACHABLE);
+    /** What fails besides without a connection. */
+    private static final Set<Code> OF_CONNECTION = Set.of(
+            Code.MEMBERS_UNREACHABLE,
+            Code.NO_TUNNEL_WORKS,
+            Code.CONTROL_PORT_BLOCKED,
+            Code.PLANE_STALE,
+            Code.DHT_UNREACHABLE,
+            Code.ENDPOINT_UNRESOLVED,
+            Code.IPV4_UNREACHABLE);
 
-private final Snapshot snapshot;
-private final List<Link> links;
-private final Absences absences;
-private final List<NodeId> exits;
-private final List<Finding> found;
+    private final Snapshot snapshot;
+    private final List<Link> links;
+    private final Absences absences;
+    private final List<NodeId> exits;
+    private final List<Finding> found;
 
-/** @param exits those that this machine has chosen */
-public Causes(Links evidence, List<NodeId> exits, List<Finding> findings, long epochSeconds) {
-this.exits = exits;
-snapshot = evidence.snapshot();
-links = evidence.all().stream().filter(link -> link.cause() != Cause.GONE).toList();
-absences = new Absences(evidence, links, epochSeconds);
-found = new ArrayList<>(findings);
-}
+    /** @param exits those that this machine has chosen */
+    public Causes(Links evidence, List<NodeId> exits, List<Finding> findings, long epochSeconds) {
+        this.exits = exits;
+        snapshot = evidence.snapshot();
+        links = evidence.all().stream()
+                .filter(link -> link.cause() != Cause.GONE)
+                .toList();
+        absences = new Absences(evidence, links, epochSeconds);
+        found = new ArrayList<>(findings);
+    }
 
-/** @param routes this machine's routes outside the mesh, which are read only if a member is missed */
-public List<Finding> trace(Supplier<List<Route>> routes) {
-if (snapshot.standing() != Snapshot.Standing.MEMBER) { return found; }
+    /** @param routes this machine's routes outside the mesh, which are read only if a member is missed */
+    public List<Finding> trace(Supplier<List<Route>> routes) {
+        if (snapshot.standing() != Snapshot.Standing.MEMBER) {
+            return found;
+        }
 
-if (isUnrouted(routes)) {
-Finding cause = Code.MACHINE_OFFLINE.found("this machine is offline: it has no working route to the internet. Connect this machine by its cable or Wi-Fi");
-explain(cause, finding -> followsIsolation(finding) || OF_CONNECTION.contains(finding.code()) || OF_TUNNELS.contains(finding.code()));
-found.add(0, cause);
-} else {
-traceToMembers(links.stream().noneMatch(link -> link.state().works()));
-first(Code.NO_TUNNEL_WORKS).ifPresent(cause -> found.replaceAll(finding -> OF_TUNNELS.contains(finding.code()) ? finding.following(cause, finding.evidence(), finding.remedy()) : finding));
-found.addAll(absences.ofFailingRouters(snapshot.self()));
-}
-return found.stream().map(this::namingOwner).toList();
-}
+        if (isUnrouted(routes)) {
+            Finding cause = Code.MACHINE_OFFLINE.found(
+                    "this machine is offline: it has no working route to the internet. Connect this machine by its cable or Wi-Fi");
+            explain(
+                    cause,
+                    finding -> followsIsolation(finding)
+                            || OF_CONNECTION.contains(finding.code())
+                            || OF_TUNNELS.contains(finding.code()));
+            found.add(0, cause);
+        } else {
+            traceToMembers(links.stream().noneMatch(link -> link.state().works()));
+            first(Code.NO_TUNNEL_WORKS)
+                    .ifPresent(cause -> found.replaceAll(finding -> OF_TUNNELS.contains(finding.code())
+                            ? finding.following(cause, finding.evidence(), finding.remedy())
+                            : finding));
+            found.addAll(absences.ofFailingRouters(snapshot.self()));
+        }
+        return found.stream().map(this::namingOwner).toList();
+    }
 
-/** Without a way out, a machine still reaches its LAN, so only the members that it misses count. */
-private boolean isUnrouted(Supplier<List<Route>> routes) {
-List<Member> missed = links.stream().filter(link -> link.cause().level() == Cause.Level.BAD).map(Link::member).filter(member -> !member.endpoints().isEmpty()).toList();
-if (missed.isEmpty()) { return false; }
-List<Route> working = routes.get().stream().filter(Route::hasCarrier).toList();
-Predicate<Member> hasNoRoute = member -> member.endpoints().stream().noneMatch(endpoint -> working.stream().anyMatch(route -> route.destination().contains(endpoint.address())));
-return working.stream().noneMatch(Route::isDefault)
-&& (links.stream().map(Link::member).allMatch(hasNoRoute) || missed.stream().filter(hasNoRoute).anyMatch(member -> !member.endpoints().stream().allMatch(Contact::isPrivate)));
-}
+    /** Without a way out, a machine still reaches its LAN, so only the members that it misses count. */
+    private boolean isUnrouted(Supplier<List<Route>> routes) {
+        List<Member> missed = links.stream()
+                .filter(link -> link.cause().level() == Cause.Level.BAD)
+                .map(Link::member)
+                .filter(member -> !member.endpoints().isEmpty())
+                .toList();
+        if (missed.isEmpty()) {
+            return false;
+        }
+        List<Route> working = routes.get().stream().filter(Route::hasCarrier).toList();
+        Predicate<Member> hasNoRoute = member -> member.endpoints().stream()
+                .noneMatch(endpoint ->
+                        working.stream().anyMatch(route -> route.destination().contains(endpoint.address())));
+        return working.stream().noneMatch(Route::isDefault)
+                && (links.stream().map(Link::member).allMatch(hasNoRoute)
+                        || missed.stream()
+                                .filter(hasNoRoute)
+                                .anyMatch(member -> !member.endpoints().stream().allMatch(Contact::isPrivate)));
+    }
 
-private void traceToMembers(boolean isAlone) {
-List<Member> rest = new ArrayList<>(absences.unexplained());
-found.stream().filter(finding -> finding.code() == Code.RESTORED_ELSEWHERE).forEach(finding -> rest.removeIf(member -> member.id().equals(finding.member())));
-// Several servers rarely fail at once.
-Optional<Finding> isolation = first(Code.MEMBERS_UNREACHABLE).filter(any -> absences.publicOnes() > 1);
-List<Finding> causes = new ArrayList<>();
-if (isolation.isEmpty()) {
-for (Member member : List.copyOf(rest)) {
-needed(member, isAlone).filter(cause -> causes.size() < Health.MAX_PER_CODE).ifPresent(cause -> {
-causes.add(cause);
-rest.remove(member);
-explain(cause, finding -> follows(finding, member));
-});
-}
-}
-if (!rest.isEmpty()) {
-first(Code.MEMBERS_DEAD).ifPresent(note -> found.set(found.indexOf(note), Code.MEMBERS_DEAD.found(note.evidence() + ". If you need " + (rest.size() == 1 ? "" : "one of ") + Names.of(rest) + ", switch it on, or check its connection").mendedBy(WaysBack.of(rest, snapshot))));
-} else if (!causes.isEmpty()) {
-explain(causes.get(0), finding -> finding.code() == Code.MEMBERS_DEAD);
-}
-found.addAll(0, causes);
-isolation.ifPresent(cause -> explain(cause, this::followsIsolation));
-// The relay's tunnel is still being asked, or only its agent is missing.
-links.stream().map(Link::member).filter(relay -> !absences.behind(relay).isEmpty()).forEach(relay ->
-found.stream().filter(finding -> finding.code() == Code.AGENT_DOWN && relay.id().equals(finding.member())).findFirst()
-.or(() -> first(Code.MEMBERS_DEAD).filter(note -> rest.contains(relay)))
-.ifPresent(cause -> explain(cause, finding -> follows(finding, relay))));
-}
+    private void traceToMembers(boolean isAlone) {
+        List<Member> rest = new ArrayList<>(absences.unexplained());
+        found.stream()
+                .filter(finding -> finding.code() == Code.RESTORED_ELSEWHERE)
+                .forEach(finding -> rest.removeIf(member -> member.id().equals(finding.member())));
+        // Several servers rarely fail at once.
+        Optional<Finding> isolation = first(Code.MEMBERS_UNREACHABLE).filter(any -> absences.publicOnes() > 1);
+        List<Finding> causes = new ArrayList<>();
+        if (isolation.isEmpty()) {
+            for (Member member : List.copyOf(rest)) {
+                needed(member, isAlone)
+                        .filter(cause -> causes.size() < Health.MAX_PER_CODE)
+                        .ifPresent(cause -> {
+                            causes.add(cause);
+                            rest.remove(member);
+                            explain(cause, finding -> follows(finding, member));
+                        });
+            }
+        }
+        if (!rest.isEmpty()) {
+            first(Code.MEMBERS_DEAD)
+                    .ifPresent(note -> found.set(
+                            found.indexOf(note),
+                            Code.MEMBERS_DEAD
+                                    .found(note.evidence() + ". If you need " + (rest.size() == 1 ? "" : "one of ")
+                                            + Names.of(rest) + ", switch it on, or check its connection")
+                                    .mendedBy(WaysBack.of(rest, snapshot))));
+        } else if (!causes.isEmpty()) {
+            explain(causes.get(0), finding -> finding.code() == Code.MEMBERS_DEAD);
+        }
+        found.addAll(0, causes);
+        isolation.ifPresent(cause -> explain(cause, this::followsIsolation));
+        // The relay's tunnel is still being asked, or only its agent is missing.
+        links.stream()
+                .map(Link::member)
+                .filter(relay -> !absences.behind(relay).isEmpty())
+                .forEach(relay -> found.stream()
+                        .filter(finding ->
+                                finding.code() == Code.AGENT_DOWN && relay.id().equals(finding.member()))
+                        .findFirst()
+                        .or(() -> first(Code.MEMBERS_DEAD).filter(note -> rest.contains(relay)))
+                        .ifPresent(cause -> explain(cause, finding -> follows(finding, relay))));
+    }
 
-private Optional<Finding> needed(Member member, boolean isAlone) {
-if (!absences.isOffline(member.id())) { return Optional.empty(); }
-List<String> losses = absences.losses(member);
-if (exits.contains(member.id()) && exits.stream().allMatch(absences::isOffline)) { losses.add("this machine has no exit"); }
-if (losses.isEmpty()) { return Optional.empty(); }
-// By itself that stops no packet, and the only owner is often a laptop.
-if (snapshot.view().owners().bySeniority().equals(List.of(member.id()))) { losses.add("no owner can change the network"); }
-String name = member.name();
-return Optional.of(Code.MEMBER_NEEDED.found(member, name + " is offline; so " + Phrases.list(losses) + ". Switch " + name + " on, or check its connection"
-+ (isAlone ? " and that of this machine, which reaches nobody" : "")).mendedBy(WaysBack.of(List.of(member), snapshot)));
-}
+    private Optional<Finding> needed(Member member, boolean isAlone) {
+        if (!absences.isOffline(member.id())) {
+            return Optional.empty();
+        }
+        List<String> losses = absences.losses(member);
+        if (exits.contains(member.id()) && exits.stream().allMatch(absences::isOffline)) {
+            losses.add("this machine has no exit");
+        }
+        if (losses.isEmpty()) {
+            return Optional.empty();
+        }
+        // By itself that stops no packet, and the only owner is often a laptop.
+        if (snapshot.view().owners().bySeniority().equals(List.of(member.id()))) {
+            losses.add("no owner can change the network");
+        }
+        String name = member.name();
+        return Optional.of(Code.MEMBER_NEEDED
+                .found(
+                        member,
+                        name + " is offline; so " + Phrases.list(losses) + ". Switch " + name
+                                + " on, or check its connection"
+                                + (isAlone ? " and that of this machine, which reaches nobody" : ""))
+                .mendedBy(WaysBack.of(List.of(member), snapshot)));
+    }
 
-private boolean follows(Finding finding, Member absent) {
-Stream<Member> unreached = Stream.concat(Stream.of(absent).filter(member -> absences.isOffline(member.id())), absences.behind(absent).stream());
-return switch (finding.code()) {
-case MEMBERS_UNREACHABLE -> true;
-case TUNNEL_UNANSWERED -> unreached.anyMatch(member -> member.id().equals(finding.member()));
-case GUEST_CUT_OFF -> finding.evidence().endsWith(GuestFindings.dependsOn(absent));
-case EXIT_UNUSABLE -> unreached.map(Member::id).anyMatch(exits::contains);
-case DNS_SERVER_FAILING -> unreached.anyMatch(absences::leadsToDnsServer);
-case TCP_FAILED -> TcpUrl.in(absent.services()).isPresent();
-default -> false;
-};
-}
+    private boolean follows(Finding finding, Member absent) {
+        Stream<Member> unreached = Stream.concat(
+                Stream.of(absent).filter(member -> absences.isOffline(member.id())), absences.behind(absent).stream());
+        return switch (finding.code()) {
+            case MEMBERS_UNREACHABLE -> true;
+            case TUNNEL_UNANSWERED -> unreached.anyMatch(member -> member.id().equals(finding.member()));
+            case GUEST_CUT_OFF -> finding.evidence().endsWith(GuestFindings.dependsOn(absent));
+            case EXIT_UNUSABLE -> unreached.map(Member::id).anyMatch(exits::contains);
+            case DNS_SERVER_FAILING -> unreached.anyMatch(absences::leadsToDnsServer);
+            case TCP_FAILED -> TcpUrl.in(absent.services()).isPresent();
+            default -> false;
+        };
+    }
 
-private boolean followsIsolation(Finding finding) {
-return OF_ISOLATION.contains(finding.code()) || (finding.code() == Code.GUEST_CUT_OFF && links.stream().anyMatch(link -> follows(finding, link.member())));
-}
+    private boolean followsIsolation(Finding finding) {
+        return OF_ISOLATION.contains(finding.code())
+                || (finding.code() == Code.GUEST_CUT_OFF
+                        && links.stream().anyMatch(link -> follows(finding, link.member())));
+    }
 
-private void explain(Finding cause, Predicate<Finding> follows) {
-found.replaceAll(finding -> finding.follows() != null || !follows.test(finding) ? finding : finding.following(cause,
-finding.code() == Code.MEMBERS_UNREACHABLE ? PortFindings.withoutGuesses(finding) : finding.evidence(),
-cause.code() == Code.MACHINE_OFFLINE || finding.code() == Code.DNS_SERVER_FAILING ? Remedy.PERSON : finding.remedy()));
-}
+    private void explain(Finding cause, Predicate<Finding> follows) {
+        found.replaceAll(finding -> finding.follows() != null || !follows.test(finding)
+                ? finding
+                : finding.following(
+                        cause,
+                        finding.code() == Code.MEMBERS_UNREACHABLE
+                                ? PortFindings.withoutGuesses(finding)
+                                : finding.evidence(),
+                        cause.code() == Code.MACHINE_OFFLINE || finding.code() == Code.DNS_SERVER_FAILING
+                                ? Remedy.PERSON
+                                : finding.remedy()));
+    }
 
-private Optional<Finding> first(Code code) { return found.stream().filter(finding -> finding.code() == code && finding.follows() == null).findFirst(); }
+    private Optional<Finding> first(Code code) {
+        return found.stream()
+                .filter(finding -> finding.code() == code && finding.follows() == null)
+                .findFirst();
+    }
 
-private Finding namingOwner(Finding finding) {
-return finding.mendedBy(new Remedy(finding.remedy().steps().stream()
-.map(step -> step.machine().equals("an owner") ? new Remedy.Step(step.purpose(), Names.owner(snapshot, owner -> true).map(owner -> Names.where(owner, snapshot)).orElse(step.machine()), step.command()) : step).toList()));
-}
+    private Finding namingOwner(Finding finding) {
+        return finding.mendedBy(new Remedy(finding.remedy().steps().stream()
+                .map(step -> step.machine().equals("an owner")
+                        ? new Remedy.Step(
+                                step.purpose(),
+                                Names.owner(snapshot, owner -> true)
+                                        .map(owner -> Names.where(owner, snapshot))
+                                        .orElse(step.machine()),
+                                step.command())
+                        : step)
+                .toList()));
+    }
 }

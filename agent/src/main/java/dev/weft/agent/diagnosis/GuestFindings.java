@@ -1,10 +1,10 @@
 package dev.weft.agent.diagnosis;
 
-import dev.weft.controlplane.Member;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.routing.GatewayChoice;
 import dev.weft.agent.routing.Inbound;
+import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
@@ -62,9 +62,11 @@ public final class GuestFindings {
     }
 
     /** How the finding of each guest ends whose gateway is away. */
-static String dependsOn(Member gateway) { return " depends on its gateway " + gateway.name() + ", whose agent does not answer"; }
+    static String dependsOn(Member gateway) {
+        return " depends on its gateway " + gateway.name() + ", whose agent does not answer";
+    }
 
-/** Empty while no member could receive the guest. */
+    /** Empty while no member could receive the guest. */
     private static Optional<String> renewal(Guest guest, Snapshot snapshot) {
         View view = snapshot.view();
         String command = "weft guest renew " + guest.name();

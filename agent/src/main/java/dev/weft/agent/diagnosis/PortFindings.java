@@ -1,14 +1,14 @@
 package dev.weft.agent.diagnosis;
 
-import dev.weft.agent.routing.Inbound;
-import dev.weft.controlplane.View;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
+import dev.weft.agent.routing.Inbound;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Observation;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.List;
 import java.util.Set;
@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 /** Finds control plane ports that do not respond. Firewall rules need the address and port, so both are given. */
 final class PortFindings {
     private static final int MAX_NAMED = 4;
-private static final String GUESSES = ": they may be off or have new addresses, this machine may be offline, or a firewall may block ";
+    private static final String GUESSES =
+            ": they may be off or have new addresses, this machine may be offline, or a firewall may block ";
 
     private PortFindings() {}
 
@@ -47,10 +48,15 @@ private static final String GUESSES = ": they may be off or have new addresses, 
                             + ": a firewall on this machine or on its way out may block " + ownPort(snapshot)
                             + "; without tunnels it would be cut off"));
         }
-        // A NAT drops a public machine's calls without any firewall. The member behind it can call out, and judges that path.
-View view = snapshot.view();
-boolean isPublic = view.member(snapshot.self()).filter(self -> Inbound.of(self, view).isOpen()).isPresent();
-return inside.stream().filter(member -> !isPublic || Inbound.of(member, view) != Inbound.CLOSED).map(member -> Code.CONTROL_PORT_BLOCKED.found(
+        // A NAT drops a public machine's calls without any firewall. The member behind it can call out, and judges that
+        // path.
+        View view = snapshot.view();
+        boolean isPublic = view.member(snapshot.self())
+                .filter(self -> Inbound.of(self, view).isOpen())
+                .isPresent();
+        return inside.stream()
+                .filter(member -> !isPublic || Inbound.of(member, view) != Inbound.CLOSED)
+                .map(member -> Code.CONTROL_PORT_BLOCKED.found(
                         member,
                         member.name() + ": its agent answers through the tunnel alone" + tried(Stream.of(member))
                                 + ": a firewall there, here or on the way may block that UDP port; without the tunnel"
@@ -59,9 +65,11 @@ return inside.stream().filter(member -> !isPublic || Inbound.of(member, view) !=
     }
 
     /** What is left of the finding that nobody answers once its cause is known. */
-static String withoutGuesses(Finding unreachable) { return unreachable.evidence().split(GUESSES, 2)[0]; }
+    static String withoutGuesses(Finding unreachable) {
+        return unreachable.evidence().split(GUESSES, 2)[0];
+    }
 
-/** Neither a notice nor a coordinator's report has to do with these ports. */
+    /** Neither a notice nor a coordinator's report has to do with these ports. */
     private static boolean mayBeBlocked(Observation.Reason reason) {
         return !reason.isPlanned() && reason != Observation.Reason.COORDINATOR;
     }

@@ -28,7 +28,9 @@ public record Check(
         State state,
         String text,
         @Nullable String code,
-        List<Remedy.Step> commands, @Nullable String follows, @JsonIgnore @Nullable Supplier<Repair> repair) {
+        List<Remedy.Step> commands,
+        @Nullable String follows,
+        @JsonIgnore @Nullable Supplier<Repair> repair) {
     /** The outcome of a check. */
     public enum State {
         FINE,
@@ -61,7 +63,8 @@ public record Check(
                 finding.needsAction() ? State.TROUBLE : State.NOTE,
                 finding.evidence(),
                 finding.code(),
-                finding.commands(), finding.follows(),
+                finding.commands(),
+                finding.follows(),
                 null);
     }
 

@@ -5,7 +5,6 @@ import dev.weft.agent.finding.Code;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.MachineException;
 import dev.weft.program.command.Remedy;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -13,7 +12,6 @@ import java.util.List;
 /** Checks that this machine's clock is plausible; token expiry and WireGuard handshakes depend on it. */
 final class ClockCheck {
     private static final String TOPIC = "clock";
-    
 
     private final CommandRunner runner;
     private final Instant now;

@@ -24,7 +24,9 @@ public enum Code {
             "This instance has no state folder yet.",
             "Create a network with 'weft init', or join one with 'weft join'. If the machine has one under"
                     + " another name, add '--instance NAME'.",
-            Remedy.here("To create one", "weft init").and(Remedy.here("To join one", "weft join")).and(Remedy.here("If it stands in for a machine that has a backup", "weft restore FILE"))),
+            Remedy.here("To create one", "weft init")
+                    .and(Remedy.here("To join one", "weft join"))
+                    .and(Remedy.here("If it stands in for a machine that has a backup", "weft restore FILE"))),
     SETTINGS_INVALID(
             Symptom.START,
             Severity.WARNING,
@@ -100,12 +102,16 @@ public enum Code {
             Severity.NOTE,
             "The agents of these members are not heard from: they are stopped, switched off or cut off.",
             "None is needed for a machine that is merely off; 'weft explain NODE' says since when. If it is lost, restore its backup, or let a new machine take its place with 'weft replace NODE'. 'weft revoke NODE' removes it without a successor."),
-MEMBER_NEEDED(Symptom.MEMBERSHIP, Severity.WARNING,
-"A member does not answer, and no other does its work as a relay, a gateway, a router, an exit, a DNS server or the only public machine.",
-"Switch it on, and check its connection. If it or this machine has a new address, use 'weft locate'. If it is lost, restore its backup, or let a new machine take its place with 'weft replace NODE'."),
-MACHINE_OFFLINE(Symptom.MEMBERSHIP, Severity.WARNING,
-"This machine has no working route to the internet, nor to a member that it misses.",
-"Connect this machine: check its cable or Wi-Fi, and its default route with 'ip route'."),
+    MEMBER_NEEDED(
+            Symptom.MEMBERSHIP,
+            Severity.WARNING,
+            "A member does not answer, and no other does its work as a relay, a gateway, a router, an exit, a DNS server or the only public machine.",
+            "Switch it on, and check its connection. If it or this machine has a new address, use 'weft locate'. If it is lost, restore its backup, or let a new machine take its place with 'weft replace NODE'."),
+    MACHINE_OFFLINE(
+            Symptom.MEMBERSHIP,
+            Severity.WARNING,
+            "This machine has no working route to the internet, nor to a member that it misses.",
+            "Connect this machine: check its cable or Wi-Fi, and its default route with 'ip route'."),
     MEMBERS_UNREACHABLE(
             Symptom.MEMBERSHIP,
             Severity.WARNING,
@@ -300,10 +306,12 @@ MACHINE_OFFLINE(Symptom.MEMBERSHIP, Severity.WARNING,
             Severity.WARNING,
             "This machine routes a network that it was attached to, but its cable is out or its address there is gone. It refuses that network's packets rather than send them to its provider, and the members change to another router.",
             "Reconnect it. If that network is now reached through the default gateway, add a route for it with 'ip route add', or withdraw the offer and make it again."),
-    ROUTE_UNUSABLE(Symptom.ROUTES, Severity.WARNING,
-"The router of a range says that it cannot forward, and no other router stands in.",
-"Run 'weft doctor' on that router, which names the remedy."),
-GUEST_CUT_OFF(
+    ROUTE_UNUSABLE(
+            Symptom.ROUTES,
+            Severity.WARNING,
+            "The router of a range says that it cannot forward, and no other router stands in.",
+            "Run 'weft doctor' on that router, which names the remedy."),
+    GUEST_CUT_OFF(
             Symptom.ROUTES,
             Severity.NOTE,
             "A guest's configuration names one gateway, by its address and key. That gateway has moved, has lost the key, does not answer, or is no longer a member.",
@@ -653,7 +661,10 @@ GUEST_CUT_OFF(
                     CLONED,
                     MEMBER_CLONED,
                     TUNNEL_UNANSWERED,
-                    RELAY_IPV4_ONLY, ROUTE_UNUSABLE, MEMBER_NEEDED, MACHINE_OFFLINE,
+                    RELAY_IPV4_ONLY,
+                    ROUTE_UNUSABLE,
+                    MEMBER_NEEDED,
+                    MACHINE_OFFLINE,
                     ROUTE_CONFLICT,
                     NAME_RESERVED,
                     RULES_INEFFECTIVE,

@@ -17,7 +17,12 @@ import org.jspecify.annotations.Nullable;
  * @param follows the {@link #key} of the finding that names its cause; null if it is a cause itself
  */
 public record Finding(
-        Code code, @Nullable NodeId member, @Nullable String name, String evidence, Remedy remedy, @Nullable String follows) {
+        Code code,
+        @Nullable NodeId member,
+        @Nullable String name,
+        String evidence,
+        Remedy remedy,
+        @Nullable String follows) {
     /** With the remedy that all findings of its kind have. */
     public Finding(Code code, @Nullable NodeId member, @Nullable String name, String evidence) {
         this(code, member, name, evidence, code.remedy(), null);
@@ -38,13 +43,15 @@ public record Finding(
     /** For a remedy that has to name a member, a range or a file. */
     public Finding mendedBy(Remedy own) {
         return new Finding(code, member, name, evidence, own, follows);
-}
+    }
 
-/** Tells a cause from the other findings: its code, and after a slash its member's id if it has one. */
-public String key() { return code.word() + (member == null ? "" : "/" + member); }
+    /** Tells a cause from the other findings: its code, and after a slash its member's id if it has one. */
+    public String key() {
+        return code.word() + (member == null ? "" : "/" + member);
+    }
 
-/** As a consequence, with a text that guesses at no other cause, and only those commands that still help. */
-public Finding following(Finding cause, String observed, Remedy wayAround) {
-return new Finding(code, member, name, observed, wayAround, cause.key());
-}
+    /** As a consequence, with a text that guesses at no other cause, and only those commands that still help. */
+    public Finding following(Finding cause, String observed, Remedy wayAround) {
+        return new Finding(code, member, name, observed, wayAround, cause.key());
+    }
 }

@@ -1,6 +1,5 @@
 package dev.weft.agent.finding;
 
-import java.util.function.BiFunction;
 import dev.weft.controlplane.ControlPlaneStatus;
 import dev.weft.controlplane.Snapshot;
 import java.util.ArrayList;
@@ -9,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,7 +22,7 @@ public final class Health {
 
     private final List<Part> parts = new CopyOnWriteArrayList<>();
     private final List<Check> checks = new CopyOnWriteArrayList<>();
-private volatile BiFunction<Snapshot, List<Finding>, List<Finding>> tracing = (snapshot, found) -> found;
+    private volatile BiFunction<Snapshot, List<Finding>, List<Finding>> tracing = (snapshot, found) -> found;
 
     /** Judges facts that change without an event, such as the age of a handshake, and so runs for each report. */
     public interface Check {
@@ -62,14 +62,17 @@ private volatile BiFunction<Snapshot, List<Finding>, List<Finding>> tracing = (s
     }
 
     /** Sets what sees the findings of all parts together, and traces them to their causes. */
-public void traceWith(BiFunction<Snapshot, List<Finding>, List<Finding>> causes) { tracing = causes; }
+    public void traceWith(BiFunction<Snapshot, List<Finding>, List<Finding>> causes) {
+        tracing = causes;
+    }
 
-/** Everything that is wrong: the most severe first, and otherwise in the order in which the codes came up. */
+    /** Everything that is wrong: the most severe first, and otherwise in the order in which the codes came up. */
     public List<Finding> report(Snapshot snapshot, ControlPlaneStatus status) {
         List<Finding> found = Stream.concat(
                         findings().stream(), checks.stream().flatMap(check -> check.run(snapshot, status).stream()))
                 .toList();
-Map<Code, List<Finding>> byCode = tracing.apply(snapshot, found).stream().collect(Collectors.groupingBy(Finding::code, LinkedHashMap::new, Collectors.toList()));
+        Map<Code, List<Finding>> byCode = tracing.apply(snapshot, found).stream()
+                .collect(Collectors.groupingBy(Finding::code, LinkedHashMap::new, Collectors.toList()));
         List<Finding> report = new ArrayList<>();
         byCode.forEach((code, all) -> {
             report.addAll(all.subList(0, Math.min(MAX_PER_CODE, all.size())));

@@ -14,8 +14,8 @@ public enum Cause {
     /** The search for a session has only just begun. */
     CONNECTING(Level.DOUBT, "connecting"),
     /** Several probes in a row got no answer, but not yet more than a lossy line explains. */
-UNSTEADY(Level.DOUBT, "unsteady"),
-RESTARTING(Level.FINE, "restarting"),
+    UNSTEADY(Level.DOUBT, "unsteady"),
+    RESTARTING(Level.FINE, "restarting"),
     /** Its agent was shut down a moment ago, as for an upgrade. */
     STOPPED(Level.FINE, "stopped"),
     STAYS_STOPPED(Level.DOUBT, "stopped"),
@@ -31,8 +31,8 @@ RESTARTING(Level.FINE, "restarting"),
     SILENT(Level.BAD, "no tunnel"),
     RELAY_SILENT(Level.BAD, "no tunnel"),
     /** There is no direct path, and the relay itself does not answer. */
-NO_RELAY(Level.BAD, "no tunnel"),
-CLONED(Level.BAD, "no tunnel"),
+    NO_RELAY(Level.BAD, "no tunnel"),
+    CLONED(Level.BAD, "no tunnel"),
     ROUTE_CONFLICT(Level.BAD, "no tunnel"),
     /** Nothing answers, and the member is not known to be alive, so the path cannot be blamed. */
     NO_ANSWER(Level.BAD, "no answer"),

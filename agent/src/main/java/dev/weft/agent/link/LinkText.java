@@ -3,7 +3,6 @@ package dev.weft.agent.link;
 import dev.weft.agent.wireguard.RelayPorts;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
-import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.stream.Collectors;
@@ -23,8 +22,10 @@ final class LinkText {
             case UNUSED, UNCHECKED, GONE, NO_PEER -> of(state);
             case CONNECTING -> "a handshake with it has just begun";
             case UNSTEADY -> "its tunnel has lost several probes in a row";
-case NO_RELAY -> "there is no direct path to it, and " + (relay == null ? "no relay answers" : through + " does not answer");
-case RESTARTING -> "its agent is restarting, and " + of(state);
+            case NO_RELAY ->
+                "there is no direct path to it, and "
+                        + (relay == null ? "no relay answers" : through + " does not answer");
+            case RESTARTING -> "its agent is restarting, and " + of(state);
             case STOPPED, STAYS_STOPPED -> "its agent was shut down, and " + of(state);
             case AGENT_DOWN ->
                 "its agent does not answer, and "
@@ -73,7 +74,7 @@ case RESTARTING -> "its agent is restarting, and " + of(state);
     }
 
     private static String relayAdvice(Member peer, Links links) {
-Snapshot snapshot = links.snapshot();
+        Snapshot snapshot = links.snapshot();
         NodeId relay = snapshot.reach().relays().get(peer.id());
         if (relay != null && !RelayPorts.canNest(snapshot.view(), snapshot.self(), peer.id(), relay)) {
             return "; their relay could read the traffic, which both ends must allow with 'readableRelays = true'"
@@ -83,12 +84,15 @@ Snapshot snapshot = links.snapshot();
                     + ": upgrade Weft on the relay and on both ends";
         }
         boolean hasRelay = snapshot.view().members().stream()
-                .anyMatch(member -> member.status().isPresent()
-                        && Relays.isRelay(member));
+                .anyMatch(member -> member.status().isPresent() && Relays.isRelay(member));
         return hasRelay
                 ? "; no relay that both have a tunnel with was found"
-                : new Relays(links).spareFor(peer)
-.map(spare -> "; " + spare.name() + " can carry their traffic if both reach it ('weft config set relay true' on " + spare.name() + ")")
-.orElse("; no other member that answers is known to have a public address, so add one, or run 'weft config set relay true' on a member that both reach");
+                : new Relays(links)
+                        .spareFor(peer)
+                        .map(spare -> "; " + spare.name()
+                                + " can carry their traffic if both reach it ('weft config set relay true' on "
+                                + spare.name() + ")")
+                        .orElse(
+                                "; no other member that answers is known to have a public address, so add one, or run 'weft config set relay true' on a member that both reach");
     }
 }

@@ -1,43 +1,64 @@
 package dev.weft.agent.link;
 
-import dev.weft.agent.routing.Inbound;
-import java.util.List;
-import dev.weft.controlplane.Member;
-import dev.weft.controlplane.rules.MemberNames;
-import java.util.Optional;
-import dev.weft.controlplane.Service;
-import java.util.stream.Stream;
-import dev.weft.controlplane.TunnelProbe;
 import dev.weft.agent.path.TunnelState;
+import dev.weft.agent.routing.Inbound;
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.Service;
+import dev.weft.controlplane.TunnelProbe;
+import dev.weft.controlplane.rules.MemberNames;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
 /** Which relays this machine misses, and who could stand in. */
 public record Relays(Links links) {
-/** The relays that could carry a pair behind NATs, if none of them answers; otherwise empty. */
-public List<Member> missedFor(Member peer) {
-if (isOpen(peer) || links.snapshot().view().member(links.snapshot().self()).filter(this::isOpen).isPresent()) { return List.of(); }
-List<Member> relays = thirds(peer).filter(Relays::isRelay).toList();
-return relays.stream().anyMatch(this::answers) ? List.of() : relays;
-}
+    /** The relays that could carry a pair behind NATs, if none of them answers; otherwise empty. */
+    public List<Member> missedFor(Member peer) {
+        if (isOpen(peer)
+                || links.snapshot()
+                        .view()
+                        .member(links.snapshot().self())
+                        .filter(this::isOpen)
+                        .isPresent()) {
+            return List.of();
+        }
+        List<Member> relays = thirds(peer).filter(Relays::isRelay).toList();
+        return relays.stream().anyMatch(this::answers) ? List.of() : relays;
+    }
 
-/** A member that does not relay yet, and may be reached by both ends. One behind a provider's NAT does not know that it can. */
-public Optional<Member> spareFor(Member peer) {
-return thirds(peer).filter(other -> !isRelay(other) && answers(other)).filter(other -> isOpen(other) || thirds(peer).count() == 1).findFirst();
-}
+    /**
+     * A member that does not relay yet, and may be reached by both ends. One behind a provider's NAT does not know that
+     * it can.
+     */
+    public Optional<Member> spareFor(Member peer) {
+        return thirds(peer)
+                .filter(other -> !isRelay(other) && answers(other))
+                .filter(other -> isOpen(other) || thirds(peer).count() == 1)
+                .findFirst();
+    }
 
-boolean answers(Member relay) {
-TunnelProbe probe = links.probes().get(relay.id());
-return relay.status().isUndoubted()
-&& links.paths().getOrDefault(relay.wireguardKey(), TunnelState.unknown()).status() != TunnelState.Status.DOWN
-&& (probe == null || !probe.isSilent());
-}
+    boolean answers(Member relay) {
+        TunnelProbe probe = links.probes().get(relay.id());
+        return relay.status().isUndoubted()
+                && links.paths()
+                                .getOrDefault(relay.wireguardKey(), TunnelState.unknown())
+                                .status()
+                        != TunnelState.Status.DOWN
+                && (probe == null || !probe.isSilent());
+    }
 
-public static boolean isRelay(Member member) {
-return member.services().stream().anyMatch(service -> service.name().equals(Service.RELAY));
-}
+    public static boolean isRelay(Member member) {
+        return member.services().stream().anyMatch(service -> service.name().equals(Service.RELAY));
+    }
 
-private boolean isOpen(Member member) { return Inbound.of(member, links.snapshot().view()).isOpen(); }
+    private boolean isOpen(Member member) {
+        return Inbound.of(member, links.snapshot().view()).isOpen();
+    }
 
-private Stream<Member> thirds(Member peer) {
-return links.snapshot().view().members().stream().filter(MemberNames::isCurrent)
-.filter(other -> !other.id().equals(peer.id()) && !other.id().equals(links.snapshot().self()));
-}
+    private Stream<Member> thirds(Member peer) {
+        return links.snapshot().view().members().stream()
+                .filter(MemberNames::isCurrent)
+                .filter(other -> !other.id().equals(peer.id())
+                        && !other.id().equals(links.snapshot().self()));
+    }
 }

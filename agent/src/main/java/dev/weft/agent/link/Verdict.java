@@ -123,17 +123,22 @@ final class Verdict {
             return Cause.CONNECTING;
         } else if (!isKnownAlive()) {
             return Cause.NO_ANSWER;
-        } else if (lacksRelay()) { return Cause.NO_RELAY; }
-else if (hasSession() && probe.unansweredProbes() < TunnelProbe.BLOCKED_PROBES) { return Cause.UNSTEADY; }
+        } else if (lacksRelay()) {
+            return Cause.NO_RELAY;
+        } else if (hasSession() && probe.unansweredProbes() < TunnelProbe.BLOCKED_PROBES) {
+            return Cause.UNSTEADY;
+        }
         return path.relay().isPresent() ? Cause.RELAY_SILENT : hasSession() ? Cause.SILENT : Cause.NO_HANDSHAKE;
     }
 
     private boolean lacksRelay() {
-Member relay = relay();
-return relay == null ? !hasSession() && !new Relays(links).missedFor(member).isEmpty() : !new Relays(links).answers(relay);
-}
+        Member relay = relay();
+        return relay == null
+                ? !hasSession() && !new Relays(links).missedFor(member).isEmpty()
+                : !new Relays(links).answers(relay);
+    }
 
-private boolean hasSession() {
+    private boolean hasSession() {
         return path.status() == TunnelState.Status.UP || path.status() == TunnelState.Status.RELAYED;
     }
 

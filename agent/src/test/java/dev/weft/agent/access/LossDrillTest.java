@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code first-backup} that is older than the other members, or is replaced by a {@code second-owner} or with the
  * {@code phrase}. It has {@code moved} or {@code stayed}. The laptop is {@code asleep}, or reaches home {@code direct}
  * or {@code relayed}. The server may be {@code alone}, or {@code named} in the DNS. The members are {@code unconfirmed}
- * if the founder was lost before it had listed them. Only a {@code backup} has a copy of the chat beside it. The same machine may be lost {@code twice} in a row.
+ * if the founder was lost before it had listed them. Only a {@code backup} has a copy of the chat beside it. The same
+ * machine may be lost {@code twice} in a row.
  */
 @Tag("slow")
 class LossDrillTest {
@@ -33,17 +34,18 @@ class LossDrillTest {
                     .split(",", -1));
         }
         return Stream.concat(
-                Stream.of("cloud", "home", "laptop")
-                        .flatMap(with("backup", "first-backup", "second-owner", "phrase"))
-                        .flatMap(with("stayed", "moved"))
-                        .flatMap(with("direct", "relayed", "asleep"))
-                        .filter(facts -> !facts.matches("laptop.*asleep")),
-                Stream.of(
-                        "cloud backup stayed alone",
-                        "cloud backup moved alone",
-                        "cloud first-backup stayed relayed unconfirmed",
-                        "home first-backup moved direct unconfirmed",
-                        "cloud second-owner moved direct named")).flatMap(with("twice"));
+                        Stream.of("cloud", "home", "laptop")
+                                .flatMap(with("backup", "first-backup", "second-owner", "phrase"))
+                                .flatMap(with("stayed", "moved"))
+                                .flatMap(with("direct", "relayed", "asleep"))
+                                .filter(facts -> !facts.matches("laptop.*asleep")),
+                        Stream.of(
+                                "cloud backup stayed alone",
+                                "cloud backup moved alone",
+                                "cloud first-backup stayed relayed unconfirmed",
+                                "home first-backup moved direct unconfirmed",
+                                "cloud second-owner moved direct named"))
+                .flatMap(with("twice"));
     }
 
     private static Function<String, Stream<String>> with(String... words) {
@@ -59,7 +61,9 @@ class LossDrillTest {
             List<List<String>> typed = new LossDrill(stage, facts).run();
             System.out.println(typed);
 
-            assertThat(typed).allSatisfy(loss -> assertThat(loss.stream().filter(command -> !command.endsWith("guest"))).hasSizeLessThanOrEqualTo(commands(facts)));
+            assertThat(typed)
+                    .allSatisfy(loss -> assertThat(loss.stream().filter(command -> !command.endsWith("guest")))
+                            .hasSizeLessThanOrEqualTo(commands(facts)));
         }
     }
 

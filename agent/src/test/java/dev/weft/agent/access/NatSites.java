@@ -36,7 +36,7 @@ final class NatSites {
     private final Kind nat;
     private final Map<String, Machine> machines = new TreeMap<>();
     private final Map<String, Machine> phones = new TreeMap<>();
-    
+
     private final Machine printer;
 
     NatSites(WorldStage stage, List<String> names, Kind nat) {
@@ -91,18 +91,14 @@ final class NatSites {
     }
 
     void connect(String phone, String configuration) {
-        
+
         phones.computeIfAbsent(phone, same -> stage.machine(phone, Kind.SYMMETRIC))
                 .useConfiguration(configuration);
     }
 
-    
-
     List<String> awake() {
         return machines.keySet().stream().filter(name -> node(name).isAwake()).toList();
     }
-
-    
 
     /** Whether all hold the same entries, and show each other as alive. */
     boolean areInTouch() {

@@ -1,13 +1,13 @@
 package dev.weft.agent.access;
 
-import dev.weft.agent.world.Kind;
-import dev.weft.agent.story.Machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.os.InMemory;
+import dev.weft.agent.story.Machine;
 import dev.weft.agent.story.WorldStage;
+import dev.weft.agent.world.Kind;
 import dev.weft.agent.world.Printed;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -92,27 +92,28 @@ class RemediesTest {
     }
 
     @Test
-void aLostMachineIsReplacedAsPrinted() {
-begin("router", "laptop", "bob");
-network.run("anna", "guest add phone --via router");
-List.of("router", "laptop").forEach(name -> network.machines().get(name).set(Machine.Fault.POWERLESS, true));
-network.pass(Duration.ofSeconds(60));
-mend("anna", Code.MEMBER_NEEDED, 2);
-mend("anna", Code.MEMBERS_DEAD, 2);
-}
+    void aLostMachineIsReplacedAsPrinted() {
+        begin("router", "laptop", "bob");
+        network.run("anna", "guest add phone --via router");
+        List.of("router", "laptop").forEach(name -> network.machines().get(name).set(Machine.Fault.POWERLESS, true));
+        network.pass(Duration.ofSeconds(60));
+        mend("anna", Code.MEMBER_NEEDED, 2);
+        mend("anna", Code.MEMBERS_DEAD, 2);
+    }
 
-@Test
-void aPairWithoutAPathIsToldWhichMachineCanRelay() {
-begin("bob", "eve");
-network.run("anna", "config set relay false");
-List.of("bob", "eve").forEach(name -> network.machines().get(name).moveTo(Kind.SYMMETRIC));
-network.pass(Duration.ofSeconds(90));
-paste("bob", steps("bob", Code.TUNNEL_UNANSWERED).get(0));
-network.pass(Duration.ofSeconds(20));
-assertThat(network.machines().get("bob").pings(network.machines().get("eve"))).isTrue();
-}
+    @Test
+    void aPairWithoutAPathIsToldWhichMachineCanRelay() {
+        begin("bob", "eve");
+        network.run("anna", "config set relay false");
+        List.of("bob", "eve").forEach(name -> network.machines().get(name).moveTo(Kind.SYMMETRIC));
+        network.pass(Duration.ofSeconds(90));
+        paste("bob", steps("bob", Code.TUNNEL_UNANSWERED).get(0));
+        network.pass(Duration.ofSeconds(20));
+        assertThat(network.machines().get("bob").pings(network.machines().get("eve")))
+                .isTrue();
+    }
 
-private String setting(String machine, String key) {
+    private String setting(String machine, String key) {
         return network.get(machine, "/v1/settings").at("/values/" + key).toString();
     }
 

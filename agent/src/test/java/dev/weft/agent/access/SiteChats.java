@@ -59,7 +59,8 @@ final class SiteChats implements AutoCloseable {
     /** The direct messages that it has received may be lost with its disk, so they are no longer judged. */
     void stop(String name) {
         SteppedChat chat = get(name);
-        said.removeIf(message -> message.to != null && (chat.id().equals(message.to.id()) || chat.equals(message.from)));
+        said.removeIf(
+                message -> message.to != null && (chat.id().equals(message.to.id()) || chat.equals(message.from)));
         running.remove(chat);
         chat.close();
     }

@@ -58,7 +58,8 @@ class DoctorCommandTest {
     void aNewMachineIsToldHowToBegin() throws IOException {
         JsonNode page = page();
 
-        assertThat(finding(page, "network").findValuesAsText("command")).containsExactly("weft init", "weft join", "weft restore FILE");
+        assertThat(finding(page, "network").findValuesAsText("command"))
+                .containsExactly("weft init", "weft join", "weft restore FILE");
         assertThat(finding(page, "java").get("state").textValue()).isEqualTo("fine");
     }
 

@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 /**
  * The life of one network in the world. An owner founds it with a phrase, and lets in a server, phones and perhaps an
  * office, all of which the judge of access knows. A relay and some machines behind NATs join them. Then chapters follow
- * each other: a user ends one outage, faults pile up and end, the network rests, and the owners take an episode of decisions.
+ * each other: a user ends one outage, faults pile up and end, the network rests, and the owners take an episode of
+ * decisions.
  */
 final class Life implements AutoCloseable {
     private static final int CHAPTERS = 2;
@@ -37,7 +38,7 @@ final class Life implements AutoCloseable {
     private final Owners owners;
     private final Weather weather;
     private final Paths paths;
-private final Caretaker user;
+    private final Caretaker user;
 
     /** Every third seed has public machines only, between which the manual promises most, and soonest. */
     Life(Path folder, long seed) {
@@ -74,11 +75,11 @@ private final Caretaker user;
             walker = new Walker(story, seed, own::contains);
             weather = new Weather(stage.world, story, walker, own);
             user = new Caretaker(story, walker);
-paths = new Paths(stage.world, story, walker, user, moves, own, hasNats);
+            paths = new Paths(stage.world, story, walker, user, moves, own, hasNats);
             owners = new Owners(stage, story, network, decisions, all, own, seed);
             story.add(paths);
             story.add(owners);
-user.join();
+            user.join();
             Questions.addTo(walker, story);
         } catch (RuntimeException | AssertionError e) {
             stage.close();
@@ -95,7 +96,7 @@ user.join();
         for (int chapter = 0; chapter < CHAPTERS; chapter++) {
             owners.noteWhatReachesTheLan();
             user.outage();
-walker.useAnyPlane();
+            walker.useAnyPlane();
             walker.stir(STEPS);
             weather.setClockRight();
             paths.tempt();

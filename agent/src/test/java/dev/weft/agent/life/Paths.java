@@ -25,18 +25,25 @@ final class Paths implements Judge {
     private final World world;
     private final Story story;
     private final Walker walker;
-private final Caretaker user;
+    private final Caretaker user;
     private final PathMoves moves;
     private final int hub;
     private final List<Integer> roamers;
     private final boolean hasNats;
 
     /** The first of {@code own} is the hub, and the others roam. */
-    Paths(World world, Story story, Walker walker, Caretaker user, PathMoves moves, List<Integer> own, boolean hasNats) {
+    Paths(
+            World world,
+            Story story,
+            Walker walker,
+            Caretaker user,
+            PathMoves moves,
+            List<Integer> own,
+            boolean hasNats) {
         this.world = world;
         this.story = story;
         this.walker = walker;
-this.user = user;
+        this.user = user;
         this.moves = moves;
         this.hasNats = hasNats;
         hub = own.get(0);
@@ -136,7 +143,9 @@ this.user = user;
     @Override
     public void atRest() {
         List<Node> members = nodes(story.members());
-        if (story.now().has(hub, Condition.UNHEARD)) { user.follow(story.site.machine(hub)); }
+        if (story.now().has(hub, Condition.UNHEARD)) {
+            user.follow(story.site.machine(hub));
+        }
         story.note("", story.members(), now -> now.with(story.members(), Condition.UNHEARD, false), () -> {});
         new PathJudge(world, members).pathsAreFound();
         moves.stopTraffic();

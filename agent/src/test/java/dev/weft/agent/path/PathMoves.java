@@ -6,9 +6,7 @@ import dev.weft.agent.world.Place;
 import dev.weft.agent.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 
@@ -26,7 +24,7 @@ public final class PathMoves {
     private final World world;
     private final SplittableRandom random;
     private final List<SteadyTraffic> traffic = new ArrayList<>();
-    
+
     private int places;
 
     public PathMoves(World world) {
@@ -55,7 +53,7 @@ public final class PathMoves {
     public String moveHub(Node hub, String hostName) {
         hub.moveTo(world.place(hub.place().kind()));
         world.name(hostName, hub.outerAddress());
-        
+
         return hub + " gets new addresses";
     }
 
@@ -130,7 +128,7 @@ public final class PathMoves {
     }
 
     /** The address of the hub that the machine can use. */
-public static String addressFor(Node node, Node hub) {
+    public static String addressFor(Node node, Node hub) {
         return (node.place().kind() == Kind.IPV6_ONLY
                         ? hub.place().lastIpv6().orElseGet(hub::outerAddress)
                         : hub.outerAddress())

@@ -120,8 +120,8 @@ class CausesTest {
         assertThat(summary(all.get(0))).contains("[clock-wrong]", "run on wrong:");
 
         WorldStage.node(wrong).setClock(Duration.ZERO);
-// It corrects its entries' times after two checks, a minute apart.
-stage.pass(ofSeconds(130));
+        // It corrects its entries' times after two checks, a minute apart.
+        stage.pass(ofSeconds(130));
         all.forEach(machine -> assertThat(summary(machine)).contains(NOTHING));
     }
 

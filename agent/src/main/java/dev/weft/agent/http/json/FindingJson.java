@@ -1,10 +1,10 @@
 package dev.weft.agent.http.json;
 
-import java.util.Comparator;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.finding.Severity;
 import dev.weft.program.command.Remedy;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +30,8 @@ public record FindingJson(
         String evidence,
         String cause,
         String remedy,
-        List<Remedy.Step> commands, @Nullable String follows) {
+        List<Remedy.Step> commands,
+        @Nullable String follows) {
     /** An older agent names no commands. */
     public FindingJson {
         commands = Objects.requireNonNullElse(commands, List.of());
@@ -46,17 +47,21 @@ public record FindingJson(
                 finding.evidence(),
                 code.cause(),
                 code.advice(),
-                finding.remedy().steps(), finding.follows());
-}
+                finding.remedy().steps(),
+                finding.follows());
+    }
 
-/** For reading: each cause, and then what follows from it. */
-public static List<FindingJson> byCause(List<FindingJson> findings) {
-List<String> keys = findings.stream().map(each -> each.code + (each.id == null ? "" : "/" + each.id)).toList();
-return findings.stream()
-.sorted(Comparator.comparing((FindingJson each) -> each.follows == null ? findings.indexOf(each) : keys.indexOf(each.follows))
-.thenComparing(each -> each.follows != null))
-.toList();
-}
+    /** For reading: each cause, and then what follows from it. */
+    public static List<FindingJson> byCause(List<FindingJson> findings) {
+        List<String> keys = findings.stream()
+                .map(each -> each.code + (each.id == null ? "" : "/" + each.id))
+                .toList();
+        return findings.stream()
+                .sorted(Comparator.comparing((FindingJson each) ->
+                                each.follows == null ? findings.indexOf(each) : keys.indexOf(each.follows))
+                        .thenComparing(each -> each.follows != null))
+                .toList();
+    }
 
     public boolean has(Code kind) {
         return code.equals(kind.word());
@@ -73,7 +78,8 @@ return findings.stream()
 
     /** Whether somebody should act, and only {@link #remedy} says how. */
     public boolean lacksAdvice() {
-        return needsAction() && follows == null
+        return needsAction()
+                && follows == null
                 && commands.isEmpty()
                 && Code.of(code).filter(Code::isAdvisedByEvidence).isEmpty();
     }

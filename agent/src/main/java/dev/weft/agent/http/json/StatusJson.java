@@ -73,7 +73,8 @@ public record StatusJson(
                 warning.text(),
                 uncoded.cause(),
                 uncoded.advice(),
-                uncoded.remedy().steps(), null)));
+                uncoded.remedy().steps(),
+                null)));
         Stream.concat(
                         Stream.of(
                                 Code.INTERFACE_BROKEN.found(interfaceProblem),
