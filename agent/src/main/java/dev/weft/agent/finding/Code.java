@@ -1,6 +1,5 @@
 package dev.weft.agent.finding;
 
-import java.util.List;
 import dev.weft.controlplane.Member;
 import dev.weft.program.command.Remedy;
 import java.util.Arrays;
@@ -369,7 +368,7 @@ GUEST_CUT_OFF(
             Symptom.NAMES,
             Severity.WARNING,
             "Several members have the same name, so each gets its short id added.",
-            "Run 'weft config set name NAME' on all but one, or revoke the member that no longer exists."),
+            "Run 'weft config set name NAME' on the member that took the name last, or revoke the member that no longer exists."),
     SHORT_NAME_UNKNOWN(
             Symptom.NAMES,
             Severity.NOTE,
@@ -580,7 +579,7 @@ GUEST_CUT_OFF(
             Severity.WARNING,
             "Another member wrote an entry that lies in this machine's future, so one of the two clocks is wrong."
                     + " Invites and handshakes depend on the time.",
-            "Run 'timedatectl set-ntp true' on both machines.",
+            "Run 'timedatectl set-ntp true' on both machines. If the other's clock was ahead, the finding stays for two more minutes; if by less than an hour, until the entry's time has come.",
             Remedy.here("If this machine's is the wrong one", "timedatectl set-ntp true")),
     CLOCK_UNSYNCHRONISED(
             Symptom.MACHINE,
