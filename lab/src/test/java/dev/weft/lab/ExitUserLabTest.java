@@ -59,13 +59,14 @@ class ExitUserLabTest {
             List<Long> millis = new ArrayList<>();
             for (int cut = 0; cut < 3; cut++) {
                 if (cut > 0) {
-                    network.heal(); network.start(2);
+                    network.heal();
+                    network.start(2);
                 }
                 sites.awaitPage(1, SITE, "site sees 198.18.0.2");
                 long start = System.nanoTime();
                 // The node's kernel lives on, and its refusals would hasten the verdict.
-network.isolate(2);
-network.powerOff(2);
+                network.isolate(2);
+                network.powerOff(2);
                 awaitSpare(sites);
                 millis.add(Duration.ofNanos(System.nanoTime() - start).toMillis());
             }
@@ -102,7 +103,7 @@ network.powerOff(2);
             assertThat(stranded(sites, SITE)).as("in version 0.7").hasSize(4);
 
             Reboot.withoutAgent(network, sites, 1);
-RunningPing ping = RunningPing.start(network.lab, POD, SITE, 20);
+            RunningPing ping = RunningPing.start(network.lab, POD, SITE, 20);
             assertThat(Reboot.isGuarded(sites, 1)).isTrue();
             sites.sh(1, "echo 1 | tee /proc/sys/net/ipv4/conf/*/forwarding");
             mark(sites, MARKS.get(MARKS.size() - 1));

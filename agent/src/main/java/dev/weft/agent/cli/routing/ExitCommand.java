@@ -50,8 +50,8 @@ public final class ExitCommand extends RoutesCommand {
             footer = {
                 "",
                 "The local network and incoming connections go on working. If the exit fails, the next one that you",
-"have named takes over until it is back. If all fail, nothing gets out until 'weft exit off'. An exit",
-"can read whatever is not encrypted.",
+                "have named takes over until it is back. If all fail, nothing gets out until 'weft exit off'. An exit",
+                "can read whatever is not encrypted.",
                 "",
                 "Examples:",
                 "  weft exit use node2",
