@@ -97,10 +97,10 @@ public final class AlertJudge implements Judge {
             for (Alert alert : List.copyOf(owed)) {
                 if (alert.self == node && now - alert.millis > HOOK_MILLIS + site.slackMillis()) {
                     // What the hook of an unwatched machine is told gets to no judge, and a restore replaces the
-                    // journal.
+                    // journal. An alert that was lost so must not claim the run for the same one after the restore.
                     judge.about(alert.other, alert.millis)
                             .require(
-                                    isDelivered(alert) || truth.hasForgotten(node, alert.millis),
+                                    truth.hasForgotten(node, alert.millis) || isDelivered(alert),
                                     DELIVERY,
                                     Instant.ofEpochMilli(alert.millis),
                                     alert.member);
