@@ -46,6 +46,7 @@ final class PackageArrows {
                 "controlplane.feed",
                 "controlplane.encoding",
                 "controlplane.identity",
+                "controlplane.time",
                 "controlplane.surroundings");
         arrows.mustNotKnow(
                 "nodeplane", "controlplane.nodeplane..", "controlplane.planes..", "controlplane.coordinator..");
@@ -74,6 +75,7 @@ final class PackageArrows {
                 "chat.conversation",
                 "controlplane",
                 "controlplane.feed",
+                "controlplane.time",
                 "controlplane.identity",
                 "controlplane.encoding");
         arrows.mayKnowOnly(
