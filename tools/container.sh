@@ -75,7 +75,14 @@ reboots() { # a weft_….deb, or nothing for that of these sources
     step "Rebooting a server whose services listen on its mesh addresses" boot "each check is in $logs/boot.log" \
         as_root unshare --net --mount --pid --fork --kill-child --mount-proc timeout "$container_seconds" \
         packaging/test/boot "$base" "$tried" "$services" "$work"
-    say "$(grep -c '^ok' "$logs/boot.log") checks passed."
+    require_system bullseye bullseye "$fresh_packages"
+    step "Fetching sshfs" sshfs "is this machine online?" download_for "$root/$base" "$services/sshfs" bookworm install sshfs
+    step "Fetching Java 11" old-java "is this machine online?" \
+        download_for "$root/$systems/bullseye" "$services/java" bullseye install openjdk-11-jre-headless
+    step "Rebooting a client with a share on a member, an old Java and other troubles" boot-client "each check is in $logs/boot-client.log" \
+        as_root unshare --net --mount --pid --fork --kill-child --mount-proc timeout "$container_seconds" \
+        packaging/test/boot-client "$base" "$tried" "$services" "$work"
+    say "$(cat "$logs"/boot{,-client}.log | grep -c '^ok') checks passed."
 }
 
 evening() {

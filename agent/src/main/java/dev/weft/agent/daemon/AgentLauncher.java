@@ -117,6 +117,9 @@ public final class AgentLauncher {
     private static final int START_TIME_FACTOR = 10;
     private static final int CLOSING_SECONDS = 3;
 
+    /** Short enough for the members to see the starts as a series, of which they alert people. */
+    private static final int MAX_INTERFACE_SECONDS = 60;
+
     private AgentLauncher() {}
 
     /**
@@ -188,7 +191,9 @@ public final class AgentLauncher {
         CompletableFuture<String> failure =
                 plane.failure().applyToEither(afterClosing(spawns.failure()), reason -> reason);
         CompletableFuture<Void> failing = failure.thenAccept(reason -> daemon.stop());
+        CompletableFuture<String> startProblem = limitStart(daemon, manager);
         daemon.onInterfaceUp(() -> {
+            startProblem.complete("");
             if (plane.failure().isDone()) {
                 return;
             }
@@ -223,7 +228,29 @@ public final class AgentLauncher {
             if (failing.isDone()) {
                 throw new AgentException(Surroundings.current().join(failure));
             }
+            String problem = startProblem.getNow("");
+            if (!problem.isEmpty() && !running.isRestarting()) {
+                throw new AgentException(config.interfaceName() + " has not come up: " + problem);
+            }
         }
+    }
+
+    /**
+     * Stops the daemon if systemd has waited too long for the interface. Its own time limit would name no cause.
+     *
+     * @return gets that cause; complete it to call the limit off
+     */
+    private static CompletableFuture<String> limitStart(AgentDaemon daemon, ServiceManager manager) {
+        CompletableFuture<String> startProblem = new CompletableFuture<>();
+        if (manager.isPresent()) {
+            Surroundings.current().after(TimeUnit.SECONDS.toMillis(MAX_INTERFACE_SECONDS), () -> {
+                String problem = daemon.interfaceProblem();
+                if (!problem.isEmpty() && startProblem.complete(problem)) {
+                    daemon.stop();
+                }
+            });
+        }
+        return startProblem;
     }
 
     /** Delays a failure, so that the reconciler can close what it can and tell the other members. */

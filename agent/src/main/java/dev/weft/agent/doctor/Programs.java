@@ -4,6 +4,7 @@ import dev.weft.agent.finding.Code;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.InstallHint;
 import dev.weft.agent.os.MachineException;
+import dev.weft.agent.os.TunDevice;
 import dev.weft.agent.os.machine.Machine;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,13 +47,19 @@ final class Programs {
             return Check.fine("wireguard", "in the kernel, as a module that is loaded when it is needed");
         }
         if (runner.has("wireguard-go")) {
-            return Check.fine("wireguard", "by wireguard-go: this kernel has none, so it takes more processor time");
+            return inUserSpace(TunDevice.PATH);
         }
         return Check.found(
                 "wireguard",
                 Code.WIREGUARD_MISSING,
                 "neither the kernel nor a program offers it: " + InstallHint.of("wireguard-go")
                         + ", or start a kernel that has the module");
+    }
+
+    static Check inUserSpace(Path device) {
+        return TunDevice.problem(device)
+                .map(problem -> Check.found("wireguard", Code.WIREGUARD_MISSING, problem))
+                .orElse(Check.fine("wireguard", "by wireguard-go: this kernel has none, so it takes more processor time"));
     }
 
     static boolean hasModule(Path modules, String release) {

@@ -55,8 +55,8 @@ public enum Code {
     WIREGUARD_MISSING(
             Symptom.START,
             Severity.WARNING,
-            "The kernel has no WireGuard module, and wireguard-go is not installed.",
-            "Install wireguard-go, or boot a kernel that has the module."),
+            "The kernel has no WireGuard module, and wireguard-go is not installed or cannot open /dev/net/tun.",
+            "Install wireguard-go and provide that device, or boot a kernel that has the module."),
     PORT_TAKEN(
             Symptom.START,
             Severity.WARNING,

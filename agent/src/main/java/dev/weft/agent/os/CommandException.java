@@ -2,7 +2,7 @@ package dev.weft.agent.os;
 
 import java.util.List;
 
-/** A program failed or timed out. Holds its stderr but never its stdout, which may contain a key. */
+/** A program failed or timed out. Holds its error messages but no other output, which may contain a key. */
 public final class CommandException extends MachineException {
     /** A command may name hundreds of peers. */
     private static final int MAX_COMMAND_SHOWN = 300;

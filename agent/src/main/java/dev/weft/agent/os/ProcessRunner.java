@@ -19,6 +19,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +33,11 @@ public final class ProcessRunner implements CommandRunner {
     static final int MAX_ERROR_BYTES = 8 << 10;
     /** Service users have no sbin in their PATH, and that is where {@code ip} may be. */
     private static final List<Path> MORE_FOLDERS = List.of(Path.of("/usr/sbin"), Path.of("/sbin"));
+
+    private static final String USUAL_PATH = "/usr/local/bin:/usr/bin:/bin";
+
+    /** How wireguard-go logs a failure on its standard output. Other lines there may hold a key. */
+    private static final Pattern LOGGED_ERROR = Pattern.compile("(?m)^ERROR: \\(\\S+\\) [0-9/]+ [0-9:]+ (.+)");
 
     /** Pumps a child's three standard streams, on threads that are created on demand and expire when idle. */
     private static final ExecutorService STREAMS = Executors.newCachedThreadPool(task -> {
@@ -77,7 +84,7 @@ public final class ProcessRunner implements CommandRunner {
     /** Runs programs from the PATH on this machine. */
     public static ProcessRunner local() {
         List<Path> folders = new ArrayList<>();
-        String path = Optional.ofNullable(System.getenv("PATH")).orElse("");
+        String path = Optional.ofNullable(System.getenv("PATH")).orElse(USUAL_PATH);
         Arrays.stream(path.split(":"))
                 .filter(part -> part.startsWith("/"))
                 .map(Path::of)
@@ -173,6 +180,10 @@ public final class ProcessRunner implements CommandRunner {
             }
             String errorText = tidy(errors.get(left(deadlineNanos), TimeUnit.NANOSECONDS));
             if (process.exitValue() != 0) {
+                if (errorText.isEmpty()) {
+                    Matcher logged = LOGGED_ERROR.matcher(output.get(left(deadlineNanos), TimeUnit.NANOSECONDS));
+                    errorText = logged.find() ? logged.group(1) : "";
+                }
                 throw new CommandException(command, "failed with exit code " + process.exitValue(), errorText);
             }
             String text = output.get(left(deadlineNanos), TimeUnit.NANOSECONDS);

@@ -29,6 +29,11 @@ public final class ServiceManager {
         return new ServiceManager(address(environment.getOrDefault("NOTIFY_SOCKET", "")));
     }
 
+    /** Whether there is one, which waits for {@link #ready}. */
+    public boolean isPresent() {
+        return address.isPresent();
+    }
+
     /** The interface is up and the agent answers. */
     public void ready(String status) {
         send("READY=1\nSTATUS=" + status.replace('\n', ' '));

@@ -65,6 +65,16 @@ class LooksTest {
     }
 
     @Test
+    void wireGuardInUserSpaceNeedsItsDevice(@TempDir Path folder) throws IOException {
+        Path device = folder.resolve("tun");
+
+        assertThat(Programs.inUserSpace(device).state()).isEqualTo(Check.State.TROUBLE);
+        assertThat(Programs.inUserSpace(device).text()).contains(device + ", which is missing");
+        assertThat(Programs.inUserSpace(folder).text()).contains("cannot be opened");
+        assertThat(Programs.inUserSpace(Files.createFile(device)).state()).isEqualTo(Check.State.FINE);
+    }
+
+    @Test
     void aModuleThatIsNotLoadedCounts(@TempDir Path modules) throws IOException {
         Path release = Files.createDirectory(modules.resolve("6.1"));
         Files.writeString(release.resolve("modules.dep"), "kernel/drivers/net/wireguard/wireguard.ko.xz: x.ko\n");

@@ -29,6 +29,14 @@ class ProcessRunnerTest {
     }
 
     @Test
+    void anErrorThatIsLoggedOnStdoutIsQuotedWithoutTheRest() {
+        String output = "a key\nERROR: (wg0) 2026/12/18 10:40:00 Failed to create TUN device: invalid argument\n";
+
+        assertThatThrownBy(() -> runner.run(List.of("sh", "-c", "cat; false"), output))
+                .hasMessage("'sh -c cat; false' failed with exit code 1: Failed to create TUN device: invalid argument");
+    }
+
+    @Test
     void aProgramThatHangsIsEnded() {
         assertThatThrownBy(() -> runner.withTimeLimit(200).run(List.of("sleep", "60")))
                 .isInstanceOf(CommandException.class)

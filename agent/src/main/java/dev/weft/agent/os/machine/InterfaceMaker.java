@@ -1,9 +1,11 @@
 package dev.weft.agent.os.machine;
 
 import dev.weft.agent.os.ChangesKernel;
+import dev.weft.agent.os.CommandException;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.InstallHint;
 import dev.weft.agent.os.MachineException;
+import dev.weft.agent.os.TunDevice;
 import dev.weft.agent.os.network.NetworkState;
 import java.util.List;
 import org.slf4j.Logger;
@@ -50,7 +52,11 @@ final class InterfaceMaker {
             throw new MachineException("this kernel has no WireGuard and wireguard-go is not installed: "
                     + InstallHint.of("wireguard-go") + ", or a kernel with the wireguard module");
         }
-        runner.run(List.of("setsid", "wireguard-go", name));
+        try {
+            runner.run(List.of("setsid", "wireguard-go", name));
+        } catch (CommandException e) {
+            throw TunDevice.problem(TunDevice.PATH).map(problem -> new MachineException(problem, e)).orElse(e);
+        }
         created(name, "wireguard-go, because the kernel has no WireGuard");
     }
 }

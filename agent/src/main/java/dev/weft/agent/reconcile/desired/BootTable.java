@@ -13,6 +13,9 @@ import java.util.stream.Stream;
  * so the agent removes it only when everything else is in place.
  */
 final class BootTable {
+    /** A connection keeps the uplink's address as its source, so it would wait in vain even after the agent's start. */
+    private static final String REFUSE = "tcp flags & (syn | ack) == syn reject with tcp reset";
+
     private BootTable() {}
 
     /** Empty if there is nothing to guard. */
@@ -20,6 +23,17 @@ final class BootTable {
         if (layout.addresses().isEmpty() && layout.exit() == null) {
             return "";
         }
+        ExitChains chains = new ExitChains(layout);
+        String name = layout.names().bootTable();
+        return FilterTables.deleting(name)
+                + "table inet " + name + " {\n"
+                + NftText.chain("early", "filter hook output priority filter", rules(layout, chains, REFUSE))
+                + NftText.chain("ranges", "filter hook postrouting priority filter", rules(layout, chains, "drop"))
+                + (layout.exit() == null ? "" : chains.confinement())
+                + "}\n";
+    }
+
+    private static List<String> rules(RoutingLayout layout, ExitChains chains, String verdict) {
         List<IpPrefix> ranges = Stream.of(
                         layout.topology().mesh(),
                         layout.topology().guests().isEmpty()
@@ -28,20 +42,14 @@ final class BootTable {
                         layout.remoteRanges())
                 .flatMap(Collection::stream)
                 .toList();
-        ExitChains chains = new ExitChains(layout);
         List<String> rules = new ArrayList<>(chains.exemptions());
         if (!layout.remoteRanges().isEmpty()) {
             rules.add("ct direction reply accept");
         }
-        rules.addAll(NftText.byFamily("%s daddr %s drop", layout.preferredHosts()));
+        rules.addAll(NftText.byFamily("%s daddr %s " + verdict, layout.preferredHosts()));
         // The machine may come up inside such a range, and then reaches it without a gateway from outside.
-        ranges.forEach(range ->
-                rules.add("%1$s daddr %2$s rt %1$s nexthop != %2$s drop".formatted(NftText.family(range), range)));
-        String name = layout.names().bootTable();
-        return FilterTables.deleting(name)
-                + "table inet " + name + " {\n"
-                + NftText.chain("ranges", "filter hook postrouting priority filter", rules)
-                + (layout.exit() == null ? "" : chains.confinement())
-                + "}\n";
+        ranges.forEach(range -> rules.add(
+                "%1$s daddr %2$s rt %1$s nexthop != %2$s %3$s".formatted(NftText.family(range), range, verdict)));
+        return rules;
     }
 }
