@@ -38,15 +38,15 @@ class LaunchersTest {
         Files.writeString(folder.resolve(home + "/release"), "JAVA_VERSION=\"" + version + "\"\n");
     }
 
+    private String run(String line) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder("sh", "-c", line).directory(folder.toFile()).redirectErrorStream(true);
+        builder.environment().keySet().retainAll(List.of("PATH"));
+        return new String(builder.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+
     private void assertBothPrint(String prefix, String pattern) throws IOException {
         for (String name : LAUNCHERS) {
-            ProcessBuilder builder = new ProcessBuilder("sh", "-c", prefix + " ./" + name + " --version")
-                    .directory(folder.toFile())
-                    .redirectErrorStream(true);
-            builder.environment().keySet().retainAll(List.of("PATH"));
-            assertThat(new String(builder.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-                    .as(name)
-                    .matches(pattern + "\n");
+            assertThat(run(prefix + " ./" + name + " --version")).as(name).matches(pattern + "\n");
         }
     }
 
@@ -82,6 +82,21 @@ class LaunchersTest {
         java("runtime", "17", "umask");
 
         assertBothPrint("umask " + given + ";", used);
+    }
+
+    @Test
+    void aCollectorThatWasChosenForOtherProgramsIsOverruled() throws IOException {
+        assertBothPrint(
+                "JAVA_TOOL_OPTIONS=-XX:+UseG1GC WEFT_JAVA_OPTS='-Xlog:gc -version' JAVA_HOME='" + System.getProperty("java.home") + "'",
+                "(?s).*Using Serial.*");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"xterm-unheard-of,xterm-256color", "vt100,vt100", "dumb,dumb"})
+    void theChatTakesAnUnknownTerminalForAnXterm(String given, String used) throws IOException {
+        java("runtime", "17", "echo $TERM");
+
+        assertThat(run("TERM=" + given + " script -qc ./weft-chat /dev/null")).isEqualTo(used + "\r\n");
     }
 
     /** Fedora's SELinux policy moves a service out of systemd's own domain only for programs and shells. */
