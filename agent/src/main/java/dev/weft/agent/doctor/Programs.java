@@ -59,7 +59,8 @@ final class Programs {
     static Check inUserSpace(Path device) {
         return TunDevice.problem(device)
                 .map(problem -> Check.found("wireguard", Code.WIREGUARD_MISSING, problem))
-                .orElse(Check.fine("wireguard", "by wireguard-go: this kernel has none, so it takes more processor time"));
+                .orElse(Check.fine(
+                        "wireguard", "by wireguard-go: this kernel has none, so it takes more processor time"));
     }
 
     static boolean hasModule(Path modules, String release) {

@@ -34,12 +34,16 @@ class LaunchersTest {
 
     private void java(String home, String version, String script) throws IOException {
         Path java = Files.createDirectories(folder.resolve(home + "/bin")).resolve("java");
-        assertThat(Files.writeString(java, "#!/bin/sh\n" + script + "\n").toFile().setExecutable(true)).isTrue();
+        assertThat(Files.writeString(java, "#!/bin/sh\n" + script + "\n")
+                        .toFile()
+                        .setExecutable(true))
+                .isTrue();
         Files.writeString(folder.resolve(home + "/release"), "JAVA_VERSION=\"" + version + "\"\n");
     }
 
     private String run(String line) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder("sh", "-c", line).directory(folder.toFile()).redirectErrorStream(true);
+        ProcessBuilder builder =
+                new ProcessBuilder("sh", "-c", line).directory(folder.toFile()).redirectErrorStream(true);
         builder.environment().keySet().retainAll(List.of("PATH"));
         return new String(builder.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
@@ -87,7 +91,8 @@ class LaunchersTest {
     @Test
     void aCollectorThatWasChosenForOtherProgramsIsOverruled() throws IOException {
         assertBothPrint(
-                "JAVA_TOOL_OPTIONS=-XX:+UseG1GC WEFT_JAVA_OPTS='-Xlog:gc -version' JAVA_HOME='" + System.getProperty("java.home") + "'",
+                "JAVA_TOOL_OPTIONS=-XX:+UseG1GC WEFT_JAVA_OPTS='-Xlog:gc -version' JAVA_HOME='"
+                        + System.getProperty("java.home") + "'",
                 "(?s).*Using Serial.*");
     }
 
@@ -105,7 +110,8 @@ class LaunchersTest {
         try (Stream<Path> units = Files.list(DIST.resolve("systemd"))) {
             assertThat(units)
                     .isNotEmpty()
-                    .allSatisfy(unit -> assertThat(unit).content().doesNotContainPattern("(?m)^Exec\\w+=[-+]*/usr/lib/"));
+                    .allSatisfy(
+                            unit -> assertThat(unit).content().doesNotContainPattern("(?m)^Exec\\w+=[-+]*/usr/lib/"));
         }
     }
 }

@@ -33,7 +33,8 @@ class ProcessRunnerTest {
         String output = "a key\nERROR: (wg0) 2026/12/18 10:40:00 Failed to create TUN device: invalid argument\n";
 
         assertThatThrownBy(() -> runner.run(List.of("sh", "-c", "cat; false"), output))
-                .hasMessage("'sh -c cat; false' failed with exit code 1: Failed to create TUN device: invalid argument");
+                .hasMessage(
+                        "'sh -c cat; false' failed with exit code 1: Failed to create TUN device: invalid argument");
     }
 
     @Test

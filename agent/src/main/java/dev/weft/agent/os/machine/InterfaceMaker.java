@@ -55,7 +55,9 @@ final class InterfaceMaker {
         try {
             runner.run(List.of("setsid", "wireguard-go", name));
         } catch (CommandException e) {
-            throw TunDevice.problem(TunDevice.PATH).map(problem -> new MachineException(problem, e)).orElse(e);
+            throw TunDevice.problem(TunDevice.PATH)
+                    .map(problem -> new MachineException(problem, e))
+                    .orElse(e);
         }
         created(name, "wireguard-go, because the kernel has no WireGuard");
     }
