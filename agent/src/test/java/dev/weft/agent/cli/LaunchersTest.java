@@ -90,10 +90,10 @@ class LaunchersTest {
 
     @Test
     void aCollectorThatWasChosenForOtherProgramsIsOverruled() throws IOException {
-        assertBothPrint(
-                "JAVA_TOOL_OPTIONS=-XX:+UseG1GC WEFT_JAVA_OPTS='-Xlog:gc -version' JAVA_HOME='"
-                        + System.getProperty("java.home") + "'",
-                "(?s).*Using Serial.*");
+        String real = System.getProperty("java.home") + "/bin/java";
+        java("runtime", "17", "'" + real + "' $(printf '%s\\n' \"$@\" | grep ^-XX) -Xlog:gc -version");
+
+        assertBothPrint("JAVA_TOOL_OPTIONS=-XX:+UseG1GC", "(?s).*Using Serial.*");
     }
 
     @ParameterizedTest
