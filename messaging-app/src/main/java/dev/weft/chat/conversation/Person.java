@@ -36,7 +36,7 @@ public record Person(String name, Set<NodeId> machines) {
     public static boolean isName(String name) {
         String lower = name.toLowerCase(Locale.ROOT);
         return name.codePointCount(0, name.length()) <= ChatLimits.MAX_PERSON_NAME_CHARACTERS
-                && Mentions.in(Mentions.SIGN + name).equals(Set.of(lower))
+                && Mentions.fits(name)
                 && lower.length() == name.length()
                 && !Mentions.isEverybody(lower);
     }

@@ -6,10 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Completes commands and their name arguments. */
 final class Completion {
+    private static final Pattern BEFORE_WORD = Pattern.compile("[ \\n]|" + Mentions.UNSPACED + "(?=@)");
+
     private Completion() {}
 
     /**
@@ -28,7 +32,7 @@ final class Completion {
     }
 
     private static int wordAt(String before) {
-        return Math.max(before.lastIndexOf(' '), before.lastIndexOf('\n')) + 1;
+        return BEFORE_WORD.matcher(before).results().mapToInt(MatchResult::end).max().orElse(0);
     }
 
     /** The possible completions of the word before the cursor. */

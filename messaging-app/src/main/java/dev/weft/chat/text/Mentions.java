@@ -2,7 +2,9 @@ package dev.weft.chat.text;
 
 import java.util.LinkedHashSet;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -13,9 +15,19 @@ public final class Mentions {
 
     private static final Set<String> EVERYBODY = Set.of("all", "everyone");
 
+    /** A letter of a script that puts no space around a name. The page has the same in markup.js. */
+    public static final String UNSPACED =
+            "[\\p{IsHan}\\p{IsHiragana}\\p{IsKatakana}ー\\p{IsHangul}\\p{IsThai}\\p{IsLao}\\p{IsKhmer}\\p{IsMyanmar}]";
+
+    private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}](?:[\\p{L}\\p{N}-]*[\\p{L}\\p{N}])?");
+    private static final Pattern POSSIBLE_END = Pattern.compile("(?=" + UNSPACED + ")|(?<=" + UNSPACED + ")(?!-)|$");
+
+    /** Longer than any name with its short id. */
+    private static final int MAX_NAME_CHARACTERS = 100;
+
     /** Does not match inside a word, an email address or a path. */
-    private static final Pattern MENTION =
-            Pattern.compile("(?<![\\p{L}\\p{N}_@./:-])@([\\p{L}\\p{N}](?:[\\p{L}\\p{N}-]*[\\p{L}\\p{N}])?)");
+    private static final Pattern MENTION = Pattern.compile("(?:(?<![\\p{L}\\p{N}_@./:-])@|(?<=" + UNSPACED
+            + ")@(?![\\w-]++\\.\\w))(" + WORD + ")");
 
     /** Quotes and code, in which mentions are ignored. */
     private static final Pattern QUOTES_AND_CODE =
@@ -23,16 +35,30 @@ public final class Mentions {
 
     private Mentions() {}
 
-    /** The mentioned names in lower case, whether or not they belong to anyone. */
-    public static Set<String> in(String text) {
+    /** The known names that the text mentions, in lower case. */
+    public static Set<String> in(String text, Predicate<String> isKnown) {
         Set<String> names = new LinkedHashSet<>();
         if (text.contains(SIGN)) {
             Matcher found = MENTION.matcher(QUOTES_AND_CODE.matcher(text).replaceAll(" "));
             while (found.find()) {
-                names.add(found.group(1).toLowerCase(Locale.ROOT));
+                nameAt(found.group(1), isKnown).ifPresent(name -> names.add(name.toLowerCase(Locale.ROOT)));
             }
         }
         return names;
+    }
+
+    /** The longest known name with which the letters after a sign begin, as it was written. */
+    public static Optional<String> nameAt(String letters, Predicate<String> isKnown) {
+        return POSSIBLE_END.matcher(letters).results()
+                .takeWhile(end -> end.start() <= MAX_NAME_CHARACTERS)
+                .map(end -> letters.substring(0, end.start()))
+                .filter(name -> !name.isEmpty() && isKnown.test(name.toLowerCase(Locale.ROOT)))
+                .reduce((shorter, longer) -> longer);
+    }
+
+    /** Whether a mention can hold the whole name. */
+    public static boolean fits(String name) {
+        return WORD.matcher(name).matches();
     }
 
     public static boolean isEverybody(String name) {
@@ -44,19 +70,22 @@ public final class Mentions {
      *
      * @param names in lower case
      * @param shortIds the prefixes of references to the user's messages
+     * @param longerNames those of people that begin with one of the names, in lower case
      */
-    public record Callee(Set<String> names, Set<String> shortIds) {
+    public record Callee(Set<String> names, Set<String> shortIds, Set<String> longerNames) {
         public Callee {
             names = Set.copyOf(names);
             shortIds = Set.copyOf(shortIds);
+            longerNames = Set.copyOf(longerNames);
         }
 
         /** Whether a text mentions or replies to this user. */
         public boolean isCalled(Content content) {
             boolean isAnswered = content.kind() != Content.Kind.TEXT
                     && shortIds.contains(content.target().reference().replaceFirst("/.*", ""));
+            Predicate<String> isOwn = name -> names.contains(name) || isEverybody(name);
             return isAnswered
-                    || in(content.words()).stream().anyMatch(name -> names.contains(name) || isEverybody(name));
+                    || in(content.words(), isOwn.or(longerNames::contains)).stream().anyMatch(isOwn);
         }
     }
 }

@@ -46,7 +46,7 @@ final class ContentJson {
             json.put("continues", shown.first.key());
         }
         List<String> called =
-                Mentions.in(words).stream().filter(names::isSomebody).toList();
+                List.copyOf(Mentions.in(words, names::isSomebody));
         if (!called.isEmpty()) {
             called.forEach(json.putArray("mentions")::add);
         }

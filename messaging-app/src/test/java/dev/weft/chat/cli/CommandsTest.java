@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -31,6 +32,24 @@ class CommandsTest extends CommandRunning {
         assertThat(done("send", "--json", "as json").json().path("sequence").asInt())
                 .isEqualTo(3);
         beta.awaitTexts("hello all", "from a pipe", "as json");
+    }
+
+    @Test
+    @Timeout(10)
+    void blankLinesTakeNoLongerThanOtherText() {
+        assertThat(runWith("a" + "\n".repeat(50_000) + "b\r\n\n", "send", "-").exitCode()).isZero();
+        assertThat(runWith("\n".repeat(250_000) + "b", "send", "-").exitCode()).isEqualTo(1);
+        assertThat(runWith("\n".repeat(50_000), "send", "-").errors()).contains("empty message");
+    }
+
+    @Test
+    void aMentionNeedsNoSpacesInScriptsThatHaveNone() throws Exception {
+        for (String text : List.of("@betaさん", "请@beta", "请@beta看一下", "サーバー@beta", "@beta님")) {
+            assertThat(done("send", "--json", text).json().path("mentions")).as(text).hasToString("[\"beta\"]");
+        }
+        for (String text : List.of("@betas", "@beta2さん", "@betaé", "zoë@beta", "张三@beta.example")) {
+            assertThat(done("send", "--json", text).json().has("mentions")).as(text).isFalse();
+        }
     }
 
     @Test

@@ -87,7 +87,7 @@ class PageAttentionTest extends PageInBrowser {
                 Scene.status(false).put("unread", 5).put("unreadGroup", 4).put("mentions", 1);
         daemon.status(status);
         ObjectNode item = Scene.item("message", "1", "m1", "beta")
-                .put("text", "@alpha and @nobody: `@alpha`")
+                .put("text", "请@alphaさん and @nobody: `@alpha`")
                 .put("mentionsYou", true);
         item.putArray("mentions").add("alpha");
         daemon.put(item);

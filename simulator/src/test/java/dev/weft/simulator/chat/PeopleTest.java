@@ -132,6 +132,19 @@ class PeopleTest {
     }
 
     @Test
+    void withoutSpacesTheLongestNameIsMeant() throws ChatRefusedException {
+        link(laptop, desktop, "田中");
+        link(desktop, laptop, "田中");
+        link(phone, mallory, "田中太郎");
+        link(mallory, phone, "田中太郎");
+        circle.say(phone, "@田中太郎さん");
+        assertThat(laptop.core.unreadMentions()).isZero();
+        circle.say(phone, "@田中さん");
+        circle.say(phone, "请@laptop" + "看".repeat(200));
+        assertThat(laptop.core.unreadMentions()).isEqualTo(2);
+    }
+
+    @Test
     void forgedClaimsAndClaimsByStrangersAreRejected() {
         PersonClaim forged =
                 PersonClaim.sign(Circle.CRYPTO, mallory.identity, Circle.NETWORK, 5, "ann", List.of(laptop.id()));

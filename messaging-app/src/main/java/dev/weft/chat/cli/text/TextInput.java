@@ -48,7 +48,8 @@ public final class TextInput {
                     + " bytes: no message is that long. Send it with --file -");
         }
         // The trailing line break comes from the program that wrote the input and is not part of the message.
-        return decoded(bytes, encoding).replaceFirst("[\\r\\n]+$", "");
+        // Each run of breaks is tried only once, or blank lines would take quadratic time.
+        return decoded(bytes, encoding).replaceFirst("(?<![\\r\\n])[\\r\\n]++\\z", "");
     }
 
     private static String decoded(byte[] bytes, @Nullable String encoding) {

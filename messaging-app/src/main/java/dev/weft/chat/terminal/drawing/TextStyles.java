@@ -1,7 +1,8 @@
 package dev.weft.chat.terminal.drawing;
 
 import dev.weft.chat.terminal.model.Item;
-import java.util.Locale;
+import dev.weft.chat.text.Mentions;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jline.utils.AttributedStringBuilder;
@@ -24,11 +25,15 @@ final class TextStyles {
             AttributedStyle style = style(marked, item, plain);
             if (!style.equals(plain)) {
                 to.styled(plain, line.substring(done, marked.start()));
-                to.styled(style, marked.group());
-                done = marked.end();
+                done = called(marked, item).map(name -> marked.start("name") + name.length()).orElse(marked.end());
+                to.styled(style, line.substring(marked.start(), done));
             }
         }
         to.styled(plain, line.substring(done));
+    }
+
+    private static Optional<String> called(Matcher marked, Item item) {
+        return Optional.ofNullable(marked.group("name")).flatMap(letters -> Mentions.nameAt(letters, item.mentions()::contains));
     }
 
     private static AttributedStyle style(Matcher marked, Item item, AttributedStyle plain) {
@@ -41,7 +46,7 @@ final class TextStyles {
         if (marked.group("strong") != null) {
             return plain.bold();
         }
-        boolean isCalled = item.mentions().contains(marked.group("name").toLowerCase(Locale.ROOT));
+        boolean isCalled = called(marked, item).isPresent();
         return !isCalled ? plain : item.mentionsYou() ? Paint.MENTIONS_YOU : Paint.MENTION;
     }
 }

@@ -9,13 +9,16 @@ const QUOTE = /^ {0,3}> ?/;
 /** These reverse letters, which can disguise a link or a command. Right-to-left text does not need them. */
 const OVERRIDES = /[\u202d\u202e]/g;
 const WORD = '\\p{L}\\p{N}';
+/** A letter of a script that puts no space around a name. */
+export const UNSPACED = '[\\p{sc=Han}\\p{sc=Hiragana}\\p{sc=Katakana}ー\\p{sc=Hangul}\\p{sc=Thai}\\p{sc=Lao}\\p{sc=Khmer}\\p{sc=Myanmar}]';
+const POSSIBLE_END = new RegExp(`(?=${UNSPACED})|(?<=${UNSPACED})(?!-)|$`, 'gu');
 
 /** What stands within a line; the first that fits counts. Signs next to a slash belong to a path. */
 const INLINE = new RegExp([
   '(?<!`)(?<ticks>`+)(?!`)(?<code>.*?[^`])\\k<ticks>(?!`)',
   '\\[(?<label>[^\\[\\]\\n]{1,300})\\]\\((?<target>https?:\\/\\/[^\\s<>()]+(?:\\([^\\s<>()]*\\)[^\\s<>()]*)*)\\)',
   '(?<url>https?:\\/\\/[^\\s<>"]+)',
-  `(?<![${WORD}_@./:-])@(?<name>[${WORD}](?:[${WORD}-]*[${WORD}])?)`,
+  `(?:(?<![${WORD}_@./:-])@|(?<=${UNSPACED})@(?![\\w-]+\\.\\w))(?<name>[${WORD}](?:[${WORD}-]*[${WORD}])?)`,
   `(?<![${WORD}*/])\\*\\*(?=[^\\s*])(?<strong>.*?[^\\s*])\\*\\*(?![${WORD}*/])`,
   `(?<![${WORD}*/])\\*(?=[^\\s*])(?<em>[^*\\n]*?[^\\s*])\\*(?![${WORD}*/])`,
   `(?<![${WORD}_/])_(?=[^\\s_])(?<under>.*?[^\\s_])_(?![${WORD}_/])`,
@@ -85,8 +88,9 @@ function element(found, calls) {
     return { length: address.length, node: link(address) };
   }
   if (name !== undefined) {
-    const isCalled = calls.mentions.includes(name.toLowerCase());
-    return { ...whole, node: isCalled ? el('span', `mention${calls.mentionsYou ? ' you' : ''}`, found[0]) : found[0] };
+    const called = [...name.matchAll(POSSIBLE_END)].map((end) => name.slice(0, end.index)).filter((start) => calls.mentions.includes(start.toLowerCase())).pop();
+    if (!called) return { ...whole, node: found[0] };
+    return { length: called.length + 1, node: el('span', `mention${calls.mentionsYou ? ' you' : ''}`, `@${called}`) };
   }
   if (strong !== undefined) return { ...whole, node: el('strong', '', ...inline(strong, calls)) };
   if (gone !== undefined) return { ...whole, node: el('s', '', ...inline(gone, calls)) };

@@ -1,9 +1,10 @@
 // Completes names behind "@" while somebody writes.
 
 import { el } from './dom.js';
+import { UNSPACED } from './markup.js';
 
 const MOST = 8;
-const STARTED = /(?:^|[\s(])@([\p{L}\p{N}-]*)$/u;
+const STARTED = new RegExp(`(?:^|[\\s(、。，]|${UNSPACED})@([\\p{L}\\p{N}-]*)$`, 'u');
 
 export class Mention {
   #draft;
