@@ -21,6 +21,7 @@ import dev.weft.agent.doctor.OwnDuties;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Remedies;
 import dev.weft.agent.firewall.Duties;
+import dev.weft.agent.hook.EventHook;
 import dev.weft.agent.http.ManualFiles;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.client.AgentNotRunningException;
@@ -223,6 +224,7 @@ final class DoctorCommand extends WeftCommand {
             risks(agent).forEach(risk -> findings.add(Check.of(RISK, risk)));
         } catch (AgentNotRunningException e) {
             findings.addAll(ofStopped(doctor, config));
+            EventHook.check(config).ifPresent(hook -> findings.add(Check.of(Doctor.WARNING, FindingJson.of(hook))));
         } catch (SocketException e) {
             // This user may not query the agent.
             findings.add(Check.found("agent", Code.NOT_PERMITTED, String.valueOf(e.getMessage())));

@@ -1,14 +1,37 @@
 package dev.weft.agent.config;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Checks that a configured program is executable and not world-writable. */
-final class ProgramFile {
+public final class ProgramFile {
+    /** The kernel reads no more of a script's first line. */
+    private static final int MAX_HEAD_BYTES = 256;
+
+    private static final Pattern INTERPRETER = Pattern.compile("#![ \\t]*(/[!-~]+)(\\r?)[ \\t\\n]");
+
     private ProgramFile() {}
+
+    private static Optional<String> interpreterFault(Path program) throws IOException {
+        try (InputStream bytes = Files.newInputStream(program)) {
+            Matcher line = INTERPRETER.matcher(new String(bytes.readNBytes(MAX_HEAD_BYTES), StandardCharsets.ISO_8859_1));
+            if (!line.lookingAt()) {
+                return Optional.empty();
+            } else if (!line.group(2).isEmpty()) {
+                return Optional.of(program + " has the line endings of Windows: save it with those of Linux");
+            }
+            return Files.exists(Path.of(line.group(1)))
+                    ? Optional.empty()
+                    : Optional.of(program + " needs " + line.group(1) + ", which is not installed");
+        }
+    }
 
     /** The problem and its remedy; empty if there is none. */
     public static Optional<String> fault(Path program) {
@@ -30,7 +53,7 @@ final class ProgramFile {
                             + ", and so control what is run: chmod o-w " + place);
                 }
             }
-            return Optional.empty();
+            return Files.isReadable(program) ? interpreterFault(program) : Optional.empty();
         } catch (IOException e) {
             return Optional.of("cannot look at " + program + ": " + e.getMessage());
         }

@@ -6,6 +6,7 @@ import dev.weft.agent.diagnosis.Diagnosis;
 import dev.weft.agent.diagnosis.GuestFindings;
 import dev.weft.agent.diagnosis.RoutingFindings;
 import dev.weft.agent.finding.Code;
+import dev.weft.agent.finding.Finding;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.link.Cause;
 import dev.weft.agent.link.Links;
@@ -16,6 +17,7 @@ import dev.weft.agent.reconcile.Reconciler;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.account.JournalFile;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.program.command.Remedy;
 import java.net.InetAddress;
@@ -59,6 +61,13 @@ final class AgentFindings {
                 reconciler.settings().exit().in(snapshot.view()),
                 reconciler.status().routing(),
                 links));
+    }
+
+    static Finding ofJournal(JournalFile.Damage damage) {
+        return Code.JOURNAL_DAMAGED
+                .found("what this machine saw before its last start is missing, since " + damage.text())
+                .mendedBy(Remedy.here("To give it up", Remedy.quoted(List.of("rm", damage.file().toAbsolutePath().toString())))
+                        .and(Remedy.here("Then", "weft restart")));
     }
 
     static void ofFiles(Diagnosis diagnosis, RunningSettings settings) {

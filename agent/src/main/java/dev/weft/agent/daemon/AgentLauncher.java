@@ -148,14 +148,14 @@ public final class AgentLauncher {
 
     private static void runOnce(RunningSettings running, String version, AnswerText text) {
         AgentPaths paths = running.paths();
-        AgentConfig config = running.config();
         LOG.atInfo()
                 .addKeyValue("version", version)
-                .addKeyValue("name", config.name())
+                .addKeyValue("name", running.config().name())
                 .addKeyValue("state", paths.stateFolder())
                 .log("starting");
         Machine.local().requireReady();
-        NodePlane plane = open(paths, config);
+        NodePlane plane = open(running);
+        AgentConfig config = running.config();
         AgentDaemon daemon;
         SpawnWatch spawns = new SpawnWatch(ProcessRunner.local());
         EventHook hook = EventHook.of(config.hook(), paths.event(), Clock.system());
@@ -292,6 +292,17 @@ public final class AgentLauncher {
                 health);
     }
 
+    private static NodePlane open(RunningSettings running) {
+        NodePlane plane = open(running.paths(), running.config());
+        try {
+            running.followHost(plane.snapshot());
+            return plane;
+        } catch (RuntimeException e) {
+            plane.close();
+            throw e;
+        }
+    }
+
     private static NodePlane open(AgentPaths paths, AgentConfig config) {
         return NodePlane.open(paths.stateFolder(), NodePlaneConfig.of(new InetSocketAddress(config.controlPort())));
     }
@@ -317,6 +328,9 @@ public final class AgentLauncher {
                 plane, config.planes(), paths.stateFolder(), uplink, () -> Instant.ofEpochSecond(clock.epochSeconds()));
 
         hook.follow(keeper.planes().journal(), keeper.planes()::snapshot);
+        health.register((snapshot, status) -> hook.findings());
+        health.register((snapshot, status) -> running.renamed(snapshot));
+        health.register().set(keeper.planes().journal().damage().stream().map(AgentFindings::ofJournal).toList());
         RendezvousSource rendezvous = new RendezvousSource(plane, paths.stateFolder(), uplink, health, clock);
         return new AgentDaemon.Parts(
                 keeper.planes(),

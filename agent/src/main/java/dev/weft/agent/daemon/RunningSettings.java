@@ -3,27 +3,39 @@ package dev.weft.agent.daemon;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.AgentConfigReader;
 import dev.weft.agent.config.ConfigException;
+import dev.weft.agent.config.ConfigKey;
 import dev.weft.agent.config.SettingValues;
+import dev.weft.agent.config.SettingsFile;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.http.json.SettingsJson;
 import dev.weft.agent.http.view.SettingsControl;
 import dev.weft.agent.os.Host;
+import dev.weft.agent.os.HostName;
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.StopNotice;
+import dev.weft.controlplane.identity.NodeName;
+import dev.weft.program.command.Remedy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The settings of one process, whose agent may start several times. It applies new settings by starting again, which
  * needs no service manager, lets an ephemeral member stay, and can fall back to the former ones.
  */
 public final class RunningSettings implements SettingsControl {
+    private static final Logger LOG = LoggerFactory.getLogger(RunningSettings.class);
+
     private final AgentPaths paths;
     private final Supplier<String> hostName;
     private AgentConfig config;
@@ -37,6 +49,15 @@ public final class RunningSettings implements SettingsControl {
     /** What the last one used, until this one has succeeded. */
     private @Nullable AgentConfig former;
 
+    /** The name while the file has none. It stays when another setting changes, whatever the host is called by then. */
+    private String defaultName;
+
+    /** The keys for whose sake this start is made. */
+    private List<String> changedKeys = List.of();
+
+    /** What the member was called until it followed its host. */
+    private @Nullable String formerName;
+
     private List<?> judgedVersion = List.of();
     private List<Finding> findings = List.of();
 
@@ -44,6 +65,55 @@ public final class RunningSettings implements SettingsControl {
         this.paths = paths;
         this.config = config;
         this.hostName = hostName;
+        defaultName = NodeName.fromHostName(hostName.get());
+    }
+
+    /** Settles the default name at a start, given what the last run has stored. */
+    synchronized void followHost(Snapshot stored) {
+        boolean isAsked = changedKeys.contains(ConfigKey.NAME.key());
+        if (!refused.isEmpty() || (!changedKeys.isEmpty() && !isAsked)) {
+            return;
+        }
+        String host = hostName.get();
+        String known = nameIn(stored).orElse(NodeName.fromHostName(host));
+        String next = HostName.isPlaceholder(host) ? known : NodeName.fromHostName(host);
+        if (!next.equals(defaultName) && usesDefaultName()) {
+            config = AgentConfigReader.read(paths.configFile(), next);
+            defaultName = next;
+        }
+        if (isAsked) {
+            formerName = null;
+        } else if (!known.equals(config.name()) && usesDefaultName()) {
+            formerName = known;
+            if (!stored.view().successors().containsValue(stored.self())) {
+                LOG.atWarn().addKeyValue("former", known).addKeyValue("name", next).log("renamed");
+            }
+        }
+    }
+
+    private static Optional<String> nameIn(Snapshot snapshot) {
+        return snapshot.view().member(snapshot.self()).map(Member::name).filter(name -> !name.equals(snapshot.self().shortText()));
+    }
+
+    private boolean usesDefaultName() {
+        try {
+            return !isPipe() && !SettingsFile.read(paths.configFile()).keys().contains(ConfigKey.NAME.key());
+        } catch (ConfigException hasItsOwnFinding) {
+            return false;
+        }
+    }
+
+    /** Tells of a new name that nobody has asked for. A successor shows its predecessor's, whatever it announces. */
+    synchronized List<Finding> renamed(Snapshot snapshot) {
+        String name = config.name();
+        if (formerName == null || !nameIn(snapshot).equals(Optional.of(name)) || !usesDefaultName()) {
+            return List.of();
+        }
+        return List.of(Code.RENAMED
+                .found("this member has followed its host name and is now called " + name + ", so " + formerName
+                        + ".weft no longer leads to it")
+                .mendedBy(Remedy.here("To take that back", "weft config set name " + formerName)
+                        .and(Remedy.here("To keep the new name", "weft config set name " + name))));
     }
 
     AgentPaths paths() {
@@ -67,12 +137,13 @@ public final class RunningSettings implements SettingsControl {
     @Override
     public synchronized SettingsJson state() {
         return new SettingsJson(
-                paths.configFile().toAbsolutePath().toString(), start, refused, SettingValues.of(config));
+                paths.configFile().toAbsolutePath().toString(), start, refused, SettingValues.of(config), defaultName);
     }
 
     @Override
     public synchronized void prepareRestart() {
-        wanted = isPipe() ? config : AgentConfigReader.read(paths.configFile(), hostName.get());
+        wanted = isPipe() ? config : AgentConfigReader.read(paths.configFile(), defaultName);
+        changedKeys = SettingValues.differences(SettingValues.of(wanted), SettingValues.of(config));
     }
 
     /** What came through a pipe cannot be read again. */
@@ -88,8 +159,7 @@ public final class RunningSettings implements SettingsControl {
         if (wanted == null) {
             return StopNotice.Purpose.SHUTDOWN;
         }
-        return SettingValues.differences(SettingValues.of(wanted), SettingValues.of(config))
-                        .isEmpty()
+        return changedKeys.isEmpty()
                 ? StopNotice.Purpose.RESTART
                 : StopNotice.Purpose.SETTINGS;
     }
@@ -154,7 +224,7 @@ public final class RunningSettings implements SettingsControl {
         Path file = paths.configFile();
         try {
             List<String> changed = SettingValues.differences(
-                    SettingValues.of(AgentConfigReader.read(file, hostName.get())), SettingValues.of(config));
+                    SettingValues.of(AgentConfigReader.read(file, defaultName)), SettingValues.of(config));
             return changed.isEmpty()
                     ? List.of()
                     : List.of(Code.SETTINGS_CHANGED.found(

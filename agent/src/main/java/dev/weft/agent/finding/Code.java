@@ -42,6 +42,16 @@ public enum Code {
             "A file in the state folder is missing, truncated or otherwise damaged. Weft never resets it by"
                     + " itself.",
             "Restore a backup with 'weft restore FILE', or put the folder aside and join again with an invite from 'weft invite --replace NODE'."),
+    JOURNAL_DAMAGED(
+            Symptom.MACHINE,
+            Severity.WARNING,
+            "The journal of what this machine has seen cannot be read. Activity and undelivered alerts do not outlast a restart. The membership is not affected.",
+            "Delete the file, and run 'weft restart'. A new journal begins with the latest decisions in the ledger."),
+    HOOK_FAILING(
+            Symptom.MEMBERSHIP,
+            Severity.WARNING,
+            "The program that 'onEvent' names is missing, is unfit to be run, or has failed, so nobody may hear of a member's failure. A backup does not hold it.",
+            "Install or mend the program, or do without it by 'weft config unset onEvent'. Waiting alerts are tried again within an hour, or at once after 'weft restart'."),
     STATE_UNREADABLE(
             Symptom.START,
             Severity.WARNING,
@@ -360,6 +370,11 @@ public enum Code {
             Severity.WARNING,
             "Several members have the same name, so each gets its short id added.",
             "Run 'weft config set name NAME' on all but one, or revoke the member that no longer exists."),
+    RENAMED(
+            Symptom.NAMES,
+            Severity.NOTE,
+            "This member has no name in its settings, and took a new host name when its agent started.",
+            "Run 'weft config set name NAME' with the former name or the new one. The member then no longer follows its host."),
     SHORT_NAME_UNKNOWN(
             Symptom.NAMES,
             Severity.NOTE,

@@ -1,6 +1,11 @@
 package dev.weft.agent.hook;
 
+import dev.weft.agent.config.AgentConfig;
+import dev.weft.agent.config.AgentConfigReader;
 import dev.weft.agent.config.HookSettings;
+import dev.weft.agent.config.ProgramFile;
+import dev.weft.agent.finding.Code;
+import dev.weft.agent.finding.Finding;
 import dev.weft.agent.http.json.EventJson;
 import dev.weft.agent.instance.FolderOwner;
 import dev.weft.agent.os.Clock;
@@ -14,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -48,6 +54,11 @@ public final class EventHook implements AutoCloseable {
     private @Nullable Future<?> next;
     private long dueMillis = Long.MAX_VALUE;
     private long notBeforeMillis = Long.MIN_VALUE;
+
+    private volatile boolean hasFailed;
+
+    /** What seemed wrong with the program when it last succeeded, as for a user of its own who alone may run it. */
+    private volatile String harmlessFault = "";
 
     EventHook(@Nullable Starter starter, Clock clock) {
         this.starter = starter;
@@ -108,9 +119,12 @@ public final class EventHook implements AutoCloseable {
             program.start(message);
             alerts.confirm(waiting.lastKey());
             retries.reset();
+            hasFailed = false;
+            harmlessFault = ProgramFile.fault(program.program()).orElse("");
             done.incrementAndGet();
             LOG.atInfo().addKeyValue("events", message.events().size()).log("hook.run");
         } catch (IOException | RuntimeException e) {
+            hasFailed = true;
             failed.incrementAndGet();
             LOG.atWarn()
                     .addKeyValue("reason", e.getMessage())
@@ -118,6 +132,29 @@ public final class EventHook implements AutoCloseable {
                     .log("hook.failed");
             runWithin(retries.next(), () -> run(program, alerts, present));
         }
+    }
+
+    /** What a look at the program's file shows, without an agent. */
+    public static Optional<Finding> check(AgentConfig config) {
+        return AgentConfigReader.hookFault(config).map(EventHook::failing);
+    }
+
+    /** Every user of the machine may read these, so what the program has printed stays in the log. */
+    public List<Finding> findings() {
+        if (starter == null) {
+            return List.of();
+        }
+        String lastRun = "the last run of " + starter.program() + " has failed, and hook.failed in the log says why";
+        return ProgramFile.fault(starter.program())
+                .filter(fault -> !fault.equals(harmlessFault))
+                .or(() -> hasFailed ? Optional.of(lastRun) : Optional.empty())
+                .map(EventHook::failing)
+                .stream()
+                .toList();
+    }
+
+    private static Finding failing(String fault) {
+        return Code.HOOK_FAILING.found("the program for alerts (onEvent) is out of order: " + fault);
     }
 
     public void writeMetrics(MetricsText text) {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,8 +47,17 @@ public final class JournalFile {
     private boolean hasFailed;
     private boolean isTakingOver;
 
+    private @Nullable Damage damage;
+
+    /** A file that was refused, and a sentence that names it and says why. */
+    public record Damage(Path file, String text) {}
+
     JournalFile(Path stateFolder) {
         file = stateFolder.resolve(NAME);
+    }
+
+    Optional<Damage> damage() {
+        return Optional.ofNullable(damage);
     }
 
     Batch read() {
@@ -68,13 +78,14 @@ public final class JournalFile {
         return accounts.orElse(Map.of());
     }
 
-    private static <T> Optional<T> read(Path path, Function<String, T> parser) {
+    private <T> Optional<T> read(Path path, Function<String, T> parser) {
         try {
             return Files.exists(path)
                     ? Optional.of(parser.apply(new String(SecretFiles.read(path, MAX_BYTES), StandardCharsets.UTF_8)))
                     : Optional.empty();
         } catch (KeyFileException | IllegalArgumentException | IndexOutOfBoundsException e) {
-            warn(path + " cannot be read: " + e.getMessage(), "delete it, and run 'weft restart'");
+            damage = new Damage(path, path + " cannot be read: " + e.getMessage());
+            warn(damage.text(), "delete it, and run 'weft restart'");
             return Optional.empty();
         }
     }

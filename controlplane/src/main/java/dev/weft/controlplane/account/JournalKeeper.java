@@ -84,6 +84,11 @@ public final class JournalKeeper implements Alerts {
         }
     }
 
+    /** What could not be read at the start. */
+    public Optional<JournalFile.Damage> damage() {
+        return file.damage();
+    }
+
     /** The accounts with which the last run ended. */
     public Map<NodeId, Account> storedAccounts() {
         return stored;

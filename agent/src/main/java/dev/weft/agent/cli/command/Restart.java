@@ -9,6 +9,7 @@ import dev.weft.agent.http.connection.SocketException;
 import dev.weft.agent.http.json.SettingsJson;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.os.Clock;
+import dev.weft.agent.os.HostName;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.program.command.CliException;
@@ -87,7 +88,20 @@ public final class Restart {
      * @throws dev.weft.agent.config.ConfigException if the file is invalid
      */
     public List<String> pending() {
-        return SettingValues.differences(SettingValues.of(command.config()), running.values());
+        return SettingValues.differences(SettingValues.of(command.config(defaultName(running))), running.values());
+    }
+
+    /** The name that this member has while its settings give none: the running agent's, or else the host's. */
+    public static String defaultName(WeftCommand command) {
+        try {
+            return defaultName(new AgentClient(command.paths().clientSocket()).ask(Api.settings()));
+        } catch (SocketException | RefusedException e) {
+            return HostName.read();
+        }
+    }
+
+    private static String defaultName(SettingsJson running) {
+        return Objects.requireNonNullElseGet(running.defaultName(), HostName::read);
     }
 
     /**
@@ -98,9 +112,13 @@ public final class Restart {
     public void run() {
         StatusJson before = status();
         Map<String, Object> formerValues = running.values();
+        String formerName = defaultName(running);
         boolean hadInterface = before.interfaceProblem().isEmpty();
         int former = agent.ask(Api.restart()).start();
         running = command.waiting("for the agent to start again", () -> awaitStart(former));
+        if (formerName.equals(before.node().name()) && !formerName.equals(defaultName(running))) {
+            command.err().println("weft: warning: this member has followed its host name from " + formerName + " to " + defaultName(running));
+        }
         FormerNames.remove(
                 command,
                 formerValues,

@@ -152,7 +152,7 @@ public final class SettingsChange {
                             .view()
                             .network());
         }
-        Map<String, Object> values = new LinkedHashMap<>(SettingsFile.read(path).values(HostName.read()));
+        Map<String, Object> values = new LinkedHashMap<>(SettingsFile.read(path).values(Restart.defaultName(command)));
         values.keySet().retainAll(keys);
         return new Outcome(path.toString(), values, agent.isPresent(), findings);
     }

@@ -229,11 +229,15 @@ public abstract class WeftCommand implements Callable<Integer> {
 
     /** Reads the settings. A file named by an option must exist. */
     public final AgentConfig config() {
+        return config(HostName.read());
+    }
+
+    final AgentConfig config(String defaultName) {
         Path file = paths().configFile();
         if (effectiveLocations().namesConfig()) {
-            return AgentConfigReader.readRequired(file, HostName.read());
+            return AgentConfigReader.readRequired(file, defaultName);
         }
-        return AgentConfigReader.read(file, HostName.read());
+        return AgentConfigReader.read(file, defaultName);
     }
 
     public final PrintWriter out() {

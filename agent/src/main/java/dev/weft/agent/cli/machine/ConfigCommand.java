@@ -1,5 +1,6 @@
 package dev.weft.agent.cli.machine;
 
+import dev.weft.agent.cli.command.Restart;
 import dev.weft.agent.cli.command.SettingsChange;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.config.ConfigKey;
@@ -67,7 +68,7 @@ public final class ConfigCommand extends WeftCommand {
     }
 
     private static Map<String, Object> values(WeftCommand command) {
-        return SettingsFile.read(command.paths().configFile()).values(HostName.read());
+        return SettingsFile.read(command.paths().configFile()).values(Restart.defaultName(command));
     }
 
     /** The setting that a user means; fails with a suggestion. */

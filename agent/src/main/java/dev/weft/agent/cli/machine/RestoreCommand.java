@@ -13,6 +13,7 @@ import dev.weft.agent.diagnosis.BackupMark;
 import dev.weft.agent.diagnosis.RestoreMark;
 import dev.weft.agent.diagnosis.Risks;
 import dev.weft.agent.finding.Code;
+import dev.weft.agent.hook.EventHook;
 import dev.weft.agent.instance.FolderOwner;
 import dev.weft.agent.instance.PutAside;
 import dev.weft.agent.instance.Service;
@@ -167,6 +168,7 @@ public final class RestoreCommand extends WeftCommand {
             settings = settings.with(ConfigKey.NAME.key(), page.name());
         }
         settings = RestoredSettings.of(settings, settingsFile, !exact && !state.replacesAnotherNetwork(), preview);
+        EventHook.check(config).ifPresent(hook -> preview.add("warning", hook.evidence() + "; a backup does not hold it"));
         RestoreMark.address(restored).ifPresent(address -> noteMove(address, restored, page.name(), config));
         BackupMark.of(saved.view()).write(backup.paths().stateFolder());
         RestoreMark.write(backup.paths().stateFolder(), restored, Clock.system().epochSeconds());

@@ -1,6 +1,7 @@
 package dev.weft.agent.http.json;
 
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings with which the agent runs.
@@ -9,5 +10,6 @@ import java.util.Map;
  * @param start counts the starts within this process
  * @param refused why the last restart went back to the former settings; empty if it did not
  * @param values every setting by its key, also those that the file leaves out
+ * @param defaultName the name while the file has none; null from an agent of an earlier version
  */
-public record SettingsJson(String file, int start, String refused, Map<String, Object> values) {}
+public record SettingsJson(String file, int start, String refused, Map<String, Object> values, @Nullable String defaultName) {}
