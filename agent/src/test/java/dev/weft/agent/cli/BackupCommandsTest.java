@@ -20,7 +20,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.Statement;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -187,20 +186,12 @@ class BackupCommandsTest {
     }
 
     @Test
-    void theChatIsNamedWithACommandThatSavesIt() throws IOException {
+    void aChatThatWasSavedBesideTheBackupIsNamed() throws IOException {
         Path key = Files.createDirectories(original.resolve("ann's chat")).resolve("identity.key");
         Files.writeString(key, "secret");
-        paste(
-                "(To save it|Then).*",
-                CommandRun.with(
-                                Map.of("WEFT_CHAT_STATE", key.resolveSibling("").toString()),
-                                "",
-                                original,
-                                "backup",
-                                archive.toString())
-                        .out());
-        assertThat(Files.getPosixFilePermissions(archive.resolveSibling("chat-" + archive.getFileName())))
-                .hasSize(2);
+        CommandRun.print(original, "backup", archive.toString());
+        Path beside = archive.resolveSibling("chat-" + archive.getFileName());
+        ProcessRunner.local().run(List.of("tar", "-czf", beside.toString(), "-C", "/", key.toString().substring(1)));
         Files.delete(key);
 
         String printed = CommandRun.print(successor, "restore", archive.toString());

@@ -25,6 +25,7 @@ import java.util.function.Consumer;
 public final class Restart {
     private static final Duration START_LIMIT = Duration.ofMinutes(2);
     private static final Duration INTERFACE_LIMIT = Duration.ofSeconds(15);
+    private static final Duration NAME_LIMIT = Duration.ofSeconds(5);
     private static final Duration PAUSE = Duration.ofMillis(100);
 
     private final WeftCommand command;
@@ -94,7 +95,7 @@ public final class Restart {
     /** The name that this member has while its settings give none: the running agent's, or else the host's. */
     public static String defaultName(WeftCommand command) {
         try {
-            return defaultName(new AgentClient(command.paths().clientSocket()).ask(Api.settings()));
+            return defaultName(new AgentClient(command.paths().clientSocket(), NAME_LIMIT).ask(Api.settings()));
         } catch (SocketException | RefusedException e) {
             return HostName.read();
         }

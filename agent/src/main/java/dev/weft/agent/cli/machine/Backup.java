@@ -1,6 +1,8 @@
 package dev.weft.agent.cli.machine;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.agent.cli.command.Setup;
+import dev.weft.agent.cli.command.SudoUser;
 import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.diagnosis.RestoreMark;
 import dev.weft.agent.os.CommandException;
@@ -12,6 +14,7 @@ import dev.weft.controlplane.feed.StoreException;
 import dev.weft.controlplane.feed.StoreFile;
 import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.program.command.CliException;
+import dev.weft.program.json.Json;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -22,27 +25,37 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A machine's identity and settings, laid out in a private folder for tar. The archive has the state in the folder
- * {@code weft}, and the settings beside it in {@code weft.toml}.
+ * {@code weft}, and the settings beside it in {@code weft.toml}. A chat is in {@code chat}, and described in {@code chat.json}.
  */
 final class Backup implements AutoCloseable {
     private static final String STATE = "weft";
     private static final String SETTINGS = "weft.toml";
     private static final String NETWORK = "network.json";
+    private static final String CHAT = "chat";
+    private static final String CHAT_NOTE = "chat.json";
+    private static final String NO_ATTACHMENTS = "--exclude=" + CHAT + "/" + ChatBackup.FILES;
     static final String LEDGER = "ledger.db";
 
     /** What belongs to a running agent. A session of the console that was ended since must not come back. */
     private static final List<String> LEFT_OUT =
             List.of("lock", "console-sessions", JournalFile.NAME, JournalFile.FORMER_NAME, RestoreMark.FILE);
 
-    private static final long TAR_WITHIN_MILLIS = 300_000;
+    /** For the gigabytes of a chat on a slow card. */
+    static final long COPY_WITHIN_MILLIS = 6 * 3_600_000;
+
     private static final long FULL_BYTES = 1 << 20;
 
     /** For the keys, the ledger's log and reserve, and SQLite's library. */
@@ -50,6 +63,8 @@ final class Backup implements AutoCloseable {
 
     private final Path folder;
     private Path state;
+    private @Nullable ChatBackup chat;
+    private List<String> attachments = List.of();
 
     private Backup(Path base) throws IOException {
         folder = Files.createTempDirectory(base, ".backup");
@@ -64,8 +79,8 @@ final class Backup implements AutoCloseable {
     /**
      * A disk that is full or has turned read-only is the one that needs a backup most, so the archive's disk stands in.
      */
-    static Backup toWrite(AgentPaths paths, Path archive) throws IOException {
-        long neededBytes = paths.stateFolder().resolve(LEDGER).toFile().length() + SPARE_BYTES;
+    static Backup toWrite(AgentPaths paths, Path archive, long chatBytes) throws IOException {
+        long neededBytes = paths.stateFolder().resolve(LEDGER).toFile().length() + chatBytes + SPARE_BYTES;
         return new Backup(
                 Files.isWritable(base(paths)) && base(paths).toFile().getUsableSpace() > neededBytes
                         ? base(paths)
@@ -90,16 +105,21 @@ final class Backup implements AutoCloseable {
             Files.deleteIfExists(state.resolve(LEDGER + ending));
         }
         SqliteLibrary.unpackBelow(folder);
+        copyStore(source.resolve(LEDGER), state.resolve(LEDGER), SqliteFeedStore.MEMBERS_REMEDY);
+    }
+
+    static void copyStore(Path store, Path copy, String remedy) throws IOException {
+        Path source = store.resolveSibling("");
         try {
-            StoreFile.copy(source.resolve(LEDGER), state.resolve(LEDGER), SqliteFeedStore.MEMBERS_REMEDY);
+            StoreFile.copy(store, copy, remedy);
         } catch (StoreException e) {
             if (Files.isWritable(source) && source.toFile().getUsableSpace() > FULL_BYTES) {
                 throw e;
             }
             // SQLite has to write in order to read. Whoever opens the copy checks every entry.
-            for (String name : List.of(LEDGER, LEDGER + "-wal")) {
-                if (Files.exists(source.resolve(name))) {
-                    Files.copy(source.resolve(name), state.resolve(name), StandardCopyOption.REPLACE_EXISTING);
+            for (String ending : List.of("", "-wal")) {
+                if (Files.exists(Path.of(store + ending))) {
+                    Files.copy(Path.of(store + ending), Path.of(copy + ending), StandardCopyOption.REPLACE_EXISTING, LinkOption.NOFOLLOW_LINKS);
                 }
             }
         }
@@ -150,13 +170,40 @@ final class Backup implements AutoCloseable {
         makePrivate();
     }
 
+    void take(ChatBackup found) throws IOException {
+        found.copyTo(chatFolder());
+        attachments = found.attachments();
+        Files.writeString(folder.resolve(CHAT_NOTE), Json.text(found));
+        chat = found;
+        makePrivate();
+    }
+
+    Path chatFolder() {
+        return folder.resolve(CHAT);
+    }
+
+    /** Unpacks the chat of the archive that was read, if it has one. */
+    Optional<ChatBackup> readChat(Path archive, boolean withAttachments) throws IOException {
+        if (Files.notExists(folder.resolve(CHAT_NOTE))) {
+            return Optional.empty();
+        }
+        JsonNode note = Json.tree(Files.readAllBytes(folder.resolve(CHAT_NOTE)));
+        if (!note.path("user").isTextual() || !note.path("folder").isTextual()) {
+            throw new IOException("its " + CHAT_NOTE + " is damaged, so add --no-chat");
+        }
+        extract(archive, () -> withAttachments ? Stream.of(CHAT) : Stream.of(NO_ATTACHMENTS, CHAT));
+        List<String> options = new ArrayList<>();
+        note.path("options").forEach(option -> options.add(option.asText()));
+        return Optional.of(new ChatBackup(note.path("user").asText(), note.path("folder").asText(), note.path("options").isArray() ? options : null));
+    }
+
     private static boolean isKept(Path relative) {
         String first = relative.getName(0).toString();
         return !LEFT_OUT.contains(first) && !first.startsWith(LEDGER) && !first.startsWith(".");
     }
 
     /** The file appears whole or not at all, and is at no time readable by others. */
-    void write(Path archive) throws IOException {
+    void write(Path archive, Map<String, String> environment) throws IOException {
         Path temporary = Files.createTempFile(archive.resolveSibling(""), ".weft", ".new");
         try {
             if (!PosixFilePermissions.toString(Files.getPosixFilePermissions(temporary))
@@ -165,36 +212,42 @@ final class Backup implements AutoCloseable {
                         "the file system of " + archive
                                 + " lets everybody read its files, and the backup holds private keys: write it elsewhere, and encrypt it");
             }
-            Stream<String> settings = Files.exists(paths().configFile()) ? Stream.of(SETTINGS) : Stream.empty();
-            tar(
-                    temporary,
-                    Stream.concat(
-                            Stream.of(
-                                    "--create",
-                                    "--gzip",
-                                    "--exclude=" + STATE + "/lock",
-                                    "--exclude=" + LEDGER + ".reserve",
-                                    STATE),
-                            settings));
+            List<String> words = new ArrayList<>(List.of("--create", "--gzip", "--exclude=" + STATE + "/lock", "--exclude=" + LEDGER + ".reserve", STATE));
+            if (Files.exists(paths().configFile())) {
+                words.add(SETTINGS);
+            }
+            if (chat != null) {
+                Path list = Files.write(folder.resolve("attachments"), attachments);
+                words.addAll(List.of(CHAT_NOTE, CHAT));
+                if (!attachments.isEmpty()) {
+                    words.addAll(List.of("--transform=s,^" + ChatBackup.FILES + "/," + CHAT + "/&,", "--directory", chat.folder(), "--files-from=" + list));
+                }
+            }
+            tar(temporary, words.stream());
             try (FileChannel written = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
                 Surroundings.current().sync(written);
             }
+            SudoUser.give(temporary, environment);
             Files.move(temporary, archive, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.deleteIfExists(temporary);
         }
     }
 
-    /** Also takes an archive of the state folder alone, under any name. */
-    void read(Path archive) throws IOException {
+    private void extract(Path archive, Supplier<Stream<String>> members) throws IOException {
         try {
-            tar(archive, Stream.concat(Stream.of("--extract", "--no-same-owner", "--"), wanted(archive)));
+            tar(archive, Stream.concat(Stream.of("--extract", "--no-same-owner"), members.get()));
         } catch (CommandException e) {
             requireRoom();
             throw new CliException(
                     archive + " is not a backup, or is damaged, so nothing was changed: " + e.getMessage());
         }
         makePrivate();
+    }
+
+    /** Also takes an archive of the state folder alone, under any name. */
+    void read(Path archive) throws IOException {
+        extract(archive, () -> Stream.concat(Stream.of("--"), wanted(archive)));
         try (Stream<Path> files = Files.walk(folder)) {
             // The listing has escapes in its names, so it cannot say where the folder is now.
             state = files.filter(each -> Setup.exists(each) && Files.exists(each.resolve(LEDGER)))
@@ -208,7 +261,7 @@ final class Backup implements AutoCloseable {
 
     /** The state folder and the settings. A wrong archive may be larger than the disk, so only its names are read. */
     private Stream<String> wanted(Path archive) {
-        Set<String> names = tar(archive, Stream.of("--list")).lines().collect(Collectors.toSet());
+        Set<String> names = tar(archive, Stream.of("--list", NO_ATTACHMENTS)).lines().collect(Collectors.toSet());
         List<String> states = names.stream()
                 .filter(name -> name.endsWith("/" + NETWORK))
                 .map(name -> name.substring(0, name.lastIndexOf('/')))
@@ -221,7 +274,7 @@ final class Backup implements AutoCloseable {
                     + " networks, and a backup has one, so nothing was changed");
         }
         return Stream.concat(
-                states.stream(), Stream.of(SETTINGS, "./" + SETTINGS).filter(names::contains));
+                states.stream(), Stream.of(SETTINGS, "./" + SETTINGS, CHAT_NOTE).filter(names::contains));
     }
 
     private static CliException withoutState(Path archive) {
@@ -246,7 +299,7 @@ final class Backup implements AutoCloseable {
     /** @param archive an absolute path, since tar takes "host:file" for another machine's */
     private String tar(Path archive, Stream<String> arguments) {
         return ProcessRunner.local()
-                .withTimeLimit(TAR_WITHIN_MILLIS)
+                .withTimeLimit(COPY_WITHIN_MILLIS)
                 .run(Stream.concat(
                                 Stream.of("tar", "--file", archive.toString(), "--directory", folder.toString()),
                                 arguments)

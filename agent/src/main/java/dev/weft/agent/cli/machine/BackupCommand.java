@@ -8,6 +8,7 @@ import dev.weft.agent.diagnosis.Risks;
 import dev.weft.agent.instance.FolderOwner;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.feed.StoreException;
 import dev.weft.program.command.CliException;
 import dev.weft.program.command.Remedy;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -22,10 +24,10 @@ import picocli.CommandLine.Parameters;
 /** Writes a backup. */
 @Command(
         name = "backup",
-        description = "Write this machine's identity and settings into a file that only its owner can read.",
+        description = "Write this machine's identity, settings and chat into a file that only you can read.",
         footer = {
             "",
-            "The agent goes on running. Whoever has the file can act as this member, so lock it away.",
+            "The agent and the chat go on running. Whoever has the file can act as this member, so lock it away.",
             "",
             "Example:",
             "  weft backup home.tar.gz"
@@ -37,6 +39,9 @@ public final class BackupCommand extends WeftCommand {
 
     @Option(names = "--force", description = "Replace the file if it exists.")
     private boolean force;
+
+    @Option(names = "--no-chat", description = "Leave the chat out, with its messages and files.")
+    private boolean noChat;
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
@@ -70,16 +75,13 @@ public final class BackupCommand extends WeftCommand {
             throw new CliException(
                     archive + " exists",
                     Remedy.here(
-                            "To replace it", Remedy.quoted(List.of("weft", "backup", "--force", archive.toString()))));
+"To replace it", Remedy.quoted(List.of("weft", "backup", "--force", archive.toString())) + (noChat ? " --no-chat" : "")));
         }
         Snapshot saved;
-        List<String> chat;
-        try (Backup backup = Backup.toWrite(paths(), archive)) {
-            backup.take(paths(), paths().stateFolder());
-            // Opening the copy shows that it can be restored.
-            saved = Setup.lastKnown(backup.paths(), config());
-            chat = ChatBackup.toSave(this, saved, archive);
-            backup.write(archive);
+        Optional<ChatBackup> chat;
+        try {
+            chat = noChat ? Optional.empty() : ChatBackup.find(this);
+            saved = write(archive, chat);
             BackupMark.of(saved.view()).write(paths().stateFolder());
         } catch (IOException e) {
             throw new CliException("cannot write the backup " + archive + ": " + e, e);
@@ -87,12 +89,15 @@ public final class BackupCommand extends WeftCommand {
             paths().keepOwner(FolderOwner.find());
         }
         Page page = Page.of(archive, saved, config());
+        if (chat.isEmpty() && !noChat && ChatBackup.isAnnounced(saved)) {
+            err().println("weft: warning: this machine's chat was not found, and is not in the backup. Name its folder in $WEFT_CHAT_STATE");
+        }
         if (json) {
-            chat.forEach(err()::println);
             printJson(page);
             return;
         }
         out().println("Wrote " + archive + ", with the identity and the settings of " + page.name()
+                + chat.map(found -> ", and the chat of " + found.user()).orElse("")
                 + ". It holds private keys"
                 + (Files.exists(paths().recoveryPhraseFile()) ? " and the recovery phrase" : "")
                 + ", so lock it away.");
@@ -105,6 +110,27 @@ public final class BackupCommand extends WeftCommand {
             out().println(
                             "No other member holds this network's guests and rules, so make a new backup after each change.");
         }
-        chat.forEach(out()::println);
+    }
+
+    private Snapshot write(Path archive, Optional<ChatBackup> chat) throws IOException {
+        long chatBytes = chat.map(found -> Path.of(found.folder(), ChatBackup.STORE).toFile().length()).orElse(0L);
+        try (Backup backup = Backup.toWrite(paths(), archive, chatBytes)) {
+            backup.take(paths(), paths().stateFolder());
+            // Opening the copy shows that it can be restored.
+            Snapshot saved = Setup.lastKnown(backup.paths(), config());
+            chat.ifPresent(found -> add(found, backup));
+            backup.write(archive, weft().environment());
+            return saved;
+        }
+    }
+
+    private void add(ChatBackup chat, Backup backup) {
+        try {
+            backup.take(chat);
+        } catch (IOException | StoreException e) {
+            throw new CliException(
+                    "cannot save the chat, so no backup was written: " + e.getMessage(),
+                    Remedy.here("To do without the chat", again().steps().get(0).command() + " --no-chat"));
+        }
     }
 }

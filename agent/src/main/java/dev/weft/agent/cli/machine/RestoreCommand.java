@@ -36,6 +36,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -43,11 +44,11 @@ import picocli.CommandLine.Parameters;
 /** Restores a backup. */
 @Command(
         name = "restore",
-        description = "Become the member of a backup again, with its settings, and start the service.",
+        description = "Become the member of a backup again, with its settings and chat, and start the service.",
         footer = {
             "",
             "The original must no longer run, or the two take packets away from each other. What this machine has is",
-            "put aside, and not deleted. A newer ledger of the same member is kept, and so are its [rules].",
+            "put aside, and not deleted. A newer ledger or chat of the same member is kept, and so are its [rules].",
             "",
             "Example:",
             "  weft restore home.tar.gz"
@@ -69,11 +70,16 @@ public final class RestoreCommand extends WeftCommand {
     @Option(names = "--no-start", description = "Do not start the service.")
     private boolean noStart;
 
+    @Option(names = "--no-chat", description = "Leave the backup's chat out.")
+    private boolean noChat;
+
     @Option(names = "--json", description = "Print JSON, before the service starts.")
     private boolean json;
 
     private final List<Path> aside = new ArrayList<>();
     private final RestorePreview preview = new RestorePreview();
+    private @Nullable RestoredChat chat;
+    private boolean hasChatBack;
 
     /** The output of {@code --json}. */
     record Page(String file, String network, String name, String id, String made, List<RestorePreview.Line> preview) {}
@@ -103,7 +109,7 @@ public final class RestoreCommand extends WeftCommand {
         } catch (IOException e) {
             throw new CliException(
                     "cannot restore " + archive + ": " + e.getMessage()
-                            + (aside.isEmpty() ? ". Nothing was changed" : ". What was here is in " + aside),
+                            + (aside.isEmpty() ? (hasChatBack ? ". Only the chat is back" : ". Nothing was changed") : ". What was here is in " + aside),
                     e);
         } finally {
             if (Files.exists(paths().stateFolder())) {
@@ -123,7 +129,11 @@ public final class RestoreCommand extends WeftCommand {
         if (!dryRun) {
             Consumer<String> print = json ? line -> {} : out()::println;
             startAgent(service, print);
-            ChatBackup.toRestore(this, plan.restored(), archive).forEach(print);
+            if (chat != null) {
+                chat.start(service.isPresent() && !noStart, print);
+            } else if (!noChat) {
+                SeparateChat.toRestore(this, plan.restored(), archive).forEach(print);
+            }
         }
     }
 
@@ -168,6 +178,11 @@ public final class RestoreCommand extends WeftCommand {
             settings = settings.with(ConfigKey.NAME.key(), page.name());
         }
         settings = RestoredSettings.of(settings, settingsFile, !exact && !state.replacesAnotherNetwork(), preview);
+        Optional<ChatBackup> savedChat = noChat ? Optional.empty() : backup.readChat(archive, !dryRun);
+        if (savedChat.isPresent()) {
+            chat = new RestoredChat(this, savedChat.get(), backup.chatFolder(), !exact);
+            chat.addTo(preview);
+        }
         EventHook.check(config).ifPresent(hook -> preview.add("warning", hook.evidence() + "; a backup does not hold it"));
         RestoreMark.address(restored).ifPresent(address -> noteMove(address, restored, page.name(), config));
         BackupMark.of(saved.view()).write(backup.paths().stateFolder());
@@ -199,7 +214,7 @@ public final class RestoreCommand extends WeftCommand {
         }
     }
 
-    /** Whatever needs room on a disk comes before the first rename. */
+    /** Whatever needs room on a disk comes before the first rename of the agent's files. */
     private void carryOut(Plan plan, Backup backup, Optional<Service> service) throws IOException {
         Path state = paths().stateFolder().toAbsolutePath().normalize();
         if (Setup.exists(state) && !yes) {
@@ -207,6 +222,10 @@ public final class RestoreCommand extends WeftCommand {
         }
         service.ifPresent(Service::stop);
         backup.sync();
+        if (chat != null) {
+            chat.putInPlace(aside::add);
+            hasChatBack = true;
+        }
         Path settings = paths().configFile().toAbsolutePath();
         boolean hasSettings = Files.exists(backup.paths().configFile());
         Path next = hasSettings ? settings.resolveSibling("." + settings.getFileName() + ".restored") : settings;

@@ -1,5 +1,7 @@
 package dev.weft.agent.cli.machine;
 
+import dev.weft.agent.daemon.AgentPaths;
+import dev.weft.agent.instance.FolderOwner;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
@@ -10,6 +12,7 @@ import dev.weft.controlplane.nodeplane.NodePlaneConfig;
 import dev.weft.controlplane.rules.MemberNames;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +21,21 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 
 /** What a state folder holds. */
-record StoredState(Snapshot snapshot, LedgerCopy ledger) {
+public record StoredState(Snapshot snapshot, LedgerCopy ledger) {
+    /**
+     * Reads a copy, so that the agent may run, hang or be stopped.
+     *
+     * @param near a file beside which the copy is made if the state's disk is full
+     */
+    public static StoredState read(AgentPaths paths, Path near) throws IOException {
+        try (Backup copy = Backup.toWrite(paths, near, 0)) {
+            copy.take(paths, paths.stateFolder());
+            return of(copy);
+        } finally {
+            paths.keepOwner(FolderOwner.find());
+        }
+    }
+
     /** Checks the keys and every entry's hash, which is enough for what this machine has stored itself. */
     static StoredState of(Backup backup) {
         try (NodePlane plane = open(backup)) {
