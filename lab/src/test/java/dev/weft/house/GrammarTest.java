@@ -31,6 +31,7 @@ class GrammarTest {
             "version",
             "whoami",
             "whois",
+            "report",
             "rendezvous",
             "domain",
             "rules check",

@@ -95,6 +95,7 @@ public final class PackageOrder {
             "agent.hook",
             "agent.firewall",
             "agent.doctor",
+            "agent.report",
             "agent.daemon",
             "agent.cli.text",
             "agent.cli.command",

@@ -95,6 +95,7 @@ record Subcommands(List<Subcommand> list) {
                     new Subcommand(Task.MACHINE, "config", ConfigCommand.class),
                     new Subcommand(Task.MACHINE, "backup", BackupCommand.class),
                     new Subcommand(Task.MACHINE, "restore", RestoreCommand.class),
+                    new Subcommand(Task.MACHINE, "report", ReportCommand.class),
                     new Subcommand(Task.MACHINE, "accept-fork", AcceptForkCommand.class),
                     new Subcommand(Task.MACHINE, "whoami", WhoamiCommand.class),
                     new Subcommand(Task.MACHINE, "locate", LocateCommand.class),

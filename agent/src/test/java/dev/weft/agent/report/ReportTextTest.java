@@ -1,0 +1,41 @@
+package dev.weft.agent.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** How a report hides and shortens. */
+class ReportTextTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            203.0.113.7:51820, 203.0.113.70/24, 203.0.113.7. | <ipv4-1>:51820, <ipv4-2>/24, <ipv4-1>.
+            [2001:db8::7]:1 2001:DB8:0:0:0:0:0:7:51820 | [<ipv6-1>]:1 <ipv6-1>:51820
+            64:ff9b::cb00:7107 fe80::1ff:fe23:4567%eth0 | <ipv6-1> <link-local-1>%eth0
+            52:54:00:12:34:56 enx525400123456 | <mac-1> enx<mac-1>
+            10.86.0.1 fd00::1 ::/0 128.0.0.0/1 11:07:00 | 10.86.0.1 fd00::1 ::/0 128.0.0.0/1 11:07:00
+            nas NAS.weft wg-nas nas-two nasty relay | <name-1> <name-1>.weft wg-<name-1> <name-2> nasty relay
+            a.firm.example other.de ledger.db hook.failed | <domain-1> <domain-2> ledger.db hook.failed
+            attic left, name=attic /home/zoë/bin | <name-1> left, name=<name-1> /home/<name-2>/bin
+            """)
+    void theSameThingGetsTheSameLabel(String text, String expected) {
+        Pseudonyms names = new Pseudonyms();
+        names.learn("nas nas-two relay firm.example");
+        assertThat(names.replace(text)).isEqualTo(expected);
+    }
+
+    @Test
+    void aHugeLogIsCutBetweenWords(@TempDir Path folder) throws IOException {
+        Path log = Files.writeString(folder.resolve("log"),
+                "first\n" + "a whole line\n".repeat(50_000) + "last " + "x".repeat(Sections.MAX_LINE_CHARACTERS));
+        Sections sections = new Sections(Exception::toString);
+        sections.add("log", () -> MachineSurvey.endOf(log));
+        assertThat(sections.text()).startsWith("\n== log\na whole line\n").contains("lines are left out").endsWith("last …\n")
+                .hasLineCount(Sections.MAX_LINES + 3);
+    }
+}
