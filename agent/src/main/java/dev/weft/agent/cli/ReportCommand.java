@@ -45,7 +45,10 @@ import picocli.CommandLine.Parameters;
             "  weft report --log agent.log report.txt",
         })
 final class ReportCommand extends WeftCommand {
-    @Parameters(arity = "0..1", paramLabel = "FILE", description = "A new file, or - for standard output (default: weft-report-TIME.txt).")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "FILE",
+            description = "A new file, or - for standard output (default: weft-report-TIME.txt).")
     private @Nullable Path file;
 
     @Option(names = "--real-names", description = "Do not replace names and public addresses.")
@@ -60,24 +63,29 @@ final class ReportCommand extends WeftCommand {
     protected void run() {
         requireRoot("read the log and the tables");
         Instant now = Instant.ofEpochSecond(Clock.system().epochSeconds());
-        Path named = file != null ? file : Path.of("weft-report-" + now.toString().replaceAll("[-:]", "") + ".txt");
+        Path named =
+                file != null ? file : Path.of("weft-report-" + now.toString().replaceAll("[-:]", "") + ".txt");
         Path target = named.toAbsolutePath();
         boolean isPrinted = named.toString().equals("-");
-        if (!isPrinted && (Files.exists(target, LinkOption.NOFOLLOW_LINKS) || !Files.isDirectory(target.resolveSibling("")))) {
+        if (!isPrinted
+                && (Files.exists(target, LinkOption.NOFOLLOW_LINKS) || !Files.isDirectory(target.resolveSibling("")))) {
             throw new CliException(target + " cannot be written: name a new file in a folder that exists");
         } else if (log != null && !Files.isRegularFile(log)) {
             throw new CliException("there is no file " + log);
         }
         String body = Secrets.remove(waiting("for the checks", this::gather));
-        String hidden = realNames ? "Names and addresses are the real ones." : "Names and public addresses are replaced.";
-        String text = "Weft report of " + now + ". " + hidden + "\n\nweft     " + Version.text() + "\n" + MachineSurvey.versions()
+        String hidden =
+                realNames ? "Names and addresses are the real ones." : "Names and public addresses are replaced.";
+        String text = "Weft report of " + now + ". " + hidden + "\n\nweft     " + Version.text() + "\n"
+                + MachineSurvey.versions()
                 + (realNames ? body : pseudonyms(target).replace(body));
         if (isPrinted) {
             text.lines().forEach(out()::println);
             return;
         }
         try {
-            Files.createFile(target, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            Files.createFile(
+                    target, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             Files.writeString(target, text, LinkOption.NOFOLLOW_LINKS);
         } catch (IOException e) {
             throw new CliException("cannot write " + target + " (" + e + "): name another file, or - to print it", e);
@@ -128,7 +136,10 @@ final class ReportCommand extends WeftCommand {
                     "NO_COLOR", "1");
             StringWriter printed = new StringWriter();
             PrintWriter both = new PrintWriter(printed);
-            Weft.commandLine(InputStream.nullInputStream(), environment, Subcommands.of(arguments)).setOut(both).setErr(both).execute(arguments);
+            Weft.commandLine(InputStream.nullInputStream(), environment, Subcommands.of(arguments))
+                    .setOut(both)
+                    .setErr(both)
+                    .execute(arguments);
             return printed.toString();
         });
     }
@@ -146,7 +157,8 @@ final class ReportCommand extends WeftCommand {
                 names.learn(StoredState.read(paths(), target).ledger());
             }
         } catch (IOException | RuntimeException e) {
-            err().println("weft: warning: the ledger or the settings cannot be read, so some names may be left in the report");
+            err().println(
+                            "weft: warning: the ledger or the settings cannot be read, so some names may be left in the report");
         }
         return names;
     }

@@ -21,7 +21,8 @@ public final class ProgramFile {
 
     private static Optional<String> interpreterFault(Path program) throws IOException {
         try (InputStream bytes = Files.newInputStream(program)) {
-            Matcher line = INTERPRETER.matcher(new String(bytes.readNBytes(MAX_HEAD_BYTES), StandardCharsets.ISO_8859_1));
+            Matcher line =
+                    INTERPRETER.matcher(new String(bytes.readNBytes(MAX_HEAD_BYTES), StandardCharsets.ISO_8859_1));
             if (!line.lookingAt()) {
                 return Optional.empty();
             } else if (!line.group(2).isEmpty()) {

@@ -66,7 +66,10 @@ final class AgentFindings {
     static Finding ofJournal(JournalFile.Damage damage) {
         return Code.JOURNAL_DAMAGED
                 .found("what this machine saw before its last start is missing, since " + damage.text())
-                .mendedBy(Remedy.here("To give it up", Remedy.quoted(List.of("rm", damage.file().toAbsolutePath().toString())))
+                .mendedBy(Remedy.here(
+                                "To give it up",
+                                Remedy.quoted(List.of(
+                                        "rm", damage.file().toAbsolutePath().toString())))
                         .and(Remedy.here("Then", "weft restart")));
     }
 

@@ -330,7 +330,10 @@ public final class AgentLauncher {
         hook.follow(keeper.planes().journal(), keeper.planes()::snapshot);
         health.register((snapshot, status) -> hook.findings());
         health.register((snapshot, status) -> running.renamed(snapshot));
-        health.register().set(keeper.planes().journal().damage().stream().map(AgentFindings::ofJournal).toList());
+        health.register()
+                .set(keeper.planes().journal().damage().stream()
+                        .map(AgentFindings::ofJournal)
+                        .toList());
         RendezvousSource rendezvous = new RendezvousSource(plane, paths.stateFolder(), uplink, health, clock);
         return new AgentDaemon.Parts(
                 keeper.planes(),

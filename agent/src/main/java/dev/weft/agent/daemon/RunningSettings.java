@@ -86,13 +86,19 @@ public final class RunningSettings implements SettingsControl {
         } else if (!known.equals(config.name()) && usesDefaultName()) {
             formerName = known;
             if (!stored.view().successors().containsValue(stored.self())) {
-                LOG.atWarn().addKeyValue("former", known).addKeyValue("name", next).log("renamed");
+                LOG.atWarn()
+                        .addKeyValue("former", known)
+                        .addKeyValue("name", next)
+                        .log("renamed");
             }
         }
     }
 
     private static Optional<String> nameIn(Snapshot snapshot) {
-        return snapshot.view().member(snapshot.self()).map(Member::name).filter(name -> !name.equals(snapshot.self().shortText()));
+        return snapshot.view()
+                .member(snapshot.self())
+                .map(Member::name)
+                .filter(name -> !name.equals(snapshot.self().shortText()));
     }
 
     private boolean usesDefaultName() {
@@ -159,9 +165,7 @@ public final class RunningSettings implements SettingsControl {
         if (wanted == null) {
             return StopNotice.Purpose.SHUTDOWN;
         }
-        return changedKeys.isEmpty()
-                ? StopNotice.Purpose.RESTART
-                : StopNotice.Purpose.SETTINGS;
+        return changedKeys.isEmpty() ? StopNotice.Purpose.RESTART : StopNotice.Purpose.SETTINGS;
     }
 
     /** Whether the next start no longer wants what the router has mapped for this one. */

@@ -21,9 +21,16 @@ import java.util.stream.Stream;
 public final class MachineSurvey {
     private static final int MAX_FILE_BYTES = 256 << 10;
     private static final List<String> FILES = List.of(
-            "/proc/uptime", "/proc/loadavg", "/etc/timezone", "/sys/module/wireguard/version", "/sys/fs/selinux/enforce",
-            "/sys/module/apparmor/parameters/enabled", "/run/systemd/container", "/proc/sys/net/ipv4/ip_forward",
-            "/proc/sys/net/ipv4/conf/all/rp_filter", "/proc/sys/net/ipv6/conf/all/disable_ipv6");
+            "/proc/uptime",
+            "/proc/loadavg",
+            "/etc/timezone",
+            "/sys/module/wireguard/version",
+            "/sys/fs/selinux/enforce",
+            "/sys/module/apparmor/parameters/enabled",
+            "/run/systemd/container",
+            "/proc/sys/net/ipv4/ip_forward",
+            "/proc/sys/net/ipv4/conf/all/rp_filter",
+            "/proc/sys/net/ipv6/conf/all/disable_ipv6");
 
     private final Sections sections;
     private final CommandRunner runner = ProcessRunner.local();
@@ -41,15 +48,27 @@ public final class MachineSurvey {
 
     /** Adds what the agent takes from the machine. */
     public void system(Path stateFolder) {
-        sections.add("system", () -> String.join("\n",
-                "host name: " + HostName.read(),
-                "Java's zone: " + ZoneId.systemDefault(),
-                "/dev/net/tun: " + (Files.exists(Surroundings.current().file(Path.of("/dev/net/tun"))) ? "present" : "absent"),
-                FILES.stream().map(file -> file + ": " + lines(file, ".*")).collect(Collectors.joining("\n")),
-                lines("/proc/meminfo", "Mem(Total|Available).*"),
-                "/etc/resolv.conf: " + lines("/etc/resolv.conf", "nameserver.*")));
+        sections.add(
+                "system",
+                () -> String.join(
+                        "\n",
+                        "host name: " + HostName.read(),
+                        "Java's zone: " + ZoneId.systemDefault(),
+                        "/dev/net/tun: "
+                                + (Files.exists(Surroundings.current().file(Path.of("/dev/net/tun")))
+                                        ? "present"
+                                        : "absent"),
+                        FILES.stream()
+                                .map(file -> file + ": " + lines(file, ".*"))
+                                .collect(Collectors.joining("\n")),
+                        lines("/proc/meminfo", "Mem(Total|Available).*"),
+                        "/etc/resolv.conf: " + lines("/etc/resolv.conf", "nameserver.*")));
         run("timedatectl", "show");
-        run("df", "-h", "--output=fstype,size,avail", stateFolder.toAbsolutePath().toString());
+        run(
+                "df",
+                "-h",
+                "--output=fstype,size,avail",
+                stateFolder.toAbsolutePath().toString());
     }
 
     /** Adds the interfaces and routes. Of other programs' tables, it adds only the names. */
@@ -62,19 +81,38 @@ public final class MachineSurvey {
         run("ip", "rule");
         run("ip", "-6", "rule");
         run("ip", "route", "show", "table", "all");
-        run("nft", "list", "tables").lines()
+        run("nft", "list", "tables")
+                .lines()
                 .filter(line -> line.startsWith("table inet " + FilterTables.OWN_PREFIX))
                 .forEach(line -> run("nft", "list", "table", "inet", line.substring("table inet ".length())));
     }
 
     /** Adds the units with their log. The hook's unit is left out, since it logs what the user's program prints. */
     public void service(String instance) {
-        List<String> units = Stream.of("weft@", "weft-guard@", "weft-hosts@").map(unit -> unit + instance).toList();
-        sections.add("units", () -> runner.run(Stream.concat(
-                Stream.of("systemctl", "show", "--property=Id,ActiveState,SubState,UnitFileState,Result,NRestarts,ExecMainStatus"), units.stream()).toList()));
-        sections.add("log", () -> runner.run(Stream.concat(
-                Stream.of("journalctl", "--no-pager", "--no-hostname", "--utc", "--output=short-iso", "--lines=" + Sections.MAX_LINES / 2),
-                units.stream().map(unit -> "--unit=" + unit)).toList()));
+        List<String> units = Stream.of("weft@", "weft-guard@", "weft-hosts@")
+                .map(unit -> unit + instance)
+                .toList();
+        sections.add(
+                "units",
+                () -> runner.run(Stream.concat(
+                                Stream.of(
+                                        "systemctl",
+                                        "show",
+                                        "--property=Id,ActiveState,SubState,UnitFileState,Result,NRestarts,ExecMainStatus"),
+                                units.stream())
+                        .toList()));
+        sections.add(
+                "log",
+                () -> runner.run(Stream.concat(
+                                Stream.of(
+                                        "journalctl",
+                                        "--no-pager",
+                                        "--no-hostname",
+                                        "--utc",
+                                        "--output=short-iso",
+                                        "--lines=" + Sections.MAX_LINES / 2),
+                                units.stream().map(unit -> "--unit=" + unit))
+                        .toList()));
     }
 
     private String run(String... command) {

@@ -21,7 +21,7 @@ public final class Pseudonyms {
     private static final Pattern PART = Pattern.compile("[\\p{L}\\p{N}]+");
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}](?:[\\p{L}\\p{N}_.-]*[\\p{L}\\p{N}])?");
     private static final Pattern LABEL_OR_WORD = Pattern.compile(Labels.FORM + "|" + WORD);
-    private static final Pattern DOMAIN = Pattern.compile("(?i).+\\.(?!weft$)[a-z][a-z0-9-]+");
+    private static final Pattern DOMAIN = Pattern.compile("(?i).+\\.(?!weft$)([a-z]{2,}|xn--.+)");
 
     /** Files and log events have dots too, so a domain that nothing has named is known by its ending. */
     private static final Pattern COMMON_DOMAIN = Pattern.compile(
@@ -29,7 +29,11 @@ public final class Pseudonyms {
 
     /** Where a text itself shows that a word is a name. */
     private static final Pattern NAMED = Pattern.compile(
-            "(?:\\b(?:name|former|host|peer)(?:=\"?|\":\")|/home/|tag:|(?:https?|wss?)://(?:<hidden>@)?|(?<![\\w.-])(?=[\\w-]+\\.weft(?!\\.?\\w)))(" + WORD + ")");
+            "(?:\\b(?:name|former|host|peer)(?:=\"?|\":\")|/home/|tag:|(?:https?|wss?)://(?:<hidden>@)?|(?<![\\w.-])(?=[\\w-]+\\.weft(?!\\.?\\w)))("
+                    + WORD + ")");
+
+    /** The log calls a newcomer by its short id, which has to stay. */
+    private static final Pattern SHORT_ID = Pattern.compile("\\b([a-z2-7]{8})/1\\b");
 
     private static final Pattern WHOLE_ID = Pattern.compile("\\b([a-z2-7]{8})[a-z2-7]{18}\\b");
     private static final int MAX_NAME_CHARACTERS = 253;
@@ -37,7 +41,8 @@ public final class Pseudonyms {
     /** A name such as "relay" tells nothing, and the sentences that it would garble would give it away. */
     private static final Set<String> OWN_WORDS = Stream.concat(
                     Arrays.stream(Code.values()).map(code -> code.word() + " " + code.cause() + " " + code.advice()),
-                    Stream.of("localhost none default local main all allow deny accept drop group tag expect service port ping tcp udp icmp chat true false off auto linux debian ubuntu dev"))
+                    Stream.of(
+                            "localhost none default local main all allow deny accept drop group tag expect service port ping tcp udp icmp chat true false off auto linux debian ubuntu dev"))
             .flatMap(text -> PART.matcher(plain(text)).results())
             .map(MatchResult::group)
             .collect(Collectors.toUnmodifiableSet());
@@ -48,7 +53,8 @@ public final class Pseudonyms {
 
     /** Takes each word of the text for a name or a domain. */
     public void learn(String text) {
-        words(text).map(word -> word.replaceFirst("\\.weft$", ""))
+        words(text)
+                .map(word -> word.replaceFirst("\\.weft$", ""))
                 .filter(word -> !OWN_WORDS.contains(word) && !word.matches("[\\d.-]+|weft-.*"))
                 .forEach(word -> (DOMAIN.matcher(word).matches() ? domains : names).add(word));
     }
@@ -57,7 +63,9 @@ public final class Pseudonyms {
     public void learn(LedgerCopy ledger) {
         learn(ledger.view().networkName());
         ledger.view().members().forEach(member -> member.terms().tags().forEach(this::learn));
-        ledger.view().rules().forEach(rules -> learnWithoutAddresses(rules.text().replaceAll("#.*", "")));
+        ledger.view()
+                .rules()
+                .forEach(rules -> learnWithoutAddresses(rules.text().replaceAll("#.*", "")));
         for (Entry entry : ledger.entries()) {
             Event event = EventCodec.decode(entry);
             if (event instanceof Event.Announced announced) {
@@ -104,7 +112,13 @@ public final class Pseudonyms {
     /** Returns the text with labels such as {@code <name-1>}, and with short ids. */
     public String replace(String text) {
         String rest = PublicAddresses.replace(WHOLE_ID.matcher(text).replaceAll("$1"), labels);
-        NAMED.matcher(rest).results().forEach(found -> learn(found.group(1)));
+        Set<String> ids =
+                SHORT_ID.matcher(rest).results().map(found -> found.group(1)).collect(Collectors.toSet());
+        NAMED.matcher(rest)
+                .results()
+                .map(found -> found.group(1))
+                .filter(name -> !ids.contains(name))
+                .forEach(this::learn);
         return Labels.replace(LABEL_OR_WORD, rest, word -> word.startsWith("<") ? word : label(word));
     }
 

@@ -6,7 +6,9 @@ import dev.weft.controlplane.routing.Ranges;
 import java.net.InetAddress;
 import java.util.regex.Pattern;
 
-/** Replaces the addresses by which a machine could be found. Private ones stay, since many faults lie in their overlap. */
+/**
+ * Replaces the addresses by which a machine could be found. Private ones stay, since many faults lie in their overlap.
+ */
 final class PublicAddresses {
     private static final String GROUP = "[0-9a-f]{1,4}";
     private static final String GROUPS = "(?:" + GROUP + "(?::" + GROUP + "){0,6})?";

@@ -36,13 +36,16 @@ public final class Sections {
         }
         text.append("\n== ").append(title).append('\n');
         // The letter of a log's escape would join the next word, and hide a name from whoever looks for it.
-        lines.forEach(line -> text.append(shortened(line).replaceAll("\\\\[nrt]|[\\p{Cc}&&[^\\t]]", " ")).append('\n'));
+        lines.forEach(line -> text.append(shortened(line).replaceAll("\\\\[nrt]|[\\p{Cc}&&[^\\t]]", " "))
+                .append('\n'));
         return content;
     }
 
     /** Between words, since half of a secret no longer has its form. */
     private static String shortened(String line) {
-        return line.length() <= MAX_LINE_CHARACTERS ? line : line.substring(0, line.lastIndexOf(' ', MAX_LINE_CHARACTERS) + 1) + "…";
+        return line.length() <= MAX_LINE_CHARACTERS
+                ? line
+                : line.substring(0, line.lastIndexOf(' ', MAX_LINE_CHARACTERS) + 1) + "…";
     }
 
     public String text() {

@@ -191,7 +191,14 @@ class BackupCommandsTest {
         Files.writeString(key, "secret");
         CommandRun.print(original, "backup", archive.toString());
         Path beside = archive.resolveSibling("chat-" + archive.getFileName());
-        ProcessRunner.local().run(List.of("tar", "-czf", beside.toString(), "-C", "/", key.toString().substring(1)));
+        ProcessRunner.local()
+                .run(List.of(
+                        "tar",
+                        "-czf",
+                        beside.toString(),
+                        "-C",
+                        "/",
+                        key.toString().substring(1)));
         Files.delete(key);
 
         String printed = CommandRun.print(successor, "restore", archive.toString());

@@ -45,7 +45,9 @@ class ChatBackupTest {
         for (String name : List.of("identity.key", "seal.key", "token", "lock", "office/identity.key", ATTACHMENT)) {
             Files.writeString(chat.resolve(name), "my " + name);
         }
-        Files.writeString(chat.resolve("network"), Enrolment.network(original.resolve("state")).orElseThrow() + "\n");
+        Files.writeString(
+                chat.resolve("network"),
+                Enrolment.network(original.resolve("state")).orElseThrow() + "\n");
         write("CREATE TABLE message (text)").close();
     }
 
@@ -64,7 +66,8 @@ class ChatBackupTest {
     }
 
     private CommandRun backUp(String option) {
-        Map<String, String> sudo = Map.of("HOME", folder.resolve("ann's home").toString(), "SUDO_UID", "65534", "SUDO_GID", "65534");
+        Map<String, String> sudo =
+                Map.of("HOME", folder.resolve("ann's home").toString(), "SUDO_UID", "65534", "SUDO_GID", "65534");
         return CommandRun.with(sudo, "", original, "backup", archive.toString(), option);
     }
 

@@ -22,6 +22,7 @@ class ReportTextTest {
             nas NAS.weft wg-nas nas-two nasty relay | <name-1> <name-1>.weft wg-<name-1> <name-2> nasty relay
             a.firm.example other.de ledger.db hook.failed | <domain-1> <domain-2> ledger.db hook.failed
             attic left, name=attic /home/zoë/bin | <name-1> left, name=<name-1> /home/<name-2>/bin
+            name=esnri6ib cause=esnri6ib/1 | name=esnri6ib cause=esnri6ib/1
             """)
     void theSameThingGetsTheSameLabel(String text, String expected) {
         Pseudonyms names = new Pseudonyms();
@@ -31,11 +32,15 @@ class ReportTextTest {
 
     @Test
     void aHugeLogIsCutBetweenWords(@TempDir Path folder) throws IOException {
-        Path log = Files.writeString(folder.resolve("log"),
+        Path log = Files.writeString(
+                folder.resolve("log"),
                 "first\n" + "a whole line\n".repeat(50_000) + "last " + "x".repeat(Sections.MAX_LINE_CHARACTERS));
         Sections sections = new Sections(Exception::toString);
         sections.add("log", () -> MachineSurvey.endOf(log));
-        assertThat(sections.text()).startsWith("\n== log\na whole line\n").contains("lines are left out").endsWith("last …\n")
+        assertThat(sections.text())
+                .startsWith("\n== log\na whole line\n")
+                .contains("lines are left out")
+                .endsWith("last …\n")
                 .hasLineCount(Sections.MAX_LINES + 3);
     }
 }

@@ -27,17 +27,20 @@ class ReportTest {
         Mesh.settle(stage, List.of(owner, other));
         Node node = WorldStage.node(owner);
         List<String> secrets = new ArrayList<>(List.of(
-                find("PrivateKey = (\\S+)", owner.weft("guest", "add", "yolanda", "--yes")),
+                find("PrivateKey = (\\S+)", owner.weft("guest", "add", "yolanda", "--output", "-")),
                 find("(weft\\d-\\S+)", owner.weft("invite")),
                 find("#(\\S+)", owner.weft("page", "--admin")),
                 find("((?:[a-z]{5} ){8}[a-z]{5})", Files.readString(stage.phraseFile()))));
         stage.pass(Duration.ofSeconds(5));
         owner.weft("guest", "remove", "yolanda", "--yes");
         for (String key : List.of("identity", "control", "wireguard", "guests")) {
-            secrets.add(Files.readString(node.paths().stateFolder().resolve("keys/" + key + ".key")).strip());
+            secrets.add(Files.readString(node.paths().stateFolder().resolve("keys/" + key + ".key"))
+                    .strip());
         }
-        for (String file : List.of("coordinator/reader.token", "coordinator/tls.key", "weft-chat/token", "weft-chat/seal.key")) {
-            secrets.add(Files.readString(Path.of("src/test/resources/dev/weft/agent/state-0.7", file)).strip());
+        for (String file :
+                List.of("coordinator/reader.token", "coordinator/tls.key", "weft-chat/token", "weft-chat/seal.key")) {
+            secrets.add(Files.readString(Path.of("src/test/resources/dev/weft/agent/state-0.7", file))
+                    .strip());
         }
         String log = owner.store("agent.log", String.join("\nreason=", secrets) + """
 
@@ -46,10 +49,23 @@ class ReportTest {
                 event=hook.failed reason="'/bin/pager' failed with exit code 22: no topic hunter2"
                 yolanda and Quokka-Two were removed
                 """);
-        String[] names = {"zanzibar", "quokka", "muellers", "payroll", "yolanda", "firma", other.outerAddress().getHostAddress()};
+        String[] names = {
+            "zanzibar",
+            "quokka",
+            "muellers",
+            "payroll",
+            "yolanda",
+            "firma",
+            other.outerAddress().getHostAddress()
+        };
 
         String running = owner.weft("report", "--log", log, "-");
-        assertThat(running).contains("2 alive", "listenPort = 51820", "were removed", other.meshAddress().orElseThrow().getHostAddress());
+        assertThat(running)
+                .contains(
+                        "2 alive",
+                        "listenPort = 51820",
+                        "were removed",
+                        other.meshAddress().orElseThrow().getHostAddress());
         String real = owner.weft("report", "--log", log, "--real-names", "-");
         assertThat(real).contains(names);
 
@@ -93,13 +109,20 @@ class ReportTest {
     private static Machine reporter(WorldStage stage) {
         Machine machine = stage.machine("zanzibar", Kind.PUBLIC);
         Node node = WorldStage.node(machine);
-        node.install("ip", (command, input) -> String.join(" ", command).matches("ip (address|(-6 )?rule|route show.*)")
-                ? "inet " + machine.outerAddress().getHostAddress()
-                : node.kernel().run(command, input));
+        node.install(
+                "ip",
+                (command, input) -> String.join(" ", command).matches("ip (address|(-6 )?rule|route show.*)")
+                        ? "inet " + machine.outerAddress().getHostAddress()
+                        : node.kernel().run(command, input));
         return machine;
     }
 
     private static String find(String form, String text) {
-        return Pattern.compile(form).matcher(text).results().findFirst().orElseThrow(() -> new AssertionError(text)).group(1);
+        return Pattern.compile(form)
+                .matcher(text)
+                .results()
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(text))
+                .group(1);
     }
 }

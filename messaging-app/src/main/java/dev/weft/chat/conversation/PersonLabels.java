@@ -79,10 +79,12 @@ public final class PersonLabels {
             }
         }
         names.remove("");
-        Set<String> lower = names.stream().map(name -> name.toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
+        Set<String> lower =
+                names.stream().map(name -> name.toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
         Set<String> longer = labels.keySet().stream()
                 .map(person -> person.name().toLowerCase(Locale.ROOT))
-                .filter(name -> Mentions.nameAt(name, start -> lower.contains(start) || Mentions.isEverybody(start)).isPresent())
+                .filter(name -> Mentions.nameAt(name, start -> lower.contains(start) || Mentions.isEverybody(start))
+                        .isPresent())
                 .collect(Collectors.toSet());
         return new Mentions.Callee(lower, shortIds, longer);
     }

@@ -32,7 +32,12 @@ final class Completion {
     }
 
     private static int wordAt(String before) {
-        return BEFORE_WORD.matcher(before).results().mapToInt(MatchResult::end).max().orElse(0);
+        return BEFORE_WORD
+                .matcher(before)
+                .results()
+                .mapToInt(MatchResult::end)
+                .max()
+                .orElse(0);
     }
 
     /** The possible completions of the word before the cursor. */

@@ -26,8 +26,8 @@ public final class Mentions {
     private static final int MAX_NAME_CHARACTERS = 100;
 
     /** Does not match inside a word, an email address or a path. */
-    private static final Pattern MENTION = Pattern.compile("(?:(?<![\\p{L}\\p{N}_@./:-])@|(?<=" + UNSPACED
-            + ")@(?![\\w-]++\\.\\w))(" + WORD + ")");
+    private static final Pattern MENTION =
+            Pattern.compile("(?:(?<![\\p{L}\\p{N}_@./:-])@|(?<=" + UNSPACED + ")@(?![\\w-]++\\.\\w))(" + WORD + ")");
 
     /** Quotes and code, in which mentions are ignored. */
     private static final Pattern QUOTES_AND_CODE =
@@ -49,7 +49,9 @@ public final class Mentions {
 
     /** The longest known name with which the letters after a sign begin, as it was written. */
     public static Optional<String> nameAt(String letters, Predicate<String> isKnown) {
-        return POSSIBLE_END.matcher(letters).results()
+        return POSSIBLE_END
+                .matcher(letters)
+                .results()
                 .takeWhile(end -> end.start() <= MAX_NAME_CHARACTERS)
                 .map(end -> letters.substring(0, end.start()))
                 .filter(name -> !name.isEmpty() && isKnown.test(name.toLowerCase(Locale.ROOT)))
@@ -85,7 +87,8 @@ public final class Mentions {
                     && shortIds.contains(content.target().reference().replaceFirst("/.*", ""));
             Predicate<String> isOwn = name -> names.contains(name) || isEverybody(name);
             return isAnswered
-                    || in(content.words(), isOwn.or(longerNames::contains)).stream().anyMatch(isOwn);
+                    || in(content.words(), isOwn.or(longerNames::contains)).stream()
+                            .anyMatch(isOwn);
         }
     }
 }

@@ -45,8 +45,7 @@ final class ContentJson {
         if (shown.isContinuation()) {
             json.put("continues", shown.first.key());
         }
-        List<String> called =
-                List.copyOf(Mentions.in(words, names::isSomebody));
+        List<String> called = List.copyOf(Mentions.in(words, names::isSomebody));
         if (!called.isEmpty()) {
             called.forEach(json.putArray("mentions")::add);
         }

@@ -37,7 +37,8 @@ class CommandsTest extends CommandRunning {
     @Test
     @Timeout(10)
     void blankLinesTakeNoLongerThanOtherText() {
-        assertThat(runWith("a" + "\n".repeat(50_000) + "b\r\n\n", "send", "-").exitCode()).isZero();
+        assertThat(runWith("a" + "\n".repeat(50_000) + "b\r\n\n", "send", "-").exitCode())
+                .isZero();
         assertThat(runWith("\n".repeat(250_000) + "b", "send", "-").exitCode()).isEqualTo(1);
         assertThat(runWith("\n".repeat(50_000), "send", "-").errors()).contains("empty message");
     }
@@ -45,10 +46,14 @@ class CommandsTest extends CommandRunning {
     @Test
     void aMentionNeedsNoSpacesInScriptsThatHaveNone() throws Exception {
         for (String text : List.of("@betaさん", "请@beta", "请@beta看一下", "サーバー@beta", "@beta님")) {
-            assertThat(done("send", "--json", text).json().path("mentions")).as(text).hasToString("[\"beta\"]");
+            assertThat(done("send", "--json", text).json().path("mentions"))
+                    .as(text)
+                    .hasToString("[\"beta\"]");
         }
         for (String text : List.of("@betas", "@beta2さん", "@betaé", "zoë@beta", "张三@beta.example")) {
-            assertThat(done("send", "--json", text).json().has("mentions")).as(text).isFalse();
+            assertThat(done("send", "--json", text).json().has("mentions"))
+                    .as(text)
+                    .isFalse();
         }
     }
 

@@ -118,7 +118,9 @@ public final class Restart {
         int former = agent.ask(Api.restart()).start();
         running = command.waiting("for the agent to start again", () -> awaitStart(former));
         if (formerName.equals(before.node().name()) && !formerName.equals(defaultName(running))) {
-            command.err().println("weft: warning: this member has followed its host name from " + formerName + " to " + defaultName(running));
+            command.err()
+                    .println("weft: warning: this member has followed its host name from " + formerName + " to "
+                            + defaultName(running));
         }
         FormerNames.remove(
                 command,

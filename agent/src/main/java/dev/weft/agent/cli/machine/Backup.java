@@ -38,7 +38,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A machine's identity and settings, laid out in a private folder for tar. The archive has the state in the folder
- * {@code weft}, and the settings beside it in {@code weft.toml}. A chat is in {@code chat}, and described in {@code chat.json}.
+ * {@code weft}, and the settings beside it in {@code weft.toml}. A chat is in {@code chat}, and described in
+ * {@code chat.json}.
  */
 final class Backup implements AutoCloseable {
     private static final String STATE = "weft";
@@ -119,7 +120,11 @@ final class Backup implements AutoCloseable {
             // SQLite has to write in order to read. Whoever opens the copy checks every entry.
             for (String ending : List.of("", "-wal")) {
                 if (Files.exists(Path.of(store + ending))) {
-                    Files.copy(Path.of(store + ending), Path.of(copy + ending), StandardCopyOption.REPLACE_EXISTING, LinkOption.NOFOLLOW_LINKS);
+                    Files.copy(
+                            Path.of(store + ending),
+                            Path.of(copy + ending),
+                            StandardCopyOption.REPLACE_EXISTING,
+                            LinkOption.NOFOLLOW_LINKS);
                 }
             }
         }
@@ -194,7 +199,10 @@ final class Backup implements AutoCloseable {
         extract(archive, () -> withAttachments ? Stream.of(CHAT) : Stream.of(NO_ATTACHMENTS, CHAT));
         List<String> options = new ArrayList<>();
         note.path("options").forEach(option -> options.add(option.asText()));
-        return Optional.of(new ChatBackup(note.path("user").asText(), note.path("folder").asText(), note.path("options").isArray() ? options : null));
+        return Optional.of(new ChatBackup(
+                note.path("user").asText(),
+                note.path("folder").asText(),
+                note.path("options").isArray() ? options : null));
     }
 
     private static boolean isKept(Path relative) {
@@ -212,7 +220,8 @@ final class Backup implements AutoCloseable {
                         "the file system of " + archive
                                 + " lets everybody read its files, and the backup holds private keys: write it elsewhere, and encrypt it");
             }
-            List<String> words = new ArrayList<>(List.of("--create", "--gzip", "--exclude=" + STATE + "/lock", "--exclude=" + LEDGER + ".reserve", STATE));
+            List<String> words = new ArrayList<>(List.of(
+                    "--create", "--gzip", "--exclude=" + STATE + "/lock", "--exclude=" + LEDGER + ".reserve", STATE));
             if (Files.exists(paths().configFile())) {
                 words.add(SETTINGS);
             }
@@ -220,7 +229,11 @@ final class Backup implements AutoCloseable {
                 Path list = Files.write(folder.resolve("attachments"), attachments);
                 words.addAll(List.of(CHAT_NOTE, CHAT));
                 if (!attachments.isEmpty()) {
-                    words.addAll(List.of("--transform=s,^" + ChatBackup.FILES + "/," + CHAT + "/&,", "--directory", chat.folder(), "--files-from=" + list));
+                    words.addAll(List.of(
+                            "--transform=s,^" + ChatBackup.FILES + "/," + CHAT + "/&,",
+                            "--directory",
+                            chat.folder(),
+                            "--files-from=" + list));
                 }
             }
             tar(temporary, words.stream());
@@ -261,7 +274,8 @@ final class Backup implements AutoCloseable {
 
     /** The state folder and the settings. A wrong archive may be larger than the disk, so only its names are read. */
     private Stream<String> wanted(Path archive) {
-        Set<String> names = tar(archive, Stream.of("--list", NO_ATTACHMENTS)).lines().collect(Collectors.toSet());
+        Set<String> names =
+                tar(archive, Stream.of("--list", NO_ATTACHMENTS)).lines().collect(Collectors.toSet());
         List<String> states = names.stream()
                 .filter(name -> name.endsWith("/" + NETWORK))
                 .map(name -> name.substring(0, name.lastIndexOf('/')))

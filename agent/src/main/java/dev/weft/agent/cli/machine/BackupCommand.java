@@ -75,7 +75,9 @@ public final class BackupCommand extends WeftCommand {
             throw new CliException(
                     archive + " exists",
                     Remedy.here(
-"To replace it", Remedy.quoted(List.of("weft", "backup", "--force", archive.toString())) + (noChat ? " --no-chat" : "")));
+                            "To replace it",
+                            Remedy.quoted(List.of("weft", "backup", "--force", archive.toString()))
+                                    + (noChat ? " --no-chat" : "")));
         }
         Snapshot saved;
         Optional<ChatBackup> chat;
@@ -90,7 +92,8 @@ public final class BackupCommand extends WeftCommand {
         }
         Page page = Page.of(archive, saved, config());
         if (chat.isEmpty() && !noChat && ChatBackup.isAnnounced(saved)) {
-            err().println("weft: warning: this machine's chat was not found, and is not in the backup. Name its folder in $WEFT_CHAT_STATE");
+            err().println(
+                            "weft: warning: this machine's chat was not found, and is not in the backup. Name its folder in $WEFT_CHAT_STATE");
         }
         if (json) {
             printJson(page);
@@ -113,7 +116,9 @@ public final class BackupCommand extends WeftCommand {
     }
 
     private Snapshot write(Path archive, Optional<ChatBackup> chat) throws IOException {
-        long chatBytes = chat.map(found -> Path.of(found.folder(), ChatBackup.STORE).toFile().length()).orElse(0L);
+        long chatBytes = chat.map(found ->
+                        Path.of(found.folder(), ChatBackup.STORE).toFile().length())
+                .orElse(0L);
         try (Backup backup = Backup.toWrite(paths(), archive, chatBytes)) {
             backup.take(paths(), paths().stateFolder());
             // Opening the copy shows that it can be restored.

@@ -81,8 +81,10 @@ record ChatBackup(String user, String folder, @Nullable List<String> options) {
     private static boolean isIn(Path folder, AgentPaths paths) {
         try {
             return Files.isRegularFile(folder.resolve(NETWORK))
-                    && Enrolment.network(paths.stateFolder()).map(NetworkId::toString)
-                            .equals(Optional.of(Files.readString(folder.resolve(NETWORK)).strip()));
+                    && Enrolment.network(paths.stateFolder())
+                            .map(NetworkId::toString)
+                            .equals(Optional.of(
+                                    Files.readString(folder.resolve(NETWORK)).strip()));
         } catch (IOException e) {
             return false;
         }

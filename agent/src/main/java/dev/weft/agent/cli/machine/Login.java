@@ -16,9 +16,14 @@ record Login(String name, int uid, int gid, Path home) {
 
     static Optional<Login> of(String name) {
         try {
-            String[] fields = ProcessRunner.local().run(List.of("getent", "passwd", "--", name)).split(":", -1);
+            String[] fields = ProcessRunner.local()
+                    .run(List.of("getent", "passwd", "--", name))
+                    .split(":", -1);
             return Optional.of(new Login(
-                    fields[0], Integer.parseUnsignedInt(fields[2]), Integer.parseUnsignedInt(fields[3]), Path.of(fields[HOME_FIELD])));
+                    fields[0],
+                    Integer.parseUnsignedInt(fields[2]),
+                    Integer.parseUnsignedInt(fields[3]),
+                    Path.of(fields[HOME_FIELD])));
         } catch (MachineException unknown) {
             return Optional.empty();
         }
@@ -36,9 +41,15 @@ record Login(String name, int uid, int gid, Path home) {
     /** Runs a program with no more than this user's rights, since links in their folders may lead anywhere. */
     void run(List<String> command, List<Path> files) {
         ProcessRunner.local()
-                .withPrefix(FolderOwner.isRoot()
-                        ? List.of("setpriv", "--reuid=" + Integer.toUnsignedString(uid), "--regid=" + Integer.toUnsignedString(gid), "--init-groups")
-                        : List.of())
-                .run(Stream.concat(command.stream(), files.stream().map(Path::toString)).toList());
+                .withPrefix(
+                        FolderOwner.isRoot()
+                                ? List.of(
+                                        "setpriv",
+                                        "--reuid=" + Integer.toUnsignedString(uid),
+                                        "--regid=" + Integer.toUnsignedString(gid),
+                                        "--init-groups")
+                                : List.of())
+                .run(Stream.concat(command.stream(), files.stream().map(Path::toString))
+                        .toList());
     }
 }

@@ -109,7 +109,9 @@ public final class RestoreCommand extends WeftCommand {
         } catch (IOException e) {
             throw new CliException(
                     "cannot restore " + archive + ": " + e.getMessage()
-                            + (aside.isEmpty() ? (hasChatBack ? ". Only the chat is back" : ". Nothing was changed") : ". What was here is in " + aside),
+                            + (aside.isEmpty()
+                                    ? (hasChatBack ? ". Only the chat is back" : ". Nothing was changed")
+                                    : ". What was here is in " + aside),
                     e);
         } finally {
             if (Files.exists(paths().stateFolder())) {
@@ -183,7 +185,8 @@ public final class RestoreCommand extends WeftCommand {
             chat = new RestoredChat(this, savedChat.get(), backup.chatFolder(), !exact);
             chat.addTo(preview);
         }
-        EventHook.check(config).ifPresent(hook -> preview.add("warning", hook.evidence() + "; a backup does not hold it"));
+        EventHook.check(config)
+                .ifPresent(hook -> preview.add("warning", hook.evidence() + "; a backup does not hold it"));
         RestoreMark.address(restored).ifPresent(address -> noteMove(address, restored, page.name(), config));
         BackupMark.of(saved.view()).write(backup.paths().stateFolder());
         RestoreMark.write(backup.paths().stateFolder(), restored, Clock.system().epochSeconds());

@@ -42,17 +42,24 @@ final class RestoredChat {
         this.command = command;
         this.saved = saved;
         this.unpacked = unpacked;
-        user = Login.of(saved.user()).orElseThrow(() -> refusal(
-                "the backup holds the chat of " + saved.user() + ", and this machine has no such user",
-                Remedy.here("To add that user", Remedy.quoted(List.of("useradd", "--create-home", "--", saved.user())))
-                        .and(Remedy.here("Then", command.again().steps().get(0).command()))));
+        user = Login.of(saved.user())
+                .orElseThrow(() -> refusal(
+                        "the backup holds the chat of " + saved.user() + ", and this machine has no such user",
+                        Remedy.here(
+                                        "To add that user",
+                                        Remedy.quoted(List.of("useradd", "--create-home", "--", saved.user())))
+                                .and(Remedy.here(
+                                        "Then", command.again().steps().get(0).command()))));
         Path former = Path.of(saved.folder()).toAbsolutePath().normalize();
         String instance = command.instanceName();
         folder = user.owns(former)
                 ? former
-                : user.home().resolve(ChatBackup.IN_HOME).resolve(instance.equals(AgentPaths.DEFAULT_INSTANCE) ? "" : instance);
+                : user.home()
+                        .resolve(ChatBackup.IN_HOME)
+                        .resolve(instance.equals(AgentPaths.DEFAULT_INSTANCE) ? "" : instance);
         if (!user.owns(folder)) {
-            throw refusal("the chat of " + user.name() + " belongs in " + folder + ", which is not theirs", Remedy.PERSON);
+            throw refusal(
+                    "the chat of " + user.name() + " belongs in " + folder + ", which is not theirs", Remedy.PERSON);
         } else if (!isWhole()) {
             throw refusal("the chat in the backup is damaged", Remedy.PERSON);
         }
@@ -67,7 +74,8 @@ final class RestoredChat {
     private CliException refusal(String cause, Remedy remedy) {
         return new CliException(
                 cause + ", so nothing was changed",
-                remedy.and(Remedy.here("To do without the chat", command.again().steps().get(0).command() + " --no-chat")));
+                remedy.and(Remedy.here(
+                        "To do without the chat", command.again().steps().get(0).command() + " --no-chat")));
     }
 
     private boolean isWhole() throws IOException {
@@ -80,13 +88,16 @@ final class RestoredChat {
     }
 
     private boolean isIntact(Path chat) throws IOException {
-        Path trial = Files.createTempDirectory(unpacked.resolveSibling(""), "trial").resolve(ChatBackup.STORE);
-        if (trial.resolveSibling("").toFile().getUsableSpace() < 2 * chat.resolve(ChatBackup.STORE).toFile().length()) {
+        Path trial =
+                Files.createTempDirectory(unpacked.resolveSibling(""), "trial").resolve(ChatBackup.STORE);
+        if (trial.resolveSibling("").toFile().getUsableSpace()
+                < 2 * chat.resolve(ChatBackup.STORE).toFile().length()) {
             throw refusal("the disk has no room to check the chat", Remedy.PERSON);
         }
         try {
             Backup.copyStore(chat.resolve(ChatBackup.STORE), trial, "");
-            return ChatBackup.KEYS.stream().allMatch(name -> chat.resolve(name).toFile().length() > 0);
+            return ChatBackup.KEYS.stream()
+                    .allMatch(name -> chat.resolve(name).toFile().length() > 0);
         } catch (StoreException e) {
             return false;
         } finally {
@@ -106,7 +117,10 @@ final class RestoredChat {
     }
 
     private static List<Path> partsIn(Path chat) {
-        return PARTS.stream().map(chat::resolve).filter(part -> Files.exists(part, LinkOption.NOFOLLOW_LINKS)).toList();
+        return PARTS.stream()
+                .map(chat::resolve)
+                .filter(part -> Files.exists(part, LinkOption.NOFOLLOW_LINKS))
+                .toList();
     }
 
     /** @param aside is told where the former chat is now */
@@ -159,7 +173,15 @@ final class RestoredChat {
     private List<String> setup() {
         List<String> options = Objects.requireNonNullElse(saved.options(), List.of());
         return Stream.concat(
-                        Stream.of("weft-chat", "setup", "--instance", command.instanceName(), "--user", user.name(), "--state", folder.toString()),
+                        Stream.of(
+                                "weft-chat",
+                                "setup",
+                                "--instance",
+                                command.instanceName(),
+                                "--user",
+                                user.name(),
+                                "--state",
+                                folder.toString()),
                         options.isEmpty() ? Stream.empty() : Stream.concat(Stream.of("--"), options.stream()))
                 .toList();
     }
@@ -167,12 +189,16 @@ final class RestoredChat {
     /** Starts the chat if it was a service and the agent runs, and otherwise says how to. */
     void start(boolean hasAgent, Consumer<String> print) {
         boolean isInstalled = runner.has("weft-chat");
-        Remedy later = Remedy.here(isInstalled ? "To start the chat" : "Once weft-chat is installed", Remedy.quoted(setup()));
+        Remedy later =
+                Remedy.here(isInstalled ? "To start the chat" : "Once weft-chat is installed", Remedy.quoted(setup()));
         if (startsService() && hasAgent && isInstalled) {
             try {
-                command.waiting("for the chat", () -> runner.run(setup())).lines().forEach(print);
+                command.waiting("for the chat", () -> runner.run(setup()))
+                        .lines()
+                        .forEach(print);
             } catch (CommandException e) {
-                throw new CliException("everything is restored, but the chat has not started: " + e.errorOutput(), later);
+                throw new CliException(
+                        "everything is restored, but the chat has not started: " + e.errorOutput(), later);
             }
         } else if (startsService() || !isKept) {
             command.lines(later).forEach(print);

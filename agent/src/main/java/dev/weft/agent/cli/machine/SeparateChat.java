@@ -32,7 +32,8 @@ final class SeparateChat {
                 Remedy.quoted(List.of("tar", "-xf", beside(archive).toString(), "-C", "/")));
         return command.lines(
                 ChatBackup.setup(command).toString().equals("/" + first.get().name())
-                        ? unpack.and(Remedy.here("Then", "systemctl add-wants multi-user.target " + ChatBackup.unit(command)))
+                        ? unpack.and(Remedy.here(
+                                        "Then", "systemctl add-wants multi-user.target " + ChatBackup.unit(command)))
                                 .and(Remedy.here("Then", "systemctl restart " + ChatBackup.unit(command)))
                         : unpack.and(Remedy.here(
                                 "Then",
@@ -63,5 +64,4 @@ final class SeparateChat {
     private static Path beside(Path archive) {
         return archive.resolveSibling("chat-" + archive.getFileName());
     }
-
 }

@@ -12,4 +12,9 @@ import org.jspecify.annotations.Nullable;
  * @param values every setting by its key, also those that the file leaves out
  * @param defaultName the name while the file has none; null from an agent of an earlier version
  */
-public record SettingsJson(String file, int start, String refused, Map<String, Object> values, @Nullable String defaultName) {}
+public record SettingsJson(
+        String file,
+        int start,
+        String refused,
+        Map<String, Object> values,
+        @Nullable String defaultName) {}

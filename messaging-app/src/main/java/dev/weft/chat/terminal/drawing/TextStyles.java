@@ -25,7 +25,9 @@ final class TextStyles {
             AttributedStyle style = style(marked, item, plain);
             if (!style.equals(plain)) {
                 to.styled(plain, line.substring(done, marked.start()));
-                done = called(marked, item).map(name -> marked.start("name") + name.length()).orElse(marked.end());
+                done = called(marked, item)
+                        .map(name -> marked.start("name") + name.length())
+                        .orElse(marked.end());
                 to.styled(style, line.substring(marked.start(), done));
             }
         }
@@ -33,7 +35,8 @@ final class TextStyles {
     }
 
     private static Optional<String> called(Matcher marked, Item item) {
-        return Optional.ofNullable(marked.group("name")).flatMap(letters -> Mentions.nameAt(letters, item.mentions()::contains));
+        return Optional.ofNullable(marked.group("name"))
+                .flatMap(letters -> Mentions.nameAt(letters, item.mentions()::contains));
     }
 
     private static AttributedStyle style(Matcher marked, Item item, AttributedStyle plain) {
