@@ -21,6 +21,7 @@ import dev.weft.agent.reconcile.Reconciler;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.account.JournalFile;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.program.command.Remedy;
 import java.net.InetAddress;
@@ -82,6 +83,16 @@ final class AgentFindings {
             // The status must answer even if the kernel does not.
             return findings;
         }
+    }
+
+    static Finding ofJournal(JournalFile.Damage damage) {
+        return Code.JOURNAL_DAMAGED
+                .found("what this machine saw before its last start is missing, since " + damage.text())
+                .mendedBy(Remedy.here(
+                                "To give it up",
+                                Remedy.quoted(List.of(
+                                        "rm", damage.file().toAbsolutePath().toString())))
+                        .and(Remedy.here("Then", "weft restart")));
     }
 
     static void ofFiles(Diagnosis diagnosis, RunningSettings settings) {
