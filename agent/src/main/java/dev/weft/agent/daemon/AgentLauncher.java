@@ -63,6 +63,7 @@ import dev.weft.controlplane.nodeplane.StoredContacts;
 import dev.weft.controlplane.planes.PlaneSwitch;
 import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Loops;
+import java.lang.ref.WeakReference;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -243,12 +244,17 @@ public final class AgentLauncher {
     private static CompletableFuture<String> limitStart(AgentDaemon daemon, ServiceManager manager) {
         CompletableFuture<String> startProblem = new CompletableFuture<>();
         if (manager.isPresent()) {
-            Surroundings.current().after(TimeUnit.SECONDS.toMillis(MAX_INTERFACE_SECONDS), () -> {
-                String problem = daemon.interfaceProblem();
-                if (!problem.isEmpty() && startProblem.complete(problem)) {
-                    daemon.stop();
-                }
-            });
+            // The timer cannot be cancelled, and must not keep the sockets of a daemon that has restarted since.
+            WeakReference<AgentDaemon> starting = new WeakReference<>(daemon);
+            Surroundings.current()
+                    .after(
+                            TimeUnit.SECONDS.toMillis(MAX_INTERFACE_SECONDS),
+                            () -> Optional.ofNullable(starting.get()).ifPresent(late -> {
+                                String problem = late.interfaceProblem();
+                                if (!problem.isEmpty() && startProblem.complete(problem)) {
+                                    late.stop();
+                                }
+                            }));
         }
         return startProblem;
     }

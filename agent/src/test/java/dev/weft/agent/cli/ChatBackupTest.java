@@ -122,8 +122,8 @@ class ChatBackupTest {
         assumeTrue(FolderOwner.isRoot());
         ProcessRunner.local().run(List.of("chown", "-R", "654321", chat.toString()));
         backUp("--force");
-        assertThat(restore("--no-start").err()).contains("no such user", "useradd", "--no-chat");
-        assertThat(successor).isEmptyDirectory();
+        assertThat(restore("--no-start").err()).contains("To get the chat back too", "useradd");
+        assertThat(successor).isNotEmptyDirectory();
 
         ProcessRunner.local().run(List.of("chown", "-R", "nobody", folder.toString()));
         backUp("--force");

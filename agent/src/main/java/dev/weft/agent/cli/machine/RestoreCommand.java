@@ -79,6 +79,7 @@ public final class RestoreCommand extends WeftCommand {
     private final List<Path> aside = new ArrayList<>();
     private final RestorePreview preview = new RestorePreview();
     private @Nullable RestoredChat chat;
+    private @Nullable Remedy addingUser;
     private boolean hasChatBack;
 
     /** The output of {@code --json}. */
@@ -133,6 +134,8 @@ public final class RestoreCommand extends WeftCommand {
             startAgent(service, print);
             if (chat != null) {
                 chat.start(service.isPresent() && !noStart, print);
+            } else if (addingUser != null) {
+                lines(addingUser).forEach(err()::println);
             } else if (!noChat) {
                 SeparateChat.toRestore(this, plan.restored(), archive).forEach(print);
             }
@@ -182,8 +185,7 @@ public final class RestoreCommand extends WeftCommand {
         settings = RestoredSettings.of(settings, settingsFile, !exact && !state.replacesAnotherNetwork(), preview);
         Optional<ChatBackup> savedChat = noChat ? Optional.empty() : backup.readChat(archive, !dryRun);
         if (savedChat.isPresent()) {
-            chat = new RestoredChat(this, savedChat.get(), backup.chatFolder(), !exact);
-            chat.addTo(preview);
+            planChat(savedChat.get(), backup);
         }
         EventHook.check(config)
                 .ifPresent(hook -> preview.add("warning", hook.evidence() + "; a backup does not hold it"));
@@ -215,6 +217,21 @@ public final class RestoreCommand extends WeftCommand {
                     "if this machine is no longer at " + Ranges.text(IpPrefix.host(former)) + ", run "
                             + Phrases.list(steps));
         }
+    }
+
+    /** The member comes back even if its chat has to wait for a user. */
+    private void planChat(ChatBackup saved, Backup backup) throws IOException {
+        Optional<Login> user = Login.of(saved.user());
+        if (user.isPresent()) {
+            chat = new RestoredChat(this, saved, user.get(), backup.chatFolder(), !exact);
+            chat.addTo(preview);
+            return;
+        }
+        preview.add("warning", "the chat of " + saved.user() + " is left out, since this machine has no such user");
+        addingUser = Remedy.here(
+                        "To get the chat back too",
+                        Remedy.quoted(List.of("useradd", "--create-home", "--", saved.user())))
+                .and(Remedy.here("Then", again().steps().get(0).command()));
     }
 
     /** Whatever needs room on a disk comes before the first rename of the agent's files. */

@@ -38,18 +38,12 @@ final class RestoredChat {
     private final CommandRunner runner = ProcessRunner.local().withTimeLimit(Backup.COPY_WITHIN_MILLIS);
 
     /** Checks everything, and changes nothing. */
-    RestoredChat(WeftCommand command, ChatBackup saved, Path unpacked, boolean keepsNewer) throws IOException {
+    RestoredChat(WeftCommand command, ChatBackup saved, Login user, Path unpacked, boolean keepsNewer)
+            throws IOException {
         this.command = command;
         this.saved = saved;
         this.unpacked = unpacked;
-        user = Login.of(saved.user())
-                .orElseThrow(() -> refusal(
-                        "the backup holds the chat of " + saved.user() + ", and this machine has no such user",
-                        Remedy.here(
-                                        "To add that user",
-                                        Remedy.quoted(List.of("useradd", "--create-home", "--", saved.user())))
-                                .and(Remedy.here(
-                                        "Then", command.again().steps().get(0).command()))));
+        this.user = user;
         Path former = Path.of(saved.folder()).toAbsolutePath().normalize();
         String instance = command.instanceName();
         folder = user.owns(former)
