@@ -83,7 +83,17 @@ public final class Causes {
                             : finding));
             found.addAll(absences.ofFailingRouters(snapshot.self()));
         }
+        first(Code.RESTORED_ELSEWHERE).ifPresent(this::deferRenewals);
         return found.stream().map(this::namingOwner).toList();
+    }
+
+    /** A guest may have been renewed since the backup, and two renewals that know nothing of each other remove it. */
+    private void deferRenewals(Finding restored) {
+        if (links.stream().noneMatch(link -> link.state().works())) {
+            found.replaceAll(finding -> finding.code() == Code.GUEST_CUT_OFF
+                    ? finding.following(restored, finding.evidence() + "; renew it once a member has answered", Remedy.PERSON)
+                    : finding);
+        }
     }
 
     /** Without a way out, a machine still reaches its LAN, so only the members that it misses count. */

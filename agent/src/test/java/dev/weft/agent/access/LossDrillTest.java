@@ -30,7 +30,7 @@ class LossDrillTest {
         if (!Boolean.getBoolean("drill.all")) {
             return Stream.of(System.getProperty(
                             "drill.cases",
-                            "cloud phrase stayed asleep twice,cloud second-owner moved asleep,home first-backup moved relayed")
+                            "cloud phrase stayed asleep twice,cloud backup moved asleep twice,cloud second-owner moved asleep,home first-backup moved relayed")
                     .split(",", -1));
         }
         return Stream.concat(

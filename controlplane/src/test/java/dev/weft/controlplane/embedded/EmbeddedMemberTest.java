@@ -382,6 +382,8 @@ class EmbeddedMemberTest {
         try (URLClassLoader earlier = new URLClassLoader(jar, ClassLoader.getPlatformClassLoader());
                 EmbeddedMember ann = EmbeddedMember.found(
                         folder.resolve("ann"), anyPort("ann").withMetadata(worker))) {
+            // The earlier version unpacks its own SQLite, and this may name the folder of a test that has ended.
+            System.clearProperty("org.sqlite.tmpdir");
             Class<?> member = earlier.loadClass(EmbeddedMember.class.getName());
             Class<?> endpoint = earlier.loadClass(Endpoint.class.getName());
             Class<?> request = earlier.loadClass(InviteRequest.class.getName());
