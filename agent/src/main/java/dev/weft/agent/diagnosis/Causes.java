@@ -91,7 +91,8 @@ public final class Causes {
     private void deferRenewals(Finding restored) {
         if (links.stream().noneMatch(link -> link.state().works())) {
             found.replaceAll(finding -> finding.code() == Code.GUEST_CUT_OFF
-                    ? finding.following(restored, finding.evidence() + "; renew it once a member has answered", Remedy.PERSON)
+                    ? finding.following(
+                            restored, finding.evidence() + "; renew it once a member has answered", Remedy.PERSON)
                     : finding);
         }
     }

@@ -6,6 +6,7 @@ import dev.weft.agent.os.InMemory;
 import dev.weft.agent.story.WorldStage;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -61,9 +62,13 @@ class LossDrillTest {
             List<List<String>> typed = new LossDrill(stage, facts).run();
             System.out.println(typed);
 
-            assertThat(typed)
-                    .allSatisfy(loss -> assertThat(loss.stream().filter(command -> !command.endsWith("guest")))
-                            .hasSizeLessThanOrEqualTo(commands(facts)));
+            List<String> standing = new ArrayList<>(facts);
+            for (List<String> loss : typed) {
+                assertThat(loss.stream().filter(command -> !command.endsWith("guest")))
+                        .hasSizeLessThanOrEqualTo(commands(standing));
+                // The name in the DNS is a setting of the lost machine, which this user does not give its successor.
+                standing.remove("named");
+            }
         }
     }
 
