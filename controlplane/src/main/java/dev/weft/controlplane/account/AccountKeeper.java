@@ -47,6 +47,7 @@ final class AccountKeeper {
 
     private static final long NEVER = Long.MAX_VALUE;
 
+    private final Instant ranUntil;
     private final Instant startedAt;
     private Account account;
 
@@ -62,10 +63,15 @@ final class AccountKeeper {
     private @Nullable EntryRef accusation;
     private boolean isFromAfar;
 
+    /** Until when news of the time before this run may still arrive. */
+    private Instant catchesUpUntil;
+
     /** @param startedAt since when this machine's own agent runs */
-    AccountKeeper(Account first, Instant startedAt) {
+    AccountKeeper(Account first, Instant ranUntil, Instant startedAt) {
+        this.ranUntil = ranUntil;
         this.account = first;
         this.startedAt = startedAt;
+        this.catchesUpUntil = startedAt.plus(StopNotice.GRACE);
     }
 
     Account account() {
@@ -109,6 +115,10 @@ final class AccountKeeper {
         }
         List<Observation> history = new ArrayList<>(account.history());
         Observation now = enter(seen, history, isRenewed, Instant.ofEpochMilli(at.wallMillis()));
+        Instant soon = Instant.ofEpochMilli(at.wallMillis() + LAG_MILLIS);
+        if (now.status() == MemberStatus.ALIVE && now.reason() != Reason.UNCHECKED && soon.isBefore(catchesUpUntil)) {
+            catchesUpUntil = soon;
+        }
         countRestarts(isRenewed, at.millis());
         hasEnded = notice == null ? isAway && seen.reason() == Reason.REFUSED : notice != StopNotice.Purpose.SETTINGS;
         boolean isMissed = switch (now.status()) {
@@ -210,8 +220,8 @@ final class AccountKeeper {
      */
     private Instant dated(Observation seen, Observation before, Instant clock) {
         Instant signed = seen.since();
-        boolean isCredible =
-                signed.isAfter(clock.minusMillis(LAG_MILLIS)) || clock.isBefore(startedAt.plus(StopNotice.GRACE));
+        boolean isCredible = signed.isAfter(clock.minusMillis(LAG_MILLIS))
+                || (clock.isBefore(catchesUpUntil) && signed.isAfter(ranUntil.minusMillis(LAG_MILLIS)));
         return isCredible && signed.isAfter(before.since()) && signed.isBefore(clock) ? signed : clock;
     }
 

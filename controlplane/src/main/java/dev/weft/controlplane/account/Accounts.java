@@ -21,12 +21,17 @@ public final class Accounts {
     /** At most one for each member. */
     private final Map<NodeId, AccountKeeper> keepers = new HashMap<>();
 
+    private final Instant ranUntil;
     private final Instant startedAt;
 
-    /** @param stored the accounts of the others that this machine's last run kept */
-    public Accounts(Map<NodeId, Account> stored, Moment at) {
+    /**
+     * @param stored the accounts of the others that this machine's last run kept
+     * @param ranUntil the last time at which that run is known to have been under way
+     */
+    public Accounts(Map<NodeId, Account> stored, Instant ranUntil, Moment at) {
+        this.ranUntil = ranUntil;
         this.startedAt = Instant.ofEpochMilli(at.wallMillis());
-        stored.forEach((id, account) -> keepers.put(id, new AccountKeeper(account, startedAt)));
+        stored.forEach((id, account) -> keepers.put(id, new AccountKeeper(account, ranUntil, startedAt)));
     }
 
     /**
@@ -46,7 +51,7 @@ public final class Accounts {
             AccountKeeper keeper = keepers.computeIfAbsent(
                     member.id(),
                     id -> new AccountKeeper(
-                            new Account(member.incarnation(), seen, List.of(), false, false), startedAt));
+                            new Account(member.incarnation(), seen, List.of(), false, false), ranUntil, startedAt));
             keeper.see(seen, member.incarnation(), isSelf ? null : notices.get(member.id()), at);
             accounts.put(member.id(), keeper.account());
             members.add(member.withStatus(keeper.account().now().status()));

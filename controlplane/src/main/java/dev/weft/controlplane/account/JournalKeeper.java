@@ -10,6 +10,7 @@ import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.surroundings.Mutex;
 import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Loops;
+import dev.weft.controlplane.time.Moment;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -89,9 +90,9 @@ public final class JournalKeeper implements Alerts {
         return file.damage();
     }
 
-    /** The accounts with which the last run ended. */
-    public Map<NodeId, Account> storedAccounts() {
-        return stored;
+    /** The accounts of a run that begins now. */
+    public Accounts resumeAccounts(Moment at) {
+        return new Accounts(stored, node.ranUntil(), at);
     }
 
     /** Call it just before the node starts. It enters what the last run had stored in the ledger, and not yet here. */

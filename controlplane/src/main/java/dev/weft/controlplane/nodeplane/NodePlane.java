@@ -42,6 +42,7 @@ import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.SystemTime;
 import dev.weft.controlplane.underlay.Translation;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +74,7 @@ public final class NodePlane implements ControlPlane, MemberCaller {
     private final CoreGovernance governance;
     private volatile Set<NodeId> awareOfLeave = Set.of();
     private final Publisher publisher;
+    private final Instant ranUntil;
     private volatile @Nullable TunnelVerdicts tunnelVerdicts;
     private @Nullable EventLoop loop;
     private boolean closed;
@@ -93,6 +95,9 @@ public final class NodePlane implements ControlPlane, MemberCaller {
             core.awaitFirstSync(() -> folder.setJoining(false));
         }
         core.keepNotesIn(folder);
+        Ledger loaded = core.get().ledger();
+        this.ranUntil =
+                loaded.feeds().head(loaded.self()).map(loaded.times()::at).orElse(Instant.EPOCH);
         this.publisher = new Publisher(core);
         publisher.subscribe((snapshot, events) -> governance.signDue());
     }
@@ -372,6 +377,11 @@ public final class NodePlane implements ControlPlane, MemberCaller {
                     return publisher;
                 })
                 .thenApply(Publisher::snapshot);
+    }
+
+    /** When the last run signed its last entry, which is its notice if it was stopped. */
+    public Instant ranUntil() {
+        return ranUntil;
     }
 
     /** As {@link #read}, for the entries that may leave this machine. */

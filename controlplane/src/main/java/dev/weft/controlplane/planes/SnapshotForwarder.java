@@ -37,7 +37,7 @@ final class SnapshotForwarder {
         this.journal = journal;
         this.clock = clock;
         this.worker = worker;
-        this.accounts = new Accounts(journal.storedAccounts(), clock.get());
+        this.accounts = journal.resumeAccounts(clock.get());
         this.shown = accounts.see(first, Set.of(), clock.get());
         this.latest = first;
     }

@@ -32,11 +32,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** From the entries that reach the founder to what it tells of the others. */
 class AccountsTest extends LedgerStory {
     private long now = Author.START_MILLIS + 1_000;
-    private final Accounts accounts = new Accounts(Map.of(), new Moment(now, now));
+    private Accounts accounts = new Accounts(Map.of(), Instant.EPOCH, new Moment(now, now));
     private final List<MembershipEvent> events = new ArrayList<>();
     private final List<Kind> alerts = new ArrayList<>();
     private Snapshot shown;
@@ -153,6 +155,20 @@ class AccountsTest extends LedgerStory {
         assertThat(ofAnna().now().reason()).isEqualTo(Reason.OVERDUE);
         startAnna();
         assertThat(alerts).containsExactly(Kind.DEAD, Kind.RECOVERED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSlowClockDatesNoDeathIntoATimeInWhichThisMachineSawTheMember(boolean hasRestarted) {
+        long stuck = now + 1_000;
+        pass(50_000);
+        if (hasRestarted) {
+            accounts = new Accounts(shown.accounts(), Instant.ofEpochMilli(now), new Moment(now, now));
+        }
+        Entry suspicion = boris.at(stuck).suspect(life(anna));
+        arrive(suspicion, boris.at(stuck).declareDead(life(anna), suspicion));
+
+        assertThat(ofAnna().now().since().toEpochMilli()).isEqualTo(now);
     }
 
     @Test
