@@ -150,6 +150,14 @@ public final class Causes {
         }
         found.addAll(0, causes);
         isolation.ifPresent(cause -> explain(cause, this::followsIsolation));
+        // It is the agent that listens for TCP.
+        List.copyOf(found).stream()
+                .filter(finding -> finding.code() == Code.AGENT_DOWN)
+                .forEach(cause -> links.stream()
+                        .map(Link::member)
+                        .filter(hub -> hub.id().equals(cause.member()))
+                        .forEach(hub ->
+                                explain(cause, finding -> finding.code() == Code.TCP_FAILED && follows(finding, hub))));
         // The relay's tunnel is still being asked, or only its agent is missing.
         links.stream()
                 .map(Link::member)

@@ -36,7 +36,7 @@ class BadOptionsTest {
     private static final Set<String> PATH_OPTIONS =
             Set.of("--state", "--socket", "--config", "--instance", "--token-file");
     /** These may well work: a network may have many a name. */
-    private static final Set<String> HARMLESS = Set.of("completion", "hosts", "init", "take-over");
+    private static final Set<String> HARMLESS = Set.of("completion", "hosts", "init", "report", "take-over");
 
     private final Path folder;
     private int runs;
@@ -100,6 +100,10 @@ class BadOptionsTest {
 
     private CommandRun run(List<String> command, List<String> more) {
         List<String> arguments = new ArrayList<>(command);
+        if (command.equals(List.of("report"))) {
+            // It would write into the working directory.
+            arguments.add("-");
+        }
         arguments.addAll(more);
         // Nobody is in a network here, so no agent can start.
         return CommandRun.in(folder.resolve("run" + runs++), arguments.toArray(String[]::new));

@@ -281,7 +281,7 @@ class OpenApiTest {
                         "DELETE|/v1/previews/invites/{name}|/v1/previews/invites/nothing|",
                         "POST|/v1/previews/revocations|/v1/previews/revocations|{\"node\":\"node2\"}",
                         "POST|/v1/previews/take-backs|/v1/previews/take-backs|{\"device\":\"node2\"}",
-                        "POST|/v1/take-backs|/v1/take-backs|{\"device\":\"node2\",\"since\":\"2099-01-01T00:00:00Z\"}",
+                        "POST|/v1/take-backs|/v1/take-backs|{\"device\":\"node2\",\"since\":\"2027-01-15T08:00:00Z\"}",
                         "POST|/v1/previews/leave|/v1/previews/leave|",
                         "POST|/v1/previews/roles|/v1/previews/roles|{}",
                         "POST|/v1/previews/recovery|/v1/previews/recovery|{}",

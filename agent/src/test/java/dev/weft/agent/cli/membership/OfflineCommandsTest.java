@@ -108,8 +108,8 @@ class OfflineCommandsTest {
         assertThat(run.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(run.out()).isEmpty();
         assertThat(run.err())
-                .contains("not in a network yet", " init\n", " join\n")
-                .hasLineCount(3);
+                .contains("not in a network yet", " init\n", " join\n", " restore FILE\n")
+                .hasLineCount(4);
     }
 
     @Test
