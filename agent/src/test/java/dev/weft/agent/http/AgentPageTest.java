@@ -304,11 +304,13 @@ class AgentPageTest extends PageInBrowser {
                 .asText();
 
         String command = CommandRun.in(folder, "explain", "build-2", "--all").out();
+        String hint = "If it is lost and has no backup, run here: weft replace build-2";
 
+        assertThat(command).contains(hint);
         assertThat(lines.lines())
                 .hasSizeGreaterThan(6)
                 .containsExactlyElementsOf(command.lines()
-                        .filter(line -> !line.isBlank() && !line.startsWith("TIME"))
+                        .filter(line -> !line.isBlank() && !line.startsWith("TIME") && !line.equals(hint))
                         .map(line -> line.replaceAll(" {2,}", "  "))
                         .toList());
         assertThat(browser.address()).startsWith(url + "?member=");
