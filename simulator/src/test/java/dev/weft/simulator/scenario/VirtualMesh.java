@@ -366,9 +366,15 @@ final class VirtualMesh {
         return busyUntil.getOrDefault(node.index, 0.0);
     }
 
-    /** Advances the date on all machines, without the probes that the time in between would bring. */
+    /** Lets the machines run for that long, without the probes that the time in between would bring. */
     void skip(long millis) {
         skippedMillis += millis;
+        // A new date alone is a clock that was set, which ages nothing.
+        nodes.stream().filter(SimulatedNode::isRunning).forEach(node -> {
+            Moment at = clock(node);
+            node.core().age().see(new Moment(at.millis() + millis, at.wallMillis()));
+            node.core().age().see(at);
+        });
     }
 
     Moment clock() {
