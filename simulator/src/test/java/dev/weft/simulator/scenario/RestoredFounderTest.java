@@ -2,6 +2,7 @@ package dev.weft.simulator.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.Repeats;
 import dev.weft.controlplane.Snapshot.Standing;
 import dev.weft.simulator.mesh.SimulatedNode;
@@ -35,6 +36,8 @@ class RestoredFounderTest {
             mesh.cutOff(backup);
             mesh.boot(backup);
             mesh.run(5_000);
+            // Without a decision, it would drop what it has signed alone, and fork nothing.
+            mesh.invite(backup, new InviteRequest(Duration.ofHours(1), 1, false));
             write(mesh, backup, 5);
             mesh.heal();
             mesh.run(20_000);
