@@ -3,6 +3,7 @@ package dev.weft.agent.endpoint;
 import dev.weft.agent.path.Candidates;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.surroundings.Surroundings;
+import java.lang.ref.WeakReference;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,9 +26,12 @@ final class ExpiringCandidates {
         Held latest = new Held(puts.incrementAndGet(), candidates);
         held.put(member, latest);
         changed.run();
+        // The timer may outlast a restart, and must not keep the former daemon's sockets open through the listener.
+        WeakReference<ExpiringCandidates> weakly = new WeakReference<>(this);
         Surroundings.current().after(millis, () -> {
-            if (held.remove(member, latest)) {
-                changed.run();
+            ExpiringCandidates owner = weakly.get();
+            if (owner != null && owner.held.remove(member, latest)) {
+                owner.changed.run();
             }
         });
     }
