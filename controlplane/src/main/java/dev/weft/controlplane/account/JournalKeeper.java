@@ -90,6 +90,11 @@ public final class JournalKeeper implements Alerts {
         return file.damage();
     }
 
+    /** The accounts with which the last run ended. */
+    public Map<NodeId, Account> storedAccounts() {
+        return stored;
+    }
+
     /** The accounts of a run that begins now. */
     public Accounts resumeAccounts(Moment at) {
         return new Accounts(stored, node.ranUntil(), at);
