@@ -391,7 +391,7 @@ part_collection() {
 }
 
 part_secrets() {
-    token='weft[12]-[A-Za-z0-9_-]{20}'
+    token='weft[0-9]-[A-Za-z0-9_-]{20}'
     is_found_if_there() { inside node1 weft invite 2>/dev/null | grep -qE "$token"; }
     check "a token would be found" is_found_if_there
     is_in_no_log() {
