@@ -131,6 +131,7 @@ public final class AgentLauncher {
     public static void run(
             RunningSettings settings, Consumer<AgentConfig> beforeStart, String version, AnswerText text) {
         while (true) {
+            Host.current().closeAbandoned();
             beforeStart.accept(settings.config());
             Loops.ofProcess().clear();
             try {
@@ -146,7 +147,6 @@ public final class AgentLauncher {
                 return;
             }
             settings.beginAgain();
-            Host.current().closeAbandoned();
         }
     }
 
@@ -244,7 +244,7 @@ public final class AgentLauncher {
     private static CompletableFuture<String> limitStart(AgentDaemon daemon, ServiceManager manager) {
         CompletableFuture<String> startProblem = new CompletableFuture<>();
         if (manager.isPresent()) {
-            // The timer cannot be cancelled, and must not keep the sockets of a daemon that has restarted since.
+            // The timer cannot be cancelled, and must not keep in memory a daemon that has restarted since.
             WeakReference<AgentDaemon> starting = new WeakReference<>(daemon);
             Surroundings.current()
                     .after(

@@ -26,7 +26,7 @@ final class ExpiringCandidates {
         Held latest = new Held(puts.incrementAndGet(), candidates);
         held.put(member, latest);
         changed.run();
-        // The timer may outlast a restart, and must not keep the former daemon's sockets open through the listener.
+        // The timer may outlast a restart, and must not keep the former daemon in memory through the listener.
         WeakReference<ExpiringCandidates> weakly = new WeakReference<>(this);
         Surroundings.current().after(millis, () -> {
             ExpiringCandidates owner = weakly.get();

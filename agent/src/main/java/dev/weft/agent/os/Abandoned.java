@@ -1,23 +1,34 @@
 package dev.weft.agent.os;
 
-import java.lang.ref.Cleaner;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Closes the connections to the kernel and to wireguard-go of an agent that has started again. They are opened on
- * demand by many parts, which keep them for as long as they exist.
+ * Closes the connections to the kernel and to wireguard-go of an agent that starts again. They are opened on demand by
+ * many parts, which keep them for as long as they exist. The collector would not do: any pending timer may still refer
+ * to the former agent.
  */
 public final class Abandoned {
-    private static final Cleaner CLEANER = Cleaner.create();
+    /** One for each open descriptor, so the process's limit on files bounds them. */
+    private static final Set<Connection> OPEN = ConcurrentHashMap.newKeySet();
 
     private Abandoned() {}
 
-    /** @param closing runs once; it must not refer to the holder */
-    public static Cleaner.Cleanable closeWith(Object holder, Runnable closing) {
-        return CLEANER.register(holder, closing);
+    /** Any thread may close it, also twice, and while it is in use. */
+    public interface Connection extends AutoCloseable {
+        @Override
+        void close();
     }
 
-    /** An agent makes too little garbage for the collector to look at such old objects by itself. */
-    public static void closeNow() {
-        System.gc();
+    public static void opened(Connection connection) {
+        OPEN.add(connection);
+    }
+
+    public static void closed(Connection connection) {
+        OPEN.remove(connection);
+    }
+
+    static void closeNow() {
+        OPEN.forEach(Connection::close);
     }
 }

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -196,6 +197,23 @@ class NetlinkNamespaceTest {
             assertChangeReported(index, "link", "del", "one");
             assertThat(changes).noneMatch(NetworkChange::isLost);
         }
+    }
+
+    @Test
+    void closedWatchEndsItsThreadAlthoughNothingChanges() throws Exception {
+        node.run("ip", "link", "del", "one");
+        Set<Thread> before = Thread.getAllStackTraces().keySet();
+        AutoCloseable watch = node.machine().watch(changes::add);
+        Thread thread = Thread.getAllStackTraces().keySet().stream()
+                .filter(each -> each.getName().equals("network-watch") && !before.contains(each))
+                .findFirst()
+                .orElseThrow();
+        Eventually.within(
+                5_000, "it waits", () -> Arrays.toString(thread.getStackTrace()).contains("LibC.poll"));
+
+        watch.close();
+
+        Eventually.within(5_000, "its thread ends", () -> !thread.isAlive());
     }
 
     private void assertChangeReported(int index, String... command) {

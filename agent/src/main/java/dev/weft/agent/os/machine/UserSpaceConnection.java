@@ -1,10 +1,8 @@
 package dev.weft.agent.os.machine;
 
 import dev.weft.agent.os.Abandoned;
-import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
-import java.lang.ref.Cleaner;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
@@ -13,14 +11,13 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 
 /** A connection to a wireguard-go socket. It is reused, because connecting costs more than a request. */
-final class UserSpaceConnection implements Closeable {
+final class UserSpaceConnection implements Abandoned.Connection {
     private static final int WAIT_MILLIS = 2_000;
 
     private final Path socket;
     private final SocketChannel channel;
     private final Selector selector;
     private final SelectionKey key;
-    private final Cleaner.Cleanable closing;
 
     UserSpaceConnection(Path socket) throws IOException {
         this.socket = socket;
@@ -33,17 +30,7 @@ final class UserSpaceConnection implements Closeable {
             channel.close();
             throw e;
         }
-        closing = Abandoned.closeWith(this, closing(channel, selector));
-    }
-
-    private static Runnable closing(SocketChannel channel, Selector selector) {
-        return () -> {
-            try (channel) {
-                selector.close();
-            } catch (IOException e) {
-                // The descriptors are released all the same.
-            }
-        };
+        Abandoned.opened(this);
     }
 
     boolean leadsTo(Path other) {
@@ -83,7 +70,12 @@ final class UserSpaceConnection implements Closeable {
     }
 
     @Override
-    public void close() throws IOException {
-        closing.clean();
+    public void close() {
+        Abandoned.closed(this);
+        try (channel) {
+            selector.close();
+        } catch (IOException e) {
+            // The descriptors are released all the same.
+        }
     }
 }

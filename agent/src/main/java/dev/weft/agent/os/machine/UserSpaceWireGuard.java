@@ -94,11 +94,7 @@ public final class UserSpaceWireGuard implements AutoCloseable {
         UserSpaceConnection kept = connection;
         connection = null;
         if (kept != null) {
-            try {
-                kept.close();
-            } catch (IOException e) {
-                LOG.debug("a connection to wireguard-go ended with an error", e);
-            }
+            kept.close();
         }
     }
 

@@ -24,6 +24,7 @@ final class NetlinkRequest {
     /** NETCONFA_IFINDEX, and NETCONFA_IFINDEX_ALL. */
     private static final int SETTINGS_OF = 1;
 
+    private static final int NO_OPERATION = 1;
     private static final int ALL = -1;
 
     private static final int REQUEST = 0x1;
@@ -55,6 +56,11 @@ final class NetlinkRequest {
     private NetlinkRequest(int type, int flags) {
         buffer.putInt(0).putShort((short) type).putShort((short) (REQUEST | flags));
         buffer.putInt(0).putInt(0);
+    }
+
+    /** The kernel only acknowledges it. */
+    static NetlinkRequest nothing() {
+        return new NetlinkRequest(NO_OPERATION, ACKNOWLEDGE);
     }
 
     static NetlinkRequest allLinks() {

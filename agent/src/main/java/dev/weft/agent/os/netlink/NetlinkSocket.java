@@ -5,13 +5,12 @@ import com.sun.jna.NativeLong;
 import dev.weft.agent.os.Abandoned;
 import dev.weft.agent.os.LibC;
 import dev.weft.agent.os.MachineException;
-import java.lang.ref.Cleaner;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
 
 /** A netlink socket, usually to the routing subsystem (NETLINK_ROUTE). Not thread-safe. */
-final class NetlinkSocket implements AutoCloseable {
+final class NetlinkSocket implements Abandoned.Connection {
     /** Links, and IPv4 and IPv6 addresses and routes: the RTMGRP_* of rtnetlink.h. */
     static final int ALL_CHANGES = 0x1 | 0x10 | 0x40 | 0x100 | 0x400;
 
@@ -37,12 +36,11 @@ final class NetlinkSocket implements AutoCloseable {
     private final Memory datagram = new Memory(MAX_DATAGRAM_BYTES);
 
     private final byte[] kernel = address(0);
-    private final Cleaner.Cleanable closing;
     private boolean closed;
 
     private NetlinkSocket(int descriptor) {
         this.descriptor = descriptor;
-        closing = Abandoned.closeWith(this, () -> LibC.close(descriptor));
+        Abandoned.opened(this);
     }
 
     /** The socket buffer overflowed and messages were lost. */
@@ -81,7 +79,15 @@ final class NetlinkSocket implements AutoCloseable {
         return new NetlinkSocket(descriptor);
     }
 
-    void send(byte[] message) {
+    /** Ends another thread's wait in {@link #receive}, which closing the descriptor would not. */
+    synchronized void wake() {
+        if (!closed) {
+            send(NetlinkRequest.nothing().bytes(0));
+        }
+    }
+
+    synchronized void send(byte[] message) {
+        requireOpen();
         if (LibC.sendto(descriptor, message, new NativeLong(message.length), 0, kernel, ADDRESS_BYTES)
                         .longValue()
                 < 0) {
@@ -97,6 +103,11 @@ final class NetlinkSocket implements AutoCloseable {
         if (ready == 0 || (ready < 0 && LibC.errorNumber() == LibC.EINTR)) {
             return List.of();
         }
+        return read();
+    }
+
+    private synchronized List<NetlinkMessage> read() throws OverrunException {
+        requireOpen();
         int length = LibC.recv(descriptor, datagram, new NativeLong(MAX_DATAGRAM_BYTES), 0)
                 .intValue();
         if (length < 0) {
@@ -109,12 +120,20 @@ final class NetlinkSocket implements AutoCloseable {
         return NetlinkMessage.split(datagram.getByteArray(0, length), length);
     }
 
+    /** The number of a closed descriptor may belong to another file by now. */
+    private void requireOpen() {
+        if (closed) {
+            throw new MachineException("the kernel's netlink socket has been closed");
+        }
+    }
+
     @Override
-    public void close() {
+    public synchronized void close() {
         if (!closed) {
             closed = true;
             datagram.close();
-            closing.clean();
+            LibC.close(descriptor);
+            Abandoned.closed(this);
         }
     }
 

@@ -8,11 +8,11 @@ import org.slf4j.LoggerFactory;
 /** Receives every change to links, addresses and routes as it happens. */
 final class NetworkWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NetworkWatch.class);
-    /** Bounds how long the thread outlives {@link #close}; checking the flag costs almost nothing. */
+    /** {@link #close} ends the wait sooner. */
     private static final int POLL_MILLIS = 10_000;
 
     private final NetlinkSocket socket;
-    private volatile Consumer<NetworkChange> listener;
+    private final Consumer<NetworkChange> listener;
     private volatile boolean closed;
 
     private NetworkWatch(NetlinkSocket socket, Consumer<NetworkChange> listener) {
@@ -36,7 +36,9 @@ final class NetworkWatch implements AutoCloseable {
                 next();
             }
         } catch (RuntimeException e) {
-            LOG.atWarn().addKeyValue("error", e.getMessage()).log("network.watch.ended");
+            if (!closed) {
+                LOG.atWarn().addKeyValue("error", e.getMessage()).log("network.watch.ended");
+            }
         }
     }
 
@@ -52,7 +54,9 @@ final class NetworkWatch implements AutoCloseable {
 
     private void tell(NetworkChange change) {
         try {
-            listener.accept(change);
+            if (!closed) {
+                listener.accept(change);
+            }
         } catch (RuntimeException e) {
             LOG.warn("cannot follow a change of the network", e);
         }
@@ -66,7 +70,6 @@ final class NetworkWatch implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        // The thread would keep the whole agent alive, and with it all that is closed when abandoned.
-        listener = change -> {};
+        socket.wake();
     }
 }
