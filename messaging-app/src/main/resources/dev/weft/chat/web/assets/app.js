@@ -14,10 +14,10 @@ import { People, hasChat, isMuted, isThere, unreadOfGroup } from './people.js';
 import { PersonDialog } from './persons.js';
 import { addressOf, moveTo, place } from './place.js';
 import { DRAW_PAUSE_MILLIS, Reader } from './reader.js';
-import { RoomDialog, roomMembers, roomName } from './rooms.js';
+import { RoomDialog, roomName } from './rooms.js';
 import { followTogether } from './shared.js';
 import { Timeline } from './timeline.js';
-import { count, memberState, nameOf, whereOf, whoOf } from './words.js';
+import { count, memberState, nameOf, roomMembers, whereOf, whoOf } from './words.js';
 
 /** A break this short, such as a restart, alarms nobody. */
 const ALARM_AFTER_MILLIS = 1_500;

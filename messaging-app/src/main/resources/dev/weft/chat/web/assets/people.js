@@ -2,7 +2,6 @@
 
 import { aside, button, el, isolated } from './dom.js';
 import { GROUP, SIGN } from './conversation.js';
-import { roomMembers } from './rooms.js';
 import { hueOf } from './timeline.js';
 import * as words from './words.js';
 
@@ -79,7 +78,7 @@ export class People {
     return [title === 'Rooms' ? this.#heading(title, 'New room', this.#actions.makeRoom) : el('h2', '', title), el('ul', '', ...rooms.map((room) => {
       const face = el('span', `avatar hue${hueOf(room.id)}`, '#');
       face.ariaHidden = 'true';
-      return el('li', '', this.#entry(room.id, current, face, words.nameOf(room), roomMembers(room), room));
+      return el('li', '', this.#entry(room.id, current, face, words.nameOf(room), words.roomMembers(room), room));
     }))];
   }
 

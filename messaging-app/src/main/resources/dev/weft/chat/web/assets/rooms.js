@@ -1,4 +1,4 @@
-// Rooms: who is in one, and the dialog that makes and changes them.
+// Rooms: what one is called, and the dialog that makes and changes them.
 
 import * as api from './api.js';
 import { FormDialog, nameField } from './dialog.js';
@@ -11,12 +11,6 @@ export const MAX_NAME_CHARACTERS = 60;
 /** With its sign; or with whom one talks there. */
 export function roomName(room) {
   return room.with ?? `#${words.nameOf(room)}`;
-}
-
-/** "you, beta and gamma". */
-export function roomMembers(room, most = 6) {
-  const others = [...new Set(room.members.filter((member) => !member.self && !member.yours).map((member) => words.whoOf(member)))].sort();
-  return words.names([...(room.left ? [] : ['you']), ...others], most);
 }
 
 export class RoomDialog extends FormDialog {

@@ -78,6 +78,12 @@ export function names(list, most = 3) {
   return `${shown.join(', ')} and ${last}`;
 }
 
+/** "you, beta and gamma". */
+export function roomMembers(room, most = 6) {
+  const others = [...new Set(room.members.filter((member) => !member.self && !member.yours).map((member) => whoOf(member)))].sort();
+  return names([...(room.left ? [] : ['you']), ...others], most);
+}
+
 export function count(number, one, many = `${one}s`) {
   return `${number} ${number === 1 ? one : many}`;
 }

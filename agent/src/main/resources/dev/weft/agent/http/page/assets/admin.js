@@ -1,7 +1,7 @@
 // An admin's session, which 'weft page --admin' opens. The agent decides what it may do; the page only hides what would be refused.
 
 import { isOnMesh, server, session } from './access.js';
-import { button, byId, say } from './dom.js';
+import { button, byId, el, say } from './dom.js';
 import { Refused } from './session.js';
 import { otherSessions } from './sessions.js';
 import { openSheet, paragraph, pasteable } from './sheet.js';
@@ -96,6 +96,11 @@ export function explainSession() {
     showEnded('');
     sheet.close();
   });
+}
+
+/** Stands in for the buttons that a reader, or a mere admin, does not get. */
+export function locked(needs, label) {
+  return button(`quiet unless-${needs}`, explainSession, label, ' ', el('span', 'soft', `(needs an ${needs}'s session)`));
 }
 
 byId('session').addEventListener('click', explainSession);

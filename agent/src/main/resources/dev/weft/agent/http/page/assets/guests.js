@@ -1,11 +1,12 @@
 // The view of guests: devices with the stock WireGuard app, which reach the network through a gateway.
 
+import { locked } from './admin.js';
 import { el } from './dom.js';
 import { checkbox, choice, items, moreOptions, tagsField, textField } from './fields.js';
 import { configure } from './guest-configuration.js';
 import { gatewayField, guestStatus, lastSeen } from './guest-connection.js';
 import { read } from './live.js';
-import { action, heading, locked, notes, redraw, table } from './parts.js';
+import { action, heading, notes, redraw, table } from './parts.js';
 import { openSheet, paragraph } from './sheet.js';
 import { decision, review, reviewAtOnce } from './signing.js';
 import * as words from './words.js';

@@ -1,11 +1,11 @@
 // Invites: issuing one, seeing its machine arrive, and withdrawing it.
 
 import { server } from './access.js';
-import { role } from './admin.js';
+import { locked, role } from './admin.js';
 import { byId, el, isolated } from './dom.js';
 import { choice, items, moreOptions, tagsField, textField } from './fields.js';
 import { read } from './live.js';
-import { action, heading, locked, redraw, table } from './parts.js';
+import { action, heading, redraw, table } from './parts.js';
 import { openSheet, paragraph, pasteable } from './sheet.js';
 import { decision, poll, reviewAtOnce, sign } from './signing.js';
 import * as words from './words.js';

@@ -1,10 +1,11 @@
 // The view of the network's domain, given names, aliases and DNS servers, and of who is behind an address.
 
 import { server } from './access.js';
+import { locked } from './admin.js';
 import { el } from './dom.js';
 import { choice, items, textField } from './fields.js';
 import { read } from './live.js';
-import { action, heading, locked, notes, redraw, table } from './parts.js';
+import { action, heading, notes, redraw, table } from './parts.js';
 import { openSheet, paragraph } from './sheet.js';
 import { decision, review, reviewAtOnce } from './signing.js';
 import * as words from './words.js';

@@ -1,6 +1,5 @@
 // What the views are made of.
 
-import { explainSession } from './admin.js';
 import { button, el, isolated } from './dom.js';
 import { paragraph } from './sheet.js';
 import * as words from './words.js';
@@ -27,11 +26,6 @@ export function action(needs, label, subject, act, className = 'quiet') {
   const element = button(`${className} for-${needs}`, act, label);
   element.ariaLabel = `${label} ${subject}`.trim();
   return element;
-}
-
-/** Stands in for the buttons that a reader, or a mere admin, does not get. */
-export function locked(needs, label) {
-  return button(`quiet unless-${needs}`, explainSession, label, ' ', el('span', 'soft', `(needs an ${needs}'s session)`));
 }
 
 /** The first cell of a row names it. Where there is little room, each row becomes a card that repeats the headings. */

@@ -1,9 +1,10 @@
 // The switch for the rendezvous, by which members behind NATs find each other.
 
+import { locked } from './admin.js';
 import { el } from './dom.js';
 import { items, moreOptions, textField } from './fields.js';
 import { read } from './live.js';
-import { action, heading, locked, notes, redraw } from './parts.js';
+import { action, heading, notes, redraw } from './parts.js';
 import { openSheet, paragraph } from './sheet.js';
 import { decision, review, reviewAtOnce } from './signing.js';
 import * as words from './words.js';

@@ -1,8 +1,9 @@
 // The view of routes and exits. What waits for an owner stands first.
 
 import { server } from './access.js';
+import { locked } from './admin.js';
 import { el } from './dom.js';
-import { action, heading, locked, notes, redraw, table } from './parts.js';
+import { action, heading, notes, redraw, table } from './parts.js';
 import { mountRendezvous } from './rendezvous.js';
 import { paragraph } from './sheet.js';
 import { decision, reviewAtOnce } from './signing.js';

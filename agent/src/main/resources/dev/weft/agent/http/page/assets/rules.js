@@ -1,11 +1,11 @@
 // The view of the access rules with their history and their trial, and whether each member enforces those that apply to it.
 
 import { server } from './access.js';
-import { explainSession } from './admin.js';
+import { explainSession, locked } from './admin.js';
 import { button, el, isolated, say } from './dom.js';
 import { accessChanges, diff, Editor } from './editor.js';
 import { read } from './live.js';
-import { action, foldedNotes, heading, locked, notes, redraw, table } from './parts.js';
+import { action, foldedNotes, heading, notes, redraw, table } from './parts.js';
 import { Question } from './question.js';
 import { openSheet, paragraph } from './sheet.js';
 import { decision, report, sign } from './signing.js';

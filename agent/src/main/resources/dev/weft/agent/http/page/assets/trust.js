@@ -1,10 +1,11 @@
 // What an admin can decide about a member, or about all that share a tag: tags, roles, and who stays.
 
+import { locked } from './admin.js';
 import { button, el, isolated } from './dom.js';
 import { checkbox, items, tagsField, textField } from './fields.js';
 import { roleField, showToken, terms, validityField } from './invites.js';
 import { read } from './live.js';
-import { action, heading, locked, notes, redraw, table } from './parts.js';
+import { action, heading, notes, redraw, table } from './parts.js';
 import { openSheet, paragraph } from './sheet.js';
 import { decision, report, review, reviewAtOnce } from './signing.js';
 import * as words from './words.js';
