@@ -79,6 +79,20 @@ class CausesTest {
     }
 
     @Test
+    void aRefusedTcpConnectionFollowsFromTheKilledAgent(WorldStage stage) {
+        Machine cloud = stage.machine("cloud", Kind.PUBLIC);
+        stage.found(cloud.configure("relay = true", "tcpUrl = \"wss://" + cloud.outerAddress().getHostAddress() + "\""));
+        Machine laptop = stage.join(stage.machine("laptop", Kind.SYMMETRIC), cloud);
+        Mesh.awaitPing(stage, laptop, cloud, ofMinutes(1));
+        stage.pass(ofSeconds(35));
+        cloud.set(Fault.KILLED, true);
+        stage.pass(ofMinutes(1));
+
+        assertThat(Mesh.findings(laptop)).contains("agent-down", "tcp-failed");
+        assertThat(summary(laptop)).contains("[agent-down]").doesNotContain("[tcp-failed]");
+    }
+
+    @Test
     void aLaptopThatIsOffIsNoTroubleAndKnowsWhenItIsUnplugged(WorldStage stage) {
         Tutorial net = Tutorial.on(stage, Kind.SYMMETRIC);
         net.laptop.set(Fault.UNPLUGGED, true);
