@@ -5,8 +5,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Closes the connections to the kernel and to wireguard-go of an agent that starts again. They are opened on demand by
- * many parts, which keep them for as long as they exist. The collector would not do: any pending timer may still refer
- * to the former agent.
+ * many parts, which keep them for as long as they exist. The collector would not do: a thread that is still waiting for
+ * a silent router keeps the whole former agent reachable.
  */
 public final class Abandoned {
     /** One for each open descriptor, so the process's limit on files bounds them. */

@@ -81,7 +81,8 @@ class CausesTest {
     @Test
     void aRefusedTcpConnectionFollowsFromTheKilledAgent(WorldStage stage) {
         Machine cloud = stage.machine("cloud", Kind.PUBLIC);
-        stage.found(cloud.configure("relay = true", "tcpUrl = \"wss://" + cloud.outerAddress().getHostAddress() + "\""));
+        stage.found(cloud.configure(
+                "relay = true", "tcpUrl = \"wss://" + cloud.outerAddress().getHostAddress() + "\""));
         Machine laptop = stage.join(stage.machine("laptop", Kind.SYMMETRIC), cloud);
         Mesh.awaitPing(stage, laptop, cloud, ofMinutes(1));
         stage.pass(ofSeconds(35));
