@@ -26,6 +26,18 @@
     weft_answer: {} # the role may have run before, for another network
     weft_planned: {}
 
+# A host may have vanished under the connection that an earlier run has left open. A task with sudo would then fail for want of
+# a prompt. This one waits until ssh has given that connection up, so that the next finds the host unreachable.
+- name: Try the connection
+  ansible.builtin.raw: "true"
+  become: false
+  vars:
+    ansible_become: false # an inventory's value would win over the keyword
+  changed_when: false
+  check_mode: false
+  failed_when: false
+  ignore_unreachable: true
+
 - name: Ask who this host is
   ansible.builtin.import_tasks: ask.yml
 
