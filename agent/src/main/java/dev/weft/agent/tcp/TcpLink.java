@@ -77,7 +77,8 @@ final class TcpLink implements OutgoingConnection {
         String reason = "an internal error";
         try {
             Socket plain = dial();
-            Socket secure = AnyCertificate.sockets().createSocket(plain, url.host(), url.port(), false);
+            Socket secure = CipherSuites.fastestFirst(
+                    AnyCertificate.sockets().createSocket(plain, url.host(), url.port(), false));
             WebSocket webSocket = setup.handshake()
                     .connect(
                             url,

@@ -138,7 +138,7 @@ final class TcpListener implements Closeable {
         try {
             socket.setTcpNoDelay(true);
             socket.setSoTimeout(Bridge.SILENCE_MILLIS);
-            Socket secure = tls.createSocket(socket, null, false);
+            Socket secure = CipherSuites.fastestFirst(tls.createSocket(socket, null, false));
             Handshake.Client client =
                     handshake.accept(new BufferedInputStream(secure.getInputStream()), secure.getOutputStream());
             connection.node = client.node();

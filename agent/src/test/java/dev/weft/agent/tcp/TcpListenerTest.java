@@ -42,6 +42,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -107,6 +108,16 @@ class TcpListenerTest {
             roundTrip(ownWireguard, ends.wireguard(), wireguard, length);
             roundTrip(ownControl, ends.control(), control, length);
         }
+    }
+
+    @Test
+    void chaChaIsChosenUnlessTheClientLacksIt() throws IOException {
+        SSLSocket usual = (SSLSocket) tls();
+        SSLSocket proxy = (SSLSocket) tls();
+        proxy.setEnabledCipherSuites(new String[] {"TLS_AES_128_GCM_SHA256"});
+
+        assertThat(usual.getSession().getCipherSuite()).isEqualTo("TLS_CHACHA20_POLY1305_SHA256");
+        assertThat(proxy.getSession().getCipherSuite()).isEqualTo("TLS_AES_128_GCM_SHA256");
     }
 
     @Test
