@@ -31,9 +31,9 @@ public record Relays(Links links) {
      * it can.
      */
     public Optional<Member> spareFor(Member peer) {
+        boolean isOnlyChoice = thirds(peer).limit(2).count() == 1;
         return thirds(peer)
-                .filter(other -> !isRelay(other) && answers(other))
-                .filter(other -> isOpen(other) || thirds(peer).count() == 1)
+                .filter(other -> answers(other) && !isRelay(other) && (isOnlyChoice || isOpen(other)))
                 .findFirst();
     }
 

@@ -23,9 +23,11 @@ public enum Inbound {
     public static final String ATTRIBUTE = "inbound";
 
     private final String evidence;
+    private final String word;
 
     Inbound(String evidence) {
         this.evidence = evidence;
+        word = name().toLowerCase(Locale.ROOT);
     }
 
     /** What a member announces, unless its router has answered about the guests' port itself. */
@@ -40,7 +42,7 @@ public enum Inbound {
     }
 
     public String word() {
-        return name().toLowerCase(Locale.ROOT);
+        return word;
     }
 
     public boolean isOpen() {

@@ -167,21 +167,21 @@ public final class Arrivals {
         }
         return lines.stream()
                 .skip(Math.max(0, lines.size() - limit))
-                .map(line -> new Quote(
-                        LedgerPage.item(line, activity),
-                        activity.text(line)
-                                + devices.getOrDefault(
-                                        List.of(
-                                                line.entry().author(),
-                                                line.entry().shortHash()),
-                                        ""),
-                        line.entry().shortHash(),
-                        Stream.concat(
-                                        Activity.mentioned(line).stream().map(NodeId::toString),
-                                        Stream.ofNullable(line.givenName()))
-                                .distinct()
-                                .toList()))
+                .map(line -> quote(line, LedgerPage.item(line, activity), devices))
                 .toList();
+    }
+
+    private static Quote quote(Activity.Line line, LedgerPage.Item item, Map<List<Object>, String> devices) {
+        long hash = line.entry().shortHash();
+        return new Quote(
+                item,
+                item.text() + devices.getOrDefault(List.of(line.entry().author(), hash), ""),
+                hash,
+                Stream.concat(
+                                Activity.mentioned(line).stream().map(NodeId::toString),
+                                Stream.ofNullable(line.givenName()))
+                        .distinct()
+                        .toList());
     }
 
     private static Stream<Event.Origin> origin(Entry entry) {
