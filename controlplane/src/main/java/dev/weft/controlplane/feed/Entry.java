@@ -57,6 +57,9 @@ public final class Entry {
 
     private volatile boolean isVerified;
 
+    /** Its turn has come, so it is too late to verify it ahead. */
+    private volatile boolean wasAsked;
+
     private Entry(Payload parts, int payloadLength, byte[] wire, @Nullable Entry neighbour) {
         Entry sameFeed = neighbour != null && neighbour.authorKey.equals(parts.authorKey) ? neighbour : null;
         this.authorKey = sameFeed == null ? parts.authorKey : sameFeed.authorKey;
@@ -126,6 +129,7 @@ public final class Entry {
 
     /** Whether the author has signed this entry. For an entry that a store has loaded, this is already known. */
     public boolean hasValidSignature(Crypto crypto) {
+        wasAsked = true;
         return isStored || isVerified || verify(crypto);
     }
 
@@ -138,7 +142,9 @@ public final class Entry {
 
     /** Spares {@link #hasValidSignature} its work, if the signature is valid. Any thread may call this. */
     public void verifyAhead(Crypto crypto) {
-        isVerified = hasValidSignature(crypto);
+        if (!wasAsked) {
+            isVerified = hasValidSignature(crypto);
+        }
     }
 
     /** Whether a store has loaded it. All signatures in it were verified before it was stored. */

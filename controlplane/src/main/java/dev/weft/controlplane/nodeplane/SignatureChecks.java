@@ -3,14 +3,14 @@ package dev.weft.controlplane.nodeplane;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.surroundings.Surroundings;
-import java.util.concurrent.BlockingDeque;
+import java.util.Queue;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingDeque;
 import java.util.function.Consumer;
 
 /**
- * Verifies waiting entries on the processors that the core's thread leaves free. They begin with the newest entry and
- * the core with the oldest, so that they meet in the middle. What they do not get to, the core verifies itself.
+ * Verifies waiting entries on the processors that the core's thread leaves free. The core has more to do with an entry
+ * than its signature takes, so they go in the core's order, and stay ahead. What they do not get to, it verifies itself.
  */
 final class SignatureChecks implements Consumer<Entry> {
     /** More than the entries of one answer to a sync. */
@@ -18,7 +18,7 @@ final class SignatureChecks implements Consumer<Entry> {
 
     private final Crypto crypto;
     private final Executor threads;
-    private final BlockingDeque<Entry> waiting = new LinkedBlockingDeque<>(MAX_WAITING);
+    private final Queue<Entry> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
 
     SignatureChecks(Crypto crypto, Executor threads) {
         this.crypto = crypto;
@@ -36,8 +36,8 @@ final class SignatureChecks implements Consumer<Entry> {
 
     @Override
     public void accept(Entry entry) {
-        if (waiting.offerLast(entry)) {
-            threads.execute(() -> waiting.removeLast().verifyAhead(crypto));
+        if (waiting.offer(entry)) {
+            threads.execute(() -> waiting.remove().verifyAhead(crypto));
         }
     }
 }

@@ -24,13 +24,24 @@ class SignatureChecksTest {
             Crypto.class.getClassLoader(), new Class<?>[] {Crypto.class}, (proxy, method, arguments) -> false);
 
     @Test
-    void theNewestEntryIsVerifiedFirst() {
+    void theOldestEntryIsVerifiedFirst() {
         List<Entry> entries = List.of(author.announce("a"), author.announce("b"));
         entries.forEach(checks);
 
         tasks.get(0).run();
 
-        assertThat(entries).map(entry -> entry.hasValidSignature(refusing)).containsExactly(false, true);
+        assertThat(entries).map(entry -> entry.hasValidSignature(refusing)).containsExactly(true, false);
+    }
+
+    @Test
+    void whatTheCoreHasReachedIsNotVerifiedAgain() {
+        Entry entry = author.announce("a");
+        checks.accept(entry);
+        assertThat(entry.hasValidSignature(crypto)).isTrue();
+
+        tasks.get(0).run();
+
+        assertThat(entry.hasValidSignature(refusing)).isFalse();
     }
 
     @Test

@@ -304,7 +304,9 @@ final class Inbox {
         dialogue.heardFrom(sender);
         reachability.heardFrom(sender, from);
         detector.heardFrom(sender, clock.millis());
-        if (backlog.isEmpty() && intake.accepted() < acceptedLimit) {
+        // The entries of a first sync always wait, so that other threads get ahead with their signatures.
+        boolean isFirstSync = intake.isCatchingUp() && !packet.entries().isEmpty();
+        if (!isFirstSync && backlog.isEmpty() && intake.accepted() < acceptedLimit) {
             work(new Waiting(sender, from, intake.decode(packet.entries()), packet.message()));
             return;
         }
@@ -313,7 +315,7 @@ final class Inbox {
             if (hasRoomFor(sender)) {
                 List<Entry> entries = intake.decode(packet.entries());
                 backlog.add(new Waiting(sender, from, entries, isProbe ? null : packet.message()));
-                if (intake.isCatchingUp()) {
+                if (isFirstSync) {
                     answers.willTake(entries);
                 }
             } else {
