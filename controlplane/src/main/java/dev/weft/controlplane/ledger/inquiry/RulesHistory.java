@@ -1,5 +1,6 @@
 package dev.weft.controlplane.ledger.inquiry;
 
+import dev.weft.controlplane.collection.LruMap;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.EntryText;
@@ -28,7 +29,11 @@ final class RulesHistory {
     /** More rules or members than these are only counted. */
     private static final int MAX_QUOTED = 3;
 
+    /** A text is compared with the one before it, and then with the one after it. */
+    private static final int MAX_PARSED = 3;
+
     private final @Nullable NodeId founder;
+    private final Map<Text, RuleFile> parsed = new LruMap<>(MAX_PARSED);
     private final Map<NodeId, List<AccessRules>> unfinished = new HashMap<>();
 
     /** The oldest first. */
@@ -43,10 +48,6 @@ final class RulesHistory {
             List<AccessRules> parts, NodeId scope, boolean isForNetwork, int version, boolean isBeside, int content) {
         long trialMillis() {
             return parts.get(parts.size() - 1).trialMillis();
-        }
-
-        RuleFile file() {
-            return RuleFile.parseSigned(RulesText.join(parts).orElseThrow());
         }
     }
 
@@ -135,7 +136,7 @@ final class RulesHistory {
                 version.lacksOwner());
     }
 
-    private static String sentence(Version version, Text text, Function<NodeId, String> names) {
+    private String sentence(Version version, Text text, Function<NodeId, String> names) {
         Predicate<Text> isOfScope = other -> other.scope().equals(text.scope());
         Optional<Text> last = version.before(isOfScope);
         // A text in between may have been pruned, and a comparison would then blame this author for its changes.
@@ -155,14 +156,14 @@ final class RulesHistory {
                         ? "kept " + rules + " after their trial"
                         : (before == null ? "signed " : "changed ") + rules;
         try {
-            RuleFile file = text.file();
+            RuleFile file = file(text);
             if (before == null) {
                 file.members().forEach(member -> {
                     String unused = names.apply(member);
                 });
                 return deed + " (" + Phrases.count(file.rules().size(), "rule") + ")";
             }
-            List<String> changes = changes(before.file(), file, names);
+            List<String> changes = changes(file(before), file, names);
             if (changes.isEmpty() && text.trialMillis() == 0 && !wasOnTrial) {
                 return "signed " + rules + " again, with the same rules and tags";
             }
@@ -170,6 +171,11 @@ final class RulesHistory {
         } catch (RuleException e) {
             return deed;
         }
+    }
+
+    private RuleFile file(Text text) {
+        return parsed.computeIfAbsent(
+                text, same -> RuleFile.parseSigned(RulesText.join(text.parts()).orElseThrow()));
     }
 
     static List<String> changes(RuleFile old, RuleFile now, Function<NodeId, String> names) {
