@@ -54,7 +54,7 @@ final class AgentBench extends MeshBench {
     private static final int USUAL_ENTRIES = 5_000;
 
     /** With a longer one, the limit is the time after which a resolver's clients give up their first try. */
-    private static final double MAX_LONG_WAIT_SECONDS = 5;
+    static final double MAX_LONG_WAIT_SECONDS = 5;
 
     /** Above this, an idle agent stands out in {@code top}, and eats into the allowance of a small rented machine. */
     private static final double MAX_REST_CPU_PERCENT = 1;

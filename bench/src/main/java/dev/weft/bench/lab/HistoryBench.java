@@ -47,10 +47,16 @@ final class HistoryBench extends BenchCommand {
     private static final Duration AFTER_START = Duration.ofSeconds(5);
 
     private static final double MAX_GROWTH = 12;
-    private static final double MAX_START_MILLIS = 3_000;
-    private static final double MAX_PREVIEW_MILLIS = 1_000;
-    private static final double MAX_SCRAPE_MILLIS = 50;
-    private static final double MAX_HELD_MILLIS = 100;
+    private static final double MAX_START_MILLIS = 1e3 * AgentBench.MAX_LONG_WAIT_SECONDS;
+
+    /** Somebody has typed a rare command, which looks stuck if it prints nothing for longer. */
+    private static final double MAX_PREVIEW_MILLIS = 3_000;
+
+    /** Nobody waits for a scrape, but Prometheus gives up after ten seconds, also on a machine ten times as slow. */
+    private static final double MAX_SCRAPE_MILLIS = 1_000;
+
+    /** The shortest round of probes. A member that is silent for a whole round is shown as suspect. */
+    private static final double MAX_HELD_MILLIS = 500;
 
     @Option(names = "--runs", defaultValue = "5", description = "Starts at each size (default: ${DEFAULT-VALUE}).")
     private int runs;
