@@ -2,14 +2,12 @@ package dev.weft.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.http.json.InviteJson;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weft.controlplane.LongForm;
 import dev.weft.controlplane.Prerequisite;
 import dev.weft.lab.process.LabTool;
 import dev.weft.lab.process.Launcher;
-import dev.weft.program.json.Json;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -113,8 +111,7 @@ class AlertsLabTest {
 
     private static Runnable anInviteThatSoonExpires() throws IOException {
         String answer = run(1, "weft", "invite", "--valid", "5m", "--json");
-        String name = Json.read(answer.getBytes(StandardCharsets.UTF_8), InviteJson.class)
-                .name();
+        String name = new ObjectMapper().readTree(answer).required("name").asText();
         return () -> run(1, "weft", "invite", "withdraw", name);
     }
 

@@ -401,6 +401,7 @@ final class LabProduct implements Product, AutoCloseable {
 
     @Override
     public void assertPackets(Model model, Map<Model.Probe, Boolean> expected) {
+        awaitExpelled(model);
         model.guests().forEach(this::connect);
         Map<Model.Probe, Boolean> all = new HashMap<>(expected);
         for (Model.Guest former : connected.values()) {
@@ -425,6 +426,19 @@ final class LabProduct implements Product, AutoCloseable {
             return missing.isEmpty();
         });
         assertThat(missing).as("allowed, but not passing").isEmpty();
+    }
+
+    /** An expelled gateway confirms nothing, and serves its own guests until it hears that it is out. */
+    private void awaitExpelled(Model model) {
+        Set<Integer> expelled = new HashSet<>(hosts.values());
+        model.machines().forEach(machine -> expelled.remove(machine.host()));
+        for (int host : expelled) {
+            network.await(
+                    host,
+                    "the expelled machine drops its peers",
+                    () -> !network.runs(host)
+                            || sites.sh(host, "wg show all peers").isBlank());
+        }
     }
 
     private void connect(Model.Guest guest) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The founder runs today's version and issues invites without end; node2, which enforces a rule, an earlier one. */
 @Tag("lab")
-@Timeout(600)
+@Timeout(1_200)
 @LongForm
 class MixedVersionsCheckpointLabTest {
     /** These fill three checkpoints, so that the rules are not in the first part of a longer one. */

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Lets a released version live through a short history, and stores node1's folders with that version's own answers
- * about them for {@link StoredStatesTest}. It runs only on request: {@code ./run test StoreStateLabTest
+ * about them for {@link StoredStatesTest}. It runs only on request: {@code ./run test -Dtest=StoreStateLabTest
  * -Dstored.version=0.5}. Give what a new version brings a step of its own.
  */
 @Tag("lab")
