@@ -6,7 +6,7 @@ parts=(mesh rule upgrade restart kill reboot power-cut drift rotate-key taken-po
 declare -A about=(
     [mesh]="three machines with the package join: every pair pings"
     [rule]="an access rule closes a port to one member, and is withdrawn"
-    [upgrade]="the package is upgraded on each in turn, over the mesh itself, with pings and ssh sessions open"
+    [upgrade]="the package is upgraded on one, or with --from on each in turn, over the mesh itself, with pings and ssh sessions open"
     [restart]="the agent of one is restarted"
     [kill]="the agent of one is killed (SIGKILL)"
     [reboot]="one machine reboots"
@@ -67,11 +67,14 @@ part_rule() {
 
 part_upgrade() {
     local node by session sessions=(node1-node2 node1-node3 node2-node1) pairs=(node1-node2 node2-node3 node3-node1)
+    local upgraded=("${nodes[@]}")
+    # The same build once more shows nothing on a second machine, and takes an emulated one minutes.
+    if on node2 'mount -o ro /dev/vdb /mnt; ls /mnt/weft_*+next_all.deb' &>/dev/null; then upgraded=(node2); fi
     for session in "${sessions[@]}"; do # each says the time once a second until it is ended
         on "${session%-*}" "nohup ssh -o ServerAliveInterval=5 ${session#*-}.weft 'while sleep 1; do date +%s; done' >/tmp/session-${session#*-} 2>&1 & echo \$! >/tmp/session-${session#*-}.pid"
     done
     start_pings "${pairs[@]}"
-    for node in "${nodes[@]}"; do
+    for node in "${upgraded[@]}"; do
         by=node1
         [[ $node != node1 ]] || by=node2
         stopwatch
