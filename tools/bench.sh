@@ -41,7 +41,7 @@ Usage: ./run bench NAME [OPTION…]
                   what an agent spends while a browser shows its page, and while none does
   endurance [--nodes 10] [--minutes 60] [--json FILE]
                   whether agents at rest take more in the end than in the beginning
-  --check         the benches that have limits (commands, agent, reconcile, rules, endurance), before a release;
+  --check         the benches that have limits (commands, agent, history, reconcile, rules, endurance), before a release;
                   takes over an hour, and fails when a limit is missed
 
 For example: ./run bench membership --nodes 3 --runs 1
@@ -58,7 +58,7 @@ bench() {
             return
             ;;
         --check)
-            check_limits
+            tool check bench endurance
             return
             ;;
         commands) class=dev.weft.bench.lab.CommandBench ;;
@@ -145,16 +145,6 @@ GO
         env --chdir="$folder" GO111MODULE=off GOPATH="$gopath" GOCACHE="$folder/cache" CGO_ENABLED=0 \
         go build -overlay overlay.json -o bin/serf "$program"
     PATH=$folder/bin:$PATH
-}
-
-check_limits() {
-    local each missed=()
-    for each in commands agent reconcile rules endurance; do
-        say "bench $each"
-        "$root/run" bench "$each" || missed+=("$each")
-    done
-    ((${#missed[@]} == 0)) || fail "limits were missed by: ${missed[*]}" \
-        "the tables above say which; measure again when nothing else runs here"
 }
 
 # All of it is simulated, or runs over loopback.

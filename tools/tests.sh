@@ -8,10 +8,12 @@ source "$root/tools/passes.sh"
 jobs=${WEFT_TEST_JOBS:-4}
 all_tests='*Test'
 short_seeds=15
+long_forms=(-Dlab.long=true -Dlab.large=true -Dlab.routers=true -Dlab.absenceSeconds=300 -Dlab.accessEpisodes=1
+    -Dlab.nginx=../target/nginx/usr/sbin/nginx)
 
 tests_usage() {
     cat <<'TEXT'
-Usage: ./run test [--quick | --all | --rest | --pass NAME | --prepare | --record] [-D…]
+Usage: ./run test [--quick | --all | --rest | --long | --pass NAME | --prepare | --record] [-D…]
 
 Without an option it runs the short tests: the quick unit tests, the simulators with few seeds, and real packets for each
 main job. Where no lab can be made, it runs the others and says so.
@@ -20,6 +22,7 @@ main job. Where no lab can be made, it runs the others and says so.
   --all            also the slow tests, with browsers, firewalls and the previous version;
                    -Dlab.long=true adds the longest labs and the versions before that
   --rest           what --all has beyond the short tests
+  --long           only the classes that have a long form, in that form
   --pass NAME      one pass of --all: unit, simulator, lab or lab-timing; -Dtest narrows it
   --prepare        only fetches the programs, and builds the previous version, that --all needs
   --record         only writes the times of the last run's classes, and of the last gate's steps, into tools/test-times
@@ -67,6 +70,11 @@ may_run() { # a regular expression
         grep -rqE --include="${name%%#*}.java" "$1" ./*/src/test && return
     done
     return 1
+}
+
+classes_with_long_forms() {
+    grep -rlE --include='*Test.java' '@LongForm|Repeats\.of|EarlierVersion\.(weft|chat|since)\(|"lab\.(long|large|routers|nginx)"' ./*/src/test |
+        sed 's,.*/,,; s,\.java$,,' | paste -sd ,
 }
 
 runs_long_forms() { [[ $tier == selected || ${options[*]} == *-Dlab.long=true* ]]; }
@@ -149,7 +157,7 @@ all_passes() { # options of Maven
     wait "$simulator"
     if [[ $tier == all || -d $reports/smoke ]]; then
         check_that_all_ran
-    else
+    elif [[ $tier == rest ]]; then
         say "The short tests have not run on these sources, so whether every class ran was not checked."
     fi
 }
@@ -218,7 +226,7 @@ run_tests() { # options of Maven
     local -x WEFT_TEST_RUN=$$.$RANDOM
     case $tier in
         short | quick) short_passes "$@" ;;
-        all | rest) all_passes "$@" ;;
+        all | rest | long) all_passes "$@" ;;
         pass) long_pass "$only_pass" "$@" ;;
         selected) selected_passes "$@" ;;
     esac
@@ -236,7 +244,7 @@ run_tests() { # options of Maven
 read_test_options() { # sets tier, only_pass, selection and options
     while (($# > 0)); do
         case $1 in
-            --quick | --all | --rest | --pass | --prepare | --record)
+            --quick | --all | --rest | --long | --pass | --prepare | --record)
                 [[ $tier == short ]] || fail "--$tier and $1 exclude each other" "./run test --help says what each runs"
                 tier=${1#--}
                 ;;&
@@ -245,6 +253,7 @@ read_test_options() { # sets tier, only_pass, selection and options
                 [[ $only_pass == @(unit|simulator|lab|lab-timing) ]] || fail "--pass needs one of: unit, simulator, lab, lab-timing"
                 shift
                 ;;
+            --long) selection=${selection:-$(classes_with_long_forms)} options=("${long_forms[@]}" "${options[@]}") ;;
             --quick | --all | --rest | --prepare | --record) ;;
             --help | -h) tests_usage; exit ;;
             -Dtest=*) selection=${1#*=} options+=("$1") ;;
@@ -280,6 +289,8 @@ tests() {
         require_test_programs
         tool hosts
         [[ ${options[*]} != *-Dlab.containers=@(all|*recent_docker)* ]] || recent_docker
+        # It is only unpacked, as its package would begin to serve.
+        [[ ${options[*]} != *target/nginx/* || -x target/nginx/usr/sbin/nginx ]] || unpack_programs nginx nginx
         if runs_https_lab; then https_programs; fi
     fi
     trap give_back EXIT

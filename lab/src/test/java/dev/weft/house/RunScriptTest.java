@@ -22,6 +22,7 @@ class RunScriptTest {
             source tools/output.sh; source tools/check.sh
             restart_as_root() { :; }; give_back() { :; }; progress() { :; }
             printf '#!/bin/sh\\necho $1 >>target/ran; test $1 != fuzz' >run
+            install -D /dev/stdin .ci/run <<<'echo gate >>target/ran'
             """;
 
     /** Stand-ins that refuse as a container without privileges does, for root and for other users. */
@@ -46,18 +47,19 @@ class RunScriptTest {
 
     @ParameterizedTest
     @CsvSource({
-        "agent/src/main/java/A.java,    demo package ansible test",
-        "unheard-of/file,               demo package ansible test",
-        "docs/1-decide/scope.md,        package",
-        "ansible/weft.yml,              ansible",
-        "packaging/debian/control,      package ansible",
-        "simulator/src/main/java/A.java, test",
+        "agent/src/main/java/A.java,                gate demo vm",
+        "messaging-app/src/main/resources/chat.css, gate demo",
+        "unheard-of/file,                           gate",
+        "ansible/weft.yml,                          gate ansible",
+        "packaging/debian/control,                  gate vm ansible",
+        "simulator/src/main/java/A.java,            gate test",
+        "pom.xml,                                   gate demo vm ansible test",
     })
-    void changeVoidsOnlyThePartsThatReadIt(String file, String voided) throws IOException {
+    void changeVoidsOnlyThePartsThatTryIt(String file, String voided) throws IOException {
         bash(CHECK + """
-                check demo package ansible test-planted
+                check gate planes vm ansible planted
                 rm target/ran; install -D /dev/null %s
-                check --continue demo package ansible test-planted
+                check --continue gate planes vm ansible planted
                 """.formatted(file));
 
         assertThat(Files.readAllLines(folder.resolve("target/ran"))).containsExactly(voided.split(" ", -1));
@@ -65,21 +67,36 @@ class RunScriptTest {
 
     @Test
     void firstWordNamesSeveralPartsAndAFailedPartRunsAgain() throws IOException {
-        String said = bash(CHECK + "(check fuzz vm); check --continue fuzz vm");
+        String said = bash(CHECK + "(check fuzz release); check --continue fuzz release");
 
         assertThat(Files.readAllLines(folder.resolve("target/ran")))
-                .containsExactly("fuzz", "vm", "vm", "vm", "vm", "fuzz");
+                .containsExactly("fuzz", "release", "release", "fuzz");
         assertThat(said).contains("these parts failed: fuzz");
     }
 
-    @ParameterizedTest
-    @CsvSource({"vm, vm/parts.sh, parts", "release, release-check.sh, release_parts"})
-    void splitCommandLosesNoneOfItsParts(String command, String script, String list) throws IOException {
-        List<String> own = bash("root=.; source tools/%s; printf '%%s\\n' \"${%s[@]}\" | grep -vx mesh"
-                        .formatted(script, list))
+    @Test
+    void ordinaryCheckNamesTheRarePartsThatAreDue() throws IOException {
+        String said =
+                bash(CHECK + "check rare 2>/dev/null; rm target/ran; install -D /dev/null ansible/weft.yml; check");
+
+        assertThat(Files.readAllLines(folder.resolve("target/ran")))
+                .containsOnlyOnce("gate", "vm")
+                .doesNotContain("ansible", "fuzz");
+        assertThat(said).contains("These rare parts are due: ansible vagrant. ");
+    }
+
+    @Test
+    void everyPathThatVoidsAPartExists() throws IOException {
+        assertThat(bash("cd \"$0\"; source tools/check.sh; ls -d ${inputs_of[*]} >/dev/null"))
+                .isEmpty();
+    }
+
+    @Test
+    void checkLosesNoPartOfTheRelease() throws IOException {
+        List<String> own = bash("root=.; source tools/release-check.sh; printf '%s\\n' \"${release_parts[@]}\"")
                 .lines()
                 .toList();
-        String checked = bash("./run check --help | grep '^  " + command + "-'");
+        String checked = bash("./run check --help | grep '^  release-'");
 
         assertThat(own).hasSizeGreaterThan(5).isSubsetOf(checked.split("\\s+", -1));
     }

@@ -52,7 +52,7 @@ public abstract class PlantedBugs {
     protected void simulatorFindsThePlantedBug(Bug bug, ArgumentsAccessor invocation) throws Exception {
         assumeTrue(
                 SEARCH_ALL || invocation.getInvocationIndex() <= SEARCHED_IN_EVERY_BUILD,
-                "./run check searches for this bug");
+                "./run check planted searches for this bug");
         PlantedSource.assertFound(folder, bug, maxSeedsWithBug);
     }
 
