@@ -10,7 +10,8 @@ import java.util.function.Consumer;
 
 /**
  * Verifies waiting entries on the processors that the core's thread leaves free. The core has more to do with an entry
- * than its signature takes, so they go in the core's order, and stay ahead. What they do not get to, it verifies itself.
+ * than its signature takes, so they go in the core's order, and stay ahead. What they do not get to, it verifies
+ * itself.
  */
 final class SignatureChecks implements Consumer<Entry> {
     /** More than the entries of one answer to a sync. */
