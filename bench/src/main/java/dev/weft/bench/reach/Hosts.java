@@ -54,9 +54,15 @@ final class Hosts implements AutoCloseable {
                 lab.folder().node(lab.node(node).name()).config().resolve(name), text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Starts a program that ends with the lab at the latest, and whose output goes to {@link #log}. */
+    /**
+     * Starts a program that ends with the lab at the latest, and whose output goes to {@link #log}. It gets a session
+     * of its own, like an agent, because Linux shares the processors among sessions first: two ends of a tunnel in the
+     * session of the bench carry an eighth more.
+     */
     ProcessMark background(int node, List<String> command) {
-        return LabTool.background(lab.inNode(node, command), lab.environment(), log(node, command.get(0)));
+        List<String> apart = new ArrayList<>(List.of("setsid"));
+        apart.addAll(lab.inNode(node, command));
+        return LabTool.background(apart, lab.environment(), log(node, command.get(0)));
     }
 
     Path log(int node, String program) {

@@ -46,7 +46,8 @@ final class PlainWireGuard {
                                 ofPeer);
         List<String> ofKernel = List.of("ip", "link", "add", INTERFACE, "type", "wireguard");
         if (hosts.lab().attempt(node, ofKernel).exitCode() != 0) {
-            run(hosts, node, "", "wireguard-go", INTERFACE);
+            // In a session of its own: see Hosts.background.
+            run(hosts, node, "", "setsid", "--wait", "wireguard-go", INTERFACE);
         }
         run(hosts, node, configuration, "wg", "setconf", INTERFACE, WgInput.PIPE);
         run(hosts, node, "", "ip", "address", "add", address(node) + "/24", "dev", INTERFACE);
