@@ -150,24 +150,23 @@ public final class Causes {
         }
         found.addAll(0, causes);
         isolation.ifPresent(cause -> explain(cause, this::followsIsolation));
-        // It is the agent that listens for TCP.
-        List.copyOf(found).stream()
-                .filter(finding -> finding.code() == Code.AGENT_DOWN)
-                .forEach(cause -> links.stream()
-                        .map(Link::member)
-                        .filter(hub -> hub.id().equals(cause.member()))
-                        .forEach(hub ->
-                                explain(cause, finding -> finding.code() == Code.TCP_FAILED && follows(finding, hub))));
-        // The relay's tunnel is still being asked, or only its agent is missing.
-        links.stream()
-                .map(Link::member)
-                .filter(relay -> !absences.behind(relay).isEmpty())
-                .forEach(relay -> found.stream()
-                        .filter(finding ->
-                                finding.code() == Code.AGENT_DOWN && relay.id().equals(finding.member()))
-                        .findFirst()
-                        .or(() -> first(Code.MEMBERS_DEAD).filter(note -> rest.contains(relay)))
-                        .ifPresent(cause -> explain(cause, finding -> follows(finding, relay))));
+        links.forEach(link -> traceToSilent(link.member(), rest));
+    }
+
+    /**
+     * For a member that is not known to be needed: its tunnel is still being asked, only its agent is missing, or
+     * another relay does its work. It is the agent that listens for TCP.
+     */
+    private void traceToSilent(Member member, List<Member> unexplained) {
+        boolean isMissedRelay = !absences.behind(member).isEmpty();
+        found.stream()
+                .filter(finding ->
+                        finding.code() == Code.AGENT_DOWN && member.id().equals(finding.member()))
+                .findFirst()
+                .or(() -> first(Code.MEMBERS_DEAD).filter(note -> unexplained.contains(member)))
+                .ifPresent(cause -> explain(
+                        cause,
+                        finding -> (isMissedRelay || finding.code() == Code.TCP_FAILED) && follows(finding, member)));
     }
 
     private Optional<Finding> needed(Member member, boolean isAlone) {

@@ -94,6 +94,22 @@ class CausesTest {
     }
 
     @Test
+    void aFailedTcpConnectionFollowsFromTheHubThatIsOffline(WorldStage stage) {
+        Machine cloud = stage.machine("cloud", Kind.PUBLIC);
+        stage.found(cloud.configure(
+                "relay = true", "tcpUrl = \"wss://" + cloud.outerAddress().getHostAddress() + "\""));
+        Machine spare = stage.join(stage.machine("spare", Kind.PUBLIC), cloud);
+        Machine laptop = stage.join(stage.machine("laptop", Kind.SYMMETRIC), cloud);
+        Mesh.awaitPing(stage, laptop, spare, ofMinutes(1));
+        stage.pass(ofSeconds(35));
+        cloud.set(Fault.UNPLUGGED, true);
+        stage.pass(ofSeconds(80));
+
+        assertThat(Mesh.findings(laptop)).contains("members-dead", "tcp-failed");
+        assertThat(summary(laptop)).contains("cloud").doesNotContain("[tcp-failed]");
+    }
+
+    @Test
     void aLaptopThatIsOffIsNoTroubleAndKnowsWhenItIsUnplugged(WorldStage stage) {
         Tutorial net = Tutorial.on(stage, Kind.SYMMETRIC);
         net.laptop.set(Fault.UNPLUGGED, true);
