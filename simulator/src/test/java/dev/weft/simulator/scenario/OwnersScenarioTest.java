@@ -27,6 +27,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Owners who disagree across partitions, and a thief, on whole protocol cores. */
@@ -182,6 +183,19 @@ class OwnersScenarioTest {
         mesh.run(15_000);
 
         assertThat(away.core().standing()).isEqualTo(Snapshot.Standing.REVOKED);
+    }
+
+    /** Node 0 is an owner already, and node 3 becomes one, so the recovery's entries come in either order. */
+    @ParameterizedTest
+    @CsvSource({"0, 1", "0, 6", "3, 0", "3, 6"})
+    void aMachineLearnsThatARecoveryHasRevokedIt(int heir, int lost) {
+        start(1);
+        List<Governance.Loss> losses = List.of(new Governance.Loss(node(lost).id, null, null));
+
+        mesh.command(node(heir), (core, at) -> core.sign(new TrustChange.Recover(phrase, losses), at));
+        mesh.run(15_000);
+
+        assertThat(node(lost).core().standing()).isEqualTo(Snapshot.Standing.REVOKED);
     }
 
     @Test

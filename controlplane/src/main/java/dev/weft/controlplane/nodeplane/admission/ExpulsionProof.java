@@ -43,6 +43,7 @@ public final class ExpulsionProof {
                 .forEach(forks -> parts.add(
                         Stream.concat(Stream.of(overruling), forks.stream()).toList()));
         appointments(overruling, ledger).ifPresent(parts::add);
+        parts.addAll(GossipQueue.pack(recovery(overruling, ledger), BUDGET_BYTES));
         parts.addAll(GossipQueue.pack(ledger.inviteesUpTo(overruling), BUDGET_BYTES));
         return parts.isEmpty()
                 ? List.of(overruling)
@@ -69,6 +70,13 @@ public final class ExpulsionProof {
             }
         }
         return part.size() > 1 ? Optional.of(part) : Optional.empty();
+    }
+
+    /** The recovery key is no member, so only its own feed shows who has signed the entry. */
+    private static List<Entry> recovery(Entry overruling, Ledger ledger) {
+        return overruling.author().equals(ledger.recoveryKeys().signer())
+                ? ledger.feeds().range(overruling.author(), 1, overruling.sequence())
+                : List.of();
     }
 
     private static List<Entry> forks(Entry overruling, Ledger ledger) {
