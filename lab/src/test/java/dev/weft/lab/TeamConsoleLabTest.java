@@ -126,6 +126,8 @@ class TeamConsoleLabTest {
 
         eva.click("#sheet .overtaken button");
         eva.awaitDraft("7001/tcp");
+        // The buttons move up when the offer to merge goes, and a click at that moment misses.
+        eva.browser.awaitNoText("#view-rules", "changed since you began");
         sign(eva);
 
         network.awaitOpen(BOB, 1, "7001/tcp", "7002/udp");
@@ -222,6 +224,7 @@ class TeamConsoleLabTest {
         assertThat(eva.browser.count(SIGN)).isZero();
         eva.click(".overtaken button");
         eva.awaitDraft("port 83");
+        eva.browser.awaitNoText("#view-rules", "Merge to");
         eva.click(SIGN);
         eva.browser.awaitText("#sheet .actions .primary", "Sign");
         eva.browser.press(Browser.ESCAPE);
