@@ -17,6 +17,7 @@ import dev.weft.controlplane.ledger.event.Event.Dead;
 import dev.weft.controlplane.ledger.event.Event.Incarnation;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.nodeplane.replication.CloneWarning;
+import dev.weft.controlplane.nodeplane.core.Phase;
 import dev.weft.controlplane.nodeplane.step.DropReason;
 import dev.weft.simulator.engine.Trace;
 import java.net.Inet4Address;
@@ -92,7 +93,7 @@ final class Oracles {
         for (Member member : view.members()) {
             Member earlier = before.put(member.id(), member);
             boolean isOtherLife = isOtherLife(node, member);
-            if (earlier != null) {
+            if (earlier != null && !wasHeldBack(node, earlier)) {
                 checkChange(node, view, earlier, member, isOtherLife);
             }
         }
@@ -104,6 +105,15 @@ final class Oracles {
             boolean mayWait = node.mayFork || node.core().ledger().outages().isSelfAccusedAcrossASplit();
             require(own == MemberStatus.ALIVE || mayWait, node, "runs and does not refute that it is", own);
         }
+    }
+
+    /** A node that turns out to run from an old disk drops what it has signed and sent to nobody. */
+    private static boolean wasHeldBack(SimulatedNode node, Member earlier) {
+        return node.mayFork
+                && node.core().phase() == Phase.RECOVERING
+                && earlier.status() != MemberStatus.REVOKED
+                && earlier.status() != MemberStatus.LEFT
+                && earlier.cause().author().equals(node.id);
     }
 
     /** Checks that a member stays in the view permanently, whatever its status, unless its admission was void. */

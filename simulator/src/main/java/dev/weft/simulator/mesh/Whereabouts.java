@@ -43,15 +43,15 @@ final class Whereabouts {
     }
 
     /**
-     * The nodes that {@code start} finds or is found by, transitively. Nodes that are leaving or gone do not connect
-     * others.
+     * The nodes that {@code start} finds or is found by, transitively. Nodes that are leaving, gone or revoked do not
+     * connect others.
      */
     private Set<SimulatedNode> foundFrom(SimulatedNode start, List<SimulatedNode> running) {
         Set<SimulatedNode> found = new LinkedHashSet<>(List.of(start));
         Deque<SimulatedNode> left = new ArrayDeque<>(found);
         while (!left.isEmpty()) {
             SimulatedNode node = left.remove();
-            if (node != start && (node.leaving || node.core().phase() == Phase.GONE)) {
+            if (node != start && (node.leaving || node.core().phase() == Phase.GONE || isRevoked(node, running))) {
                 continue;
             }
             for (SimulatedNode other : running) {
@@ -61,6 +61,13 @@ final class Whereabouts {
             }
         }
         return found;
+    }
+
+    /** Those who seek it now may hear of the revocation before they reach it. */
+    private static boolean isRevoked(SimulatedNode node, List<SimulatedNode> running) {
+        return running.stream()
+                .flatMap(other -> other.core().ledgerView().member(node.id).stream())
+                .anyMatch(member -> member.status() == MemberStatus.REVOKED);
     }
 
     /** Whether no running peer is at an address that the node knows for it. */
