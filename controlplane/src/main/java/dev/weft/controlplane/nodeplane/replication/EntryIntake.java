@@ -286,6 +286,7 @@ public final class EntryIntake {
     public void reportIfDue() {
         if (!isCatchingUp()
                 || touched.contains(ownFeed.self())
+                || ledger.overruledBy(ownFeed.self()).isPresent()
                 || clock.millis() >= reportedAt + MAX_UNREPORTED_MILLIS) {
             finish();
         }
