@@ -25,6 +25,8 @@ class OtherVpnLabTest {
             lab.feed(4, "add rule ip nat in iifname eth0 udp dport 41641 dnat to 198.19.7.2", "nft", "-f", "-");
             lab.connectHomes("relay = true\n");
             String laptop = startVpn(lab, BEHIND_A);
+            // Before the VPN has peers, so that it drops a knock that the agent decided on just before the route came.
+            lab.run(BEHIND_A, "ip", "route", "add", "192.168.5.0/24", "dev", "tailscale0", "table", "52");
             String home = startVpn(lab, BEHIND_B);
             lab.run(BEHIND_B, "wg", "set", "tailscale0", "peer", laptop, "allowed-ips", "0.0.0.0/0");
             lab.run(
@@ -38,7 +40,6 @@ class OtherVpnLabTest {
                     "0.0.0.0/0",
                     "endpoint",
                     NatLab.WAN_B + ":41641");
-            lab.run(BEHIND_A, "ip", "route", "add", "192.168.5.0/24", "dev", "tailscale0", "table", "52");
             lab.await("the other VPN works", () -> lab.pings(BEHIND_A, "192.168.5.2"));
 
             assertThat(Deadline.of(Duration.ofSeconds(25))
