@@ -35,8 +35,9 @@ Usage: ./run bench NAME [OPTION…]
                   --earlier measures the previous version instead
   matrix [--only weft|nebula] [--json FILE]
                   each kind of NAT against each: the path, the time to the first ping, and 10 MB; beside Nebula
-  paths [--runs 5] [--json FILE]
-                  throughput on a direct path, through a nested and a readable relay, and over TCP; beside plain WireGuard and Nebula
+  paths [--runs 5] [--earlier] [--json FILE]
+                  throughput on a direct path, through a nested and a readable relay, and over TCP; beside plain WireGuard and Nebula,
+                  and with --earlier beside the previous version
   page [--nodes 10] [--runs 3] [--json FILE]
                   what an agent spends while a browser shows its page, and while none does
   endurance [--nodes 10] [--minutes 60] [--json FILE]

@@ -2,6 +2,7 @@ package dev.weft.bench.reach;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weft.bench.EarlierVersion;
 import dev.weft.lab.Lab;
 import dev.weft.lab.LabDown;
 import dev.weft.lab.LabUp;
@@ -27,7 +28,19 @@ final class Hosts implements AutoCloseable {
     private final Lab lab;
 
     Hosts(List<Uplink> uplinks) {
-        lab = LabUp.bareHosts(LabFolder.of("bench"), HUB + uplinks.size(), line -> {});
+        this(LabUp.bareHosts(LabFolder.of("bench"), HUB + uplinks.size(), line -> {}), uplinks);
+    }
+
+    /** A second lab, whose agents are of that version. */
+    Hosts(List<Uplink> uplinks, EarlierVersion version) {
+        this(
+                LabUp.bareHosts(LabFolder.of("earlier"), HUB + uplinks.size(), line -> {})
+                        .runBy(version.launcher()),
+                uplinks);
+    }
+
+    private Hosts(Lab lab, List<Uplink> uplinks) {
+        this.lab = lab;
         lab.connect(HUB, Uplink.DUAL_STACK);
         for (int index = 0; index < uplinks.size(); index++) {
             lab.connect(node(index), uplinks.get(index));

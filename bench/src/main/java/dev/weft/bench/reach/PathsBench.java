@@ -58,7 +58,7 @@ final class PathsBench extends BenchCommand {
     }
 
     /** One way for a client to fetch from the server. */
-    private record Way(String key, String words, int client, String address, boolean isRelayed) {}
+    private record Way(String key, String words, Hosts hosts, int client, String address, boolean isRelayed) {}
 
     @Parameters(hidden = true, description = "An empty folder.")
     Path folder;
@@ -69,6 +69,9 @@ final class PathsBench extends BenchCommand {
             description = "Transfers of " + SECONDS + " s on each path (default: ${DEFAULT-VALUE}).")
     private int runs;
 
+    @Option(names = "--earlier", description = "Also measure the previous version, directly and over TCP.")
+    private boolean earlier;
+
     public static void main(String[] arguments) {
         Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
         System.exit(new CommandLine(new PathsBench()).execute(arguments));
@@ -78,17 +81,23 @@ final class PathsBench extends BenchCommand {
     public Integer call() throws IOException {
         require(runs >= 1 && runs <= MAX_RUNS, "--runs takes 1 to " + MAX_RUNS);
         require(READS_RELAYED.isBuilt(), "the readable relay needs version 0.2, which a shallow clone lacks");
+        EarlierVersion previous = EarlierVersion.previous();
+        require(!earlier || previous.isBuilt(), "--earlier needs the previous version, which a shallow clone lacks");
         List<TunnelPath> paths = List.of(TunnelPath.values());
-        int server = Hosts.node(paths.size());
+        List<TunnelPath> compared = List.of(TunnelPath.DIRECT, TunnelPath.TCP);
         Figures figures = new Figures();
         List<String> loads = new ArrayList<>();
-        try (Hosts hosts = new Hosts(Stream.concat(paths.stream().map(path -> path.uplink), Stream.of(Uplink.SYMMETRIC))
-                .toList())) {
-            List<Way> ways = ways(hosts, paths, server);
+        try (Hosts hosts = new Hosts(uplinks(paths));
+                Hosts others = earlier ? new Hosts(uplinks(compared), previous) : null) {
+            List<Way> ways = ways(hosts, paths);
+            if (others != null) {
+                ways.addAll(byWeft(others, compared, "Earlier", ", version " + previous.number()));
+            }
             for (int run = 0; run < runs; run++) {
                 Map<String, Double> megabits = new HashMap<>();
                 for (Way way : ways) {
-                    Hosts.Transfer transfer = hosts.fetch(way.client, way.address, "--time", Integer.toString(SECONDS));
+                    Hosts.Transfer transfer =
+                            way.hosts.fetch(way.client, way.address, "--time", Integer.toString(SECONDS));
                     if (transfer.bytes() == 0 || transfer.isRelayed() != way.isRelayed) {
                         throw new LabException("the transfer did not take the path '" + way.words + "': " + transfer);
                     }
@@ -116,8 +125,15 @@ final class PathsBench extends BenchCommand {
                 own / megabits.getOrDefault(way.isRelayed ? NEBULA_RELAYED : NEBULA_DIRECT, 0.0));
     }
 
-    private List<Way> ways(Hosts hosts, List<TunnelPath> paths, int server) {
-        String byWeft = connect(hosts, paths, server);
+    /** Those of the clients, and then the server's. */
+    private static List<Uplink> uplinks(List<TunnelPath> paths) {
+        return Stream.concat(paths.stream().map(path -> path.uplink), Stream.of(Uplink.SYMMETRIC))
+                .toList();
+    }
+
+    private List<Way> ways(Hosts hosts, List<TunnelPath> paths) {
+        List<Way> byWeft = byWeft(hosts, paths, "", "");
+        int server = Hosts.node(paths.size());
         int direct = Hosts.node(paths.indexOf(TunnelPath.DIRECT));
         int relayed = Hosts.node(paths.indexOf(TunnelPath.NESTED));
         NebulaOverlay nebula = new NebulaOverlay(hosts, folder, NEBULA_PORT);
@@ -129,17 +145,25 @@ final class PathsBench extends BenchCommand {
         // Nebula takes the relay for a peer that it cannot reach first, but the server can reach this one.
         awaitPing(hosts, server, nebula.address(direct));
         List<Way> ways = new ArrayList<>(List.of(
-                new Way(PLAIN, "plain WireGuard", direct, PlainWireGuard.connect(hosts, server, direct), false),
-                new Way(NEBULA_DIRECT, "Nebula, direct", direct, nebula.address(server), false),
-                new Way(NEBULA_RELAYED, "Nebula, relayed", relayed, nebula.address(server), true)));
+                new Way(PLAIN, "plain WireGuard", hosts, direct, PlainWireGuard.connect(hosts, server, direct), false),
+                new Way(NEBULA_DIRECT, "Nebula, direct", hosts, direct, nebula.address(server), false),
+                new Way(NEBULA_RELAYED, "Nebula, relayed", hosts, relayed, nebula.address(server), true)));
         ways.forEach(way -> awaitPing(hosts, way.client, way.address));
-        paths.forEach(path -> ways.add(new Way(
-                path.name().toLowerCase(Locale.ROOT),
-                path.words,
-                Hosts.node(paths.indexOf(path)),
-                byWeft,
-                path != TunnelPath.DIRECT)));
+        ways.addAll(byWeft);
         return ways;
+    }
+
+    private static List<Way> byWeft(Hosts hosts, List<TunnelPath> paths, String keySuffix, String wordsSuffix) {
+        String server = connect(hosts, paths, Hosts.node(paths.size()));
+        return paths.stream()
+                .map(path -> new Way(
+                        path.name().toLowerCase(Locale.ROOT) + keySuffix,
+                        path.words + wordsSuffix,
+                        hosts,
+                        Hosts.node(paths.indexOf(path)),
+                        server,
+                        path != TunnelPath.DIRECT))
+                .toList();
     }
 
     private static void awaitPing(Hosts hosts, int node, String address) {
@@ -152,15 +176,17 @@ final class PathsBench extends BenchCommand {
     private static String connect(Hosts hosts, List<TunnelPath> paths, int server) {
         Lab lab = hosts.lab();
         WeftOverlay weft = new WeftOverlay(hosts);
-        int old = Hosts.node(paths.indexOf(TunnelPath.READABLE));
+        List<Integer> old = paths.contains(TunnelPath.READABLE)
+                ? List.of(Hosts.node(paths.indexOf(TunnelPath.READABLE)))
+                : List.of();
         // Version 0.2 cannot store a token that offers TCP.
         weft.foundWithoutTcp();
-        weft.enrol(old);
+        old.forEach(weft::enrol);
         weft.offerTcp();
-        lab.runBy(READS_RELAYED.launcher()).start(List.of(old));
+        lab.runBy(READS_RELAYED.launcher()).start(old);
         hosts.write(server, "weft.toml", "readableRelays = true\n");
         for (int node = Hosts.node(0); node <= server; node++) {
-            if (node != old) {
+            if (!old.contains(node)) {
                 weft.enrol(node);
                 weft.start(node);
             }
