@@ -160,6 +160,28 @@ class OwnersScenarioTest {
                 .doesNotContain(stolen.id);
     }
 
+    @Test
+    void aMachineThatHasRestartedWithAVoidAdmissionIsHeardAgainAfterTheRecovery() {
+        start(1);
+        SimulatedNode stolen = node(1);
+        SimulatedNode invitee = mesh.admit(node(2), Duration.ofDays(1), false);
+        mesh.boot(invitee);
+        mesh.run(5_000);
+        long genuine = stolen.core().lastEntry();
+        revoke(stolen, node(2), OptionalLong.of(1));
+        mesh.run(5_000);
+        invitee.halt();
+        mesh.boot(invitee);
+        assertThat(invitee.core().ledger().feeds().headSequence(invitee.id)).isZero();
+
+        mesh.command(
+                node(0),
+                (core, at) -> core.sign(
+                        new TrustChange.Recover(phrase, List.of(new Governance.Loss(stolen.id, genuine, null))), at));
+
+        awaitOneView(mesh.nodes.stream().filter(node -> !node.equals(stolen)).toList(), 1);
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
     void aMachineThatWasOffLearnsOfItsRevocationByAnOwnerThatWasAppointedMeanwhile(int appointments) {

@@ -267,7 +267,7 @@ public final class NodeCore {
         this.cloneEcho = new CloneEcho(clock, ownFeed, intake, announcer::announce);
         Beacons beacons = new Beacons(crypto, ledger.network(), sealed, directory::controlKeyOf, salts);
         this.lan = new LanSearch(self, clock, directory, members, activeRole, beacons, outbox, random);
-        unsent().holdAfter(ownHead());
+        unsent().holdAfter(ledger.feeds().heldSequence(self));
     }
 
     public NodeId self() {

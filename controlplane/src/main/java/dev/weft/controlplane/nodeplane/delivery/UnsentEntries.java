@@ -46,7 +46,8 @@ public final class UnsentEntries {
 
     /** Holds back what is signed from now on, and the routine entries after that number at the end of the feed. */
     public void holdAfter(long sequence) {
-        after = Math.min(sequence, ledger.feeds().headSequence(ledger.self()));
+        // Entries beyond a revocation's cut were sent too, and a recovery may make them count again.
+        after = Math.min(sequence, ledger.feeds().heldSequence(ledger.self()));
         after = entries().stream()
                 .filter(entry -> !isRoutine(entry))
                 .mapToLong(Entry::sequence)
