@@ -286,10 +286,17 @@ public final class EntryIntake {
     public void reportIfDue() {
         if (!isCatchingUp()
                 || touched.contains(ownFeed.self())
-                || ledger.overruledBy(ownFeed.self()).isPresent()
+                || !isSelfAlive()
                 || clock.millis() >= reportedAt + MAX_UNREPORTED_MILLIS) {
             finish();
         }
+    }
+
+    /** Entries that do not name this node may void its admission, or leave an accusation to be refuted. */
+    private boolean isSelfAlive() {
+        return ledger.record(ownFeed.self())
+                .filter(own -> own.status() == MemberStatus.ALIVE)
+                .isPresent();
     }
 
     /** Takes one entry, and returns the ledger's verdict. */
