@@ -112,7 +112,7 @@ final class MembersCommand extends PageCommand<MembersJson> {
         return member.services().stream()
                 .filter(service -> service.name().equals(Service.MESH))
                 .flatMap(service -> Stream.ofNullable(service.attributes().get(Service.MESH_VERSION)))
-                .filter(version -> version.matches("[0-9][0-9A-Za-z.~+-]{0,31}"))
+                .filter(version -> version.matches("[0-9][0-9A-Za-z.~+-]{0,63}"))
                 .findFirst()
                 .orElse("-");
     }

@@ -20,6 +20,7 @@ import dev.weft.controlplane.Fork;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Reach;
+import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.program.command.ExitCode;
 import java.io.IOException;
@@ -97,6 +98,16 @@ class OnlineCommandsTest {
         assertThat(lines.get(3))
                 .startsWith("node3  dead    -       -     10.86.0.19  ")
                 .endsWith(Samples.node(3).shortText() + "  -");
+    }
+
+    @Test
+    void versionOfAPackageFromChangedSourcesIsShown() {
+        String version = "0.10.0~git20270103122302.8506c957+20270103122302";
+        agent.controlPlane.snapshot = Samples.snapshot(Samples.with(
+                Samples.member(1, "node1", MemberStatus.ALIVE),
+                new Service(Service.MESH, 51820, Map.of(Service.MESH_VERSION, version))));
+
+        assertThat(succeeds("members").out()).contains(version);
     }
 
     @Test
