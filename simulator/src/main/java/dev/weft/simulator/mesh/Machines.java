@@ -156,6 +156,9 @@ final class Machines {
             die(node);
             return;
         }
+        if (step.logs().stream().anyMatch(line -> line.name().equals("feed.outdated"))) {
+            oracles.droppedUnsent(node);
+        }
         oracles.check(node);
         world.trace.add(node.core().ledger().digest());
         if (world.plan.maxLoss() == 0) {

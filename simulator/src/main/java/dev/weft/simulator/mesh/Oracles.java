@@ -16,7 +16,6 @@ import dev.weft.controlplane.ledger.Replay;
 import dev.weft.controlplane.ledger.event.Event.Dead;
 import dev.weft.controlplane.ledger.event.Event.Incarnation;
 import dev.weft.controlplane.ledger.event.EventCodec;
-import dev.weft.controlplane.nodeplane.core.Phase;
 import dev.weft.controlplane.nodeplane.replication.CloneWarning;
 import dev.weft.controlplane.nodeplane.step.DropReason;
 import dev.weft.simulator.engine.Trace;
@@ -72,6 +71,16 @@ final class Oracles {
                 "that it has sent");
     }
 
+    /** A node that turns out to run from an old disk drops what it has signed and sent to nobody. */
+    void droppedUnsent(SimulatedNode node) {
+        require(node.mayFork, node, "has dropped entries, although its disk is no copy");
+        lastSeen.getOrDefault(node.index, new HashMap<>())
+                .values()
+                .removeIf(member -> member.cause().author().equals(node.id)
+                        && member.status() != MemberStatus.REVOKED
+                        && member.status() != MemberStatus.LEFT);
+    }
+
     /** Records that the node is sending a datagram. */
     void sent(SimulatedNode node) {
         node.sentSequence =
@@ -93,7 +102,7 @@ final class Oracles {
         for (Member member : view.members()) {
             Member earlier = before.put(member.id(), member);
             boolean isOtherLife = isOtherLife(node, member);
-            if (earlier != null && !wasHeldBack(node, earlier)) {
+            if (earlier != null) {
                 checkChange(node, view, earlier, member, isOtherLife);
             }
         }
@@ -105,15 +114,6 @@ final class Oracles {
             boolean mayWait = node.mayFork || node.core().ledger().outages().isSelfAccusedAcrossASplit();
             require(own == MemberStatus.ALIVE || mayWait, node, "runs and does not refute that it is", own);
         }
-    }
-
-    /** A node that turns out to run from an old disk drops what it has signed and sent to nobody. */
-    private static boolean wasHeldBack(SimulatedNode node, Member earlier) {
-        return node.mayFork
-                && node.core().phase() == Phase.RECOVERING
-                && earlier.status() != MemberStatus.REVOKED
-                && earlier.status() != MemberStatus.LEFT
-                && earlier.cause().author().equals(node.id);
     }
 
     /** Checks that a member stays in the view permanently, whatever its status, unless its admission was void. */
