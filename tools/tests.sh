@@ -63,7 +63,7 @@ may_run() { # a regular expression
     local name
     case $tier in
         short | quick) return 1 ;;
-        selected) [[ $selection =~ ^[A-Za-z0-9,#+]+$ ]] || return 0 ;;
+        selected | pass) [[ $selection =~ ^[A-Za-z0-9,#+]+$ ]] || return 0 ;;
         *) return 0 ;;
     esac
     for name in ${selection//,/ }; do
