@@ -52,8 +52,10 @@ define_parts() {
     add_part searches walk-cores "$cores" ./run test --pass simulator '-Dtest=*SimulatorTest,ProductWalkTest,ChurnTest,LawsTest' \
         -Dsimulator.seeds=300 -Dproduct.seeds=300 -Dsimulator.runners=25000 -Dlaws.seeds=300
     add_part searches walk-labs "$product lab" ./run test --pass lab \
-        -Dtest=AccessWalkLabTest,ProductWalkLabTest,RegainedAccessLabTest,TruthLabTest,JourneyLabTest,ChatFailuresLabTest -Dlab.long=true \
-        -Dlab.walkSteps=120 -Dlab.productRounds=6 -Dlab.accessEpisodes=3 -Dlab.truthSteps=20 -Dlab.journeyMoves=40 -Dlab.chatRepeats=5
+        -Dtest=AccessWalkLabTest,ProductWalkLabTest,RegainedAccessLabTest,ChatFailuresLabTest -Dlab.long=true \
+        -Dlab.walkSteps=120 -Dlab.productRounds=6 -Dlab.accessEpisodes=3 -Dlab.chatRepeats=5
+    add_part searches walk-timed "$product lab" ./run test --pass lab-timing -Dtest=TruthLabTest,JourneyLabTest -Dlab.long=true \
+        -Dlab.truthSteps=20 -Dlab.journeyMoves=40
     add_part searches soak "$cores" ./run soak
     add_part searches fuzz "$world" ./run fuzz
 }
@@ -127,7 +129,7 @@ check() { # --continue, parts…
         fi
         read -ra words <<<"${command_of[$part]}"
         # The seeds of the walks are drawn here, so that the second try of a failed walk repeats it.
-        [[ $part != walk-labs ]] || words+=("-Dlab.productSeed=$RANDOM" "-Dlab.walkSeed=$RANDOM" "-Dlab.journeySeed=$RANDOM")
+        [[ $part != walk-@(labs|timed) ]] || words+=("-Dlab.productSeed=$RANDOM" "-Dlab.walkSeed=$RANDOM" "-Dlab.journeySeed=$RANDOM")
         started=$SECONDS hash=$(inputs_hash "$part") log=$logs/check-$part.log result=passed
         (step "${words[*]}" "check-$part" "the other parts go on" "${words[@]}") ||
             result=FAILED failed+=("$part")

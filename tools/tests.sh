@@ -144,6 +144,15 @@ check_that_all_ran() {
     [[ -z $missing ]] || printf 'no pass of tools/tests.sh ran the tests of:\n%s\n' "$missing" >>"$reports/broken"
 }
 
+# Surefire is silent about a class whose tags keep it out of a pass.
+check_that_the_named_ran() {
+    local name
+    for name in ${selection//,/ }; do
+        [[ ! $name =~ ^[A-Za-z0-9]+$ ]] || grep -qE "\] Running .*\.$name\b" "$reports/$only_pass/maven.log" ||
+            echo "$name has no test in the pass \"$only_pass\"" >>"$reports/broken"
+    done
+}
+
 # The labs leave the unit tests too little of the processors to meet their deadlines, so those go first. The simulators run in virtual
 # time, and get a processor only while nothing else wants it. That is all that runs beside the tests that assert real time.
 all_passes() { # options of Maven
@@ -227,7 +236,10 @@ run_tests() { # options of Maven
     case $tier in
         short | quick) short_passes "$@" ;;
         all | rest | long) all_passes "$@" ;;
-        pass) long_pass "$only_pass" "$@" ;;
+        pass)
+            long_pass "$only_pass" "$@"
+            check_that_the_named_ran
+            ;;
         selected) selected_passes "$@" ;;
     esac
     second_try "$@"
