@@ -220,6 +220,35 @@ class OwnersScenarioTest {
         assertThat(node(lost).core().standing()).isEqualTo(Snapshot.Standing.REVOKED);
     }
 
+    /** The revocation follows an entry that the others do not get, so they have to judge it by itself. */
+    @ParameterizedTest
+    @CsvSource({"1, REVOKED", "2, MEMBER"})
+    void aThiefsInviteesLearnThatTheyAreOutUnlessAnotherOwnerHasAppointedThem(
+            int appointer, Snapshot.Standing standing) {
+        start(1);
+        SimulatedNode stolen = node(1);
+        long genuine = stolen.core().lastEntry();
+        SimulatedNode appointed = mesh.admit(stolen, Duration.ofDays(1), false);
+        mesh.boot(appointed);
+        mesh.run(5_000);
+        mesh.command(node(appointer), (core, at) -> core.sign(new TrustChange.SetRole(appointed.id, Role.OWNER), at));
+        mesh.run(3_000);
+        SimulatedNode below = mesh.admit(appointed, Duration.ofDays(1), false);
+        mesh.boot(below);
+        mesh.run(5_000);
+
+        split(Set.of(stolen, appointed, below));
+        revoke(node(0), node(6), OptionalLong.empty());
+        revoke(node(0), stolen, OptionalLong.of(genuine));
+        mesh.run(1_000);
+        mesh.heal();
+        mesh.run(30_000);
+
+        assertThat(List.of(appointed, below))
+                .extracting(node -> node.core().standing())
+                .containsOnly(standing);
+    }
+
     @Test
     void aCutThatWouldVoidTheSignersOwnAppointmentIsRefused() {
         start(1);

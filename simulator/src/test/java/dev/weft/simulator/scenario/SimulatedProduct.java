@@ -449,6 +449,17 @@ final class SimulatedProduct implements Product {
                 .orElse(false);
     }
 
+    /** There are none here, but a machine that takes itself for a member would go on carrying its guests' packets. */
+    @Override
+    public void assertPackets(Model model, Map<Model.Probe, Boolean> expected) {
+        List<SimulatedNode> expelled = new ArrayList<>(mesh.nodes);
+        model.machines().forEach(machine -> expelled.remove(node(machine.number())));
+        await(
+                "the expelled machines learn that they are out",
+                () -> expelled.stream()
+                        .noneMatch(node -> node.isRunning() && node.core().standing() == Snapshot.Standing.MEMBER));
+    }
+
     private Optional<NodeId> party(int machine, String word) {
         return word.matches("[0-9]+")
                 ? Optional.of(node(Integer.parseInt(word)).id)

@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
@@ -97,6 +98,26 @@ final class Appointments {
 
     Set<NodeId> appointed() {
         return Collections.unmodifiableSet(appointed);
+    }
+
+    /** Those of {@link #appointed} whom appointments still reach if a node's entries after that number are void. */
+    Set<NodeId> appointedDespite(NodeId revoked, long cut) {
+        Set<NodeId> reached = Stream.of(
+                        held.recovery().signer(), held.recovery().founder())
+                .filter(Objects::nonNull)
+                .collect(Collectors.toCollection(HashSet::new));
+        Deque<NodeId> open = new ArrayDeque<>(reached);
+        while (!open.isEmpty()) {
+            NodeId author = open.poll();
+            held.changesBy(author).stream()
+                    .filter(change -> change.set().role() == Role.OWNER && mayDecide(change.entry()))
+                    .filter(change -> !author.equals(revoked) || change.entry().sequence() <= cut)
+                    .map(change -> change.set().target())
+                    .filter(reached::add)
+                    .forEach(open::add);
+        }
+        reached.retainAll(appointed);
+        return reached;
     }
 
     private void appoint(RoleChange change, Deque<NodeId> open) {

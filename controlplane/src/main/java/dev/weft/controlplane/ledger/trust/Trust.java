@@ -535,7 +535,11 @@ public final class Trust {
                     && list.members().stream().anyMatch(gone -> gone.node().equals(node));
         }
         boolean revokesIt = event instanceof Revoked revoked && revoked.target().equals(node);
-        if (rights().wasOwner(node)) {
+        // An owner outlasts its inviter, but not if the same cut voids its appointment.
+        Set<NodeId> owners = event instanceof Revoked revoked && mayOverrule.test(revoked.target())
+                ? this.appointments.appointedDespite(revoked.target(), revoked.cut())
+                : rights().appointed();
+        if (owners.contains(node)) {
             return revokesIt && mayOverrule.test(node);
         }
         Admitted at = tree.get(node);
@@ -543,7 +547,7 @@ public final class Trust {
         while (at != null
                 && at.invite() != null
                 && seen.add(at.node())
-                && !rights().wasOwner(at.node())
+                && !owners.contains(at.node())
                 && mayOverrule.test(at.node())) {
             if (revokesIt || makesVoid(at.node(), at.invite(), entry, event, mayOverrule)) {
                 return true;
