@@ -18,7 +18,6 @@ import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.routing.Ranges;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -54,7 +53,9 @@ final class InterfaceGuard {
                                     .map(Route::device))
                     .filter(device -> !device.isEmpty() && !device.equals(name))
                     .distinct()
-                    .filter(device -> machine.link(device).isEmpty() || hasOwnKey(device))
+                    .filter(device -> machine.link(device)
+                            .map(state -> isLeftBehind(device, state.link().up()))
+                            .orElse(true))
                     .toList();
         }
         return new Ownership(
@@ -65,12 +66,14 @@ final class InterfaceGuard {
                 Ranges.guests(view));
     }
 
-    private boolean hasOwnKey(String device) {
+    /** One that is down and has no key is from an agent that got no further than to create it. */
+    private boolean isLeftBehind(String device, boolean isUp) {
         try {
             return machine.wireguard(device)
                     .read()
                     .publicKey()
-                    .equals(Optional.of(settings.mesh().ownKey()));
+                    .map(settings.mesh().ownKey()::equals)
+                    .orElse(!isUp);
         } catch (CommandException e) {
             // Not a WireGuard interface, or not responding: leave it alone.
             return false;

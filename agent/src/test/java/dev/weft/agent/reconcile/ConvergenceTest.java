@@ -85,6 +85,19 @@ class ConvergenceTest {
                                 .isFalse());
     }
 
+    @Test
+    void downFindsAFormerInterfaceThatNeverGotItsKey() {
+        FakeKernel kernel = FakeKernel.withTwoNetworks();
+        Set<String> untouched = KernelText.of(kernel, kernel);
+        kernel.fails = change -> change.equals("key wg0");
+        new TestAgent(kernel.machine(), folder, EnumSet.of(Role.EXIT_USER)).run(1);
+        kernel.fails = change -> false;
+
+        new TestAgent(kernel.machine(), folder, EnumSet.of(Role.RENAMED, Role.DOWN)).run(1);
+
+        assertThat(KernelText.of(kernel, kernel)).isEqualTo(untouched);
+    }
+
     private final class Walk {
         private final int seed;
         private final Random random;
