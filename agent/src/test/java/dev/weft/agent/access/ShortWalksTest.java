@@ -75,6 +75,18 @@ class ShortWalksTest {
         }
     }
 
+    /** The restore forks the feed ahead of its versions, so their numbers no longer tell which is the later one. */
+    @Test
+    void takeBackRevivesNoRulesOfAFormerOwnerThatWasRestored(@TempDir(factory = InMemory.class) Path folder) {
+        walk("two versions are outdated, and one was signed without the right", """
+                dora: rules apply --yes +allow bob to server port 7001; dora: tag set @router staff --yes; \
+                dora: rules apply --yes +allow eve to router port 7001; anna: role set @dora member --yes; \
+                cut dora; restore dora; dora: rules apply --yes +deny bob to router; heal; \
+                anna: rules apply --yes +allow tom to server port 7001; \
+                steal phone; anna: from phone rules apply --yes +allow bob to router port 7001; \
+                anna: take-back @phone --yes""", folder);
+    }
+
     @Test
     void cutKeepsATagThatAnOwnerGaveOnTopOfAThiefsRules(@TempDir(factory = InMemory.class) Path folder) {
         try (Network network = new Network(new Machines(new WorldStage(folder, 1)))) {

@@ -21,11 +21,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -48,6 +51,11 @@ public final class RulesLog {
     private final List<RulesVersion> withoutRight = new ArrayList<>();
     private final Map<Long, Item> byHash = new HashMap<>();
     private final Map<NodeId, Long> forkedAt = new HashMap<>();
+
+    /** Only for the entries since a fork, whose numbers do not tell. */
+    private final Map<Entry, Entry> predecessors = new HashMap<>();
+
+    private final Map<Entry, Map<Long, Entry>> branches = new HashMap<>();
 
     /**
      * One version, with the lines that give it its place.
@@ -88,17 +96,13 @@ public final class RulesLog {
                             .filter(at ->
                                     feed.get(at).sequence() == feed.get(at - 1).sequence())
                             .findFirst()
-                            .ifPresent(at -> forkedAt.put(signer, feed.get(at).sequence()));
-                    // A demotion upholds only the last of an owner's texts.
+                            .ifPresent(at -> noteFork(feed.subList(at - 1, feed.size())));
                     List<RulesVersion> versions = RulesVersion.in(feed);
-                    List<RulesVersion> late = versions.stream()
-                            .takeWhile(version -> ofNetwork
-                                    && !upheldBeyondCut.contains(signer)
-                                    && ledger.uncounted().withoutRight().contains(version.last()))
-                            .toList();
+                    Set<RulesVersion> late =
+                            ofNetwork && !upheldBeyondCut.contains(signer) ? late(versions, ledger) : Set.of();
                     withoutRight.addAll(late);
                     versions.stream()
-                            .skip(late.size())
+                            .filter(version -> !late.contains(version))
                             .limit(MAX_PER_SIGNER)
                             .forEach(version -> version.text()
                                     .filter(text -> ofNetwork
@@ -110,6 +114,32 @@ public final class RulesLog {
                 .thenComparing(Item::since)
                 .thenComparingLong(Item::number)
                 .reversed());
+    }
+
+    /** A demotion upholds only the last of an owner's texts. Those that led up to it were signed with the right too. */
+    private Set<RulesVersion> late(List<RulesVersion> versions, LedgerCopy ledger) {
+        Predicate<RulesVersion> lacksRight =
+                version -> ledger.uncounted().withoutRight().contains(version.last());
+        List<RulesVersion> upheld =
+                versions.stream().filter(lacksRight.negate()).toList();
+        return versions.stream()
+                .filter(lacksRight)
+                .filter(version -> upheld.stream().noneMatch(later -> mayBuildOn(later, version)))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    private boolean mayBuildOn(RulesVersion later, RulesVersion earlier) {
+        return earlier.last().sequence() < later.last().sequence()
+                && (onBranch(later, earlier).map(earlier.last()::equals).orElse(true)
+                        || RulesText.replaced(later.text().orElse("")).contains(earlier.digest()));
+    }
+
+    private void noteFork(List<Entry> since) {
+        forkedAt.put(since.get(0).author(), since.get(0).sequence());
+        Map<Long, List<Entry>> byNumber = since.stream().collect(Collectors.groupingBy(Entry::sequence));
+        since.forEach(entry -> byNumber.getOrDefault(entry.sequence() - 1, List.of()).stream()
+                .filter(entry::follows)
+                .forEach(before -> predecessors.put(entry, before)));
     }
 
     /**
@@ -257,7 +287,20 @@ public final class RulesLog {
                 && earlier.number() < later.number()
                 && !later.isBeside()
                 && (earlier.number() < forkedAt.getOrDefault(later.signer(), Long.MAX_VALUE)
-                        || later.named().contains(earlier.version().digest()));
+                        || later.named().contains(earlier.version().digest())
+                        || onBranch(later.version(), earlier.version())
+                                .equals(Optional.of(earlier.version().last())));
+    }
+
+    /**
+     * The entry with the earlier one's number that the later one's chain leads back to; empty before a fork or a gap.
+     */
+    private Optional<Entry> onBranch(RulesVersion later, RulesVersion earlier) {
+        return Optional.ofNullable(branches.computeIfAbsent(
+                        later.last(),
+                        last -> Stream.iterate(last, Objects::nonNull, predecessors::get)
+                                .collect(Collectors.toMap(Entry::sequence, entry -> entry)))
+                .get(earlier.last().sequence()));
     }
 
     /** What differs between two files, in the words of the activity. */
