@@ -38,9 +38,9 @@ define_parts() {
     add_part rare vagrant "vagrant ansible tools/vagrant* tools/vm/image" ./run vagrant
     add_part rare release-amd64 "$downloads" ./run release --check files install upgrade image
     add_part rare release-arm64 "$downloads tools/vm/image" ./run release --check arm64 arm64-image arm64-upgrade
-    add_part rare matrix-hosts "$hosts $matrix/Host*" ./run test -Dtest=HostMatrixLabTest -Dlab.matrix=all
-    add_part rare matrix-bystanders "$hosts $matrix/Bystander*" ./run test -Dtest=BystandersLabTest -Dlab.bystanders=all
-    add_part rare matrix-containers "$hosts $matrix/Container*" ./run test -Dtest=ContainerMatrixLabTest -Dlab.containers=all
+    add_part rare matrix-hosts "$hosts $matrix/Host* $matrix/Bystander* $matrix/Container*" ./run test --pass lab \
+        -Dtest=HostMatrixLabTest,BystandersLabTest,ContainerMatrixLabTest -Dlab.long=true \
+        -Dlab.matrix=all -Dlab.bystanders=all -Dlab.containers=all
     add_part rare matrix-nats "$code/path $code/endpoint $code/tcp $labs" ./run bench matrix
     add_part rare drill "$code/diagnosis $code/finding" ./run test -Dtest=LossDrillTest -Ddrill.all=true
     add_part rare planted simulator ./run test --pass simulator '-Dtest=Planted*Test' -Dplanted.all=true
