@@ -25,11 +25,16 @@ import picocli.CommandLine.Option;
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs the command
 final class EnduranceBench extends MeshBench {
     private static final int MAX_MINUTES = 10_080;
-    /** Allows for JIT compilation and the first garbage collections. */
+    /** Allows for most JIT compilation and the first garbage collections. */
     private static final Duration SETTLE = Duration.ofMinutes(5);
 
     private static final int PROGRESS_REPORTS = 6;
+    /**
+     * Without any leak, the hour adds up to 3 MB of compiled code, and 1.5 MB of heap that is touched for the first
+     * time.
+     */
     private static final double MAX_GROWN_MEGABYTES = 5;
+
     private static final double MAX_MORE_THREADS = 2;
 
     @Option(
