@@ -33,6 +33,11 @@ class TestLab implements AutoCloseable {
 
     @Override
     public void close() {
+        // A timeout's interrupt would end the wait for the processes, and leave the lab in the next test's way.
+        boolean wasInterrupted = Thread.interrupted();
         LabDown.run(folder);
+        if (wasInterrupted) {
+            Thread.currentThread().interrupt();
+        }
     }
 }
