@@ -34,6 +34,7 @@ final class Commands {
     private static final Pattern DEVICE = Pattern.compile("@(\\S+)");
     private static final Pattern INVITE = Pattern.compile("Invite (\\w+):");
     private static final Pattern ALLOW = Pattern.compile("\\+allow (tag:)?(\\S+) to (\\S+) port (\\d+)");
+    private static final Pattern MAY_STAND = Pattern.compile("stays as shown|it is not known (whether|where) this is");
 
     private final Walk walk;
     private List<String> inGit = List.of();
@@ -137,8 +138,8 @@ final class Commands {
         if (isKilled) {
             network.start(decision.signer, network.name(decision.signer));
         }
-        // Its user must reckon with what a killed command has shown. One that fails leaves all as it was, or says so.
-        if (printed.succeeded() || isKilled || printed.err().contains("stays as shown")) {
+        // A command that fails, also with its agent, leaves all as it was, or says that it may not have.
+        if (printed.succeeded() || MAY_STAND.matcher(printed.err()).find()) {
             Report.read(printed.all(), names, decision);
             describe(typed);
             noteWhatWasAskedFor(typed, names, printed);

@@ -104,6 +104,25 @@ class StolenSessionTest {
     }
 
     @Test
+    void phoneThatRemovesItselfIsNotToldThatNothingHappened() {
+        network.connect("phone", "anna", "guest add phone --via server");
+
+        Printed removal = network.attemptFrom("phone", "dora", "guest remove phone");
+
+        assertOut("phone");
+        assertThat(removal.err()).contains("it is not known");
+    }
+
+    @Test
+    void commandWhoseAgentDiesAfterSigningSaysThatItMayStand() {
+        Printed revocation = network.attemptUntilKilled("anna", "revoke laptop --yes");
+        network.start("anna", "anna");
+
+        assertOut("laptop");
+        assertThat(revocation.err()).contains("it is not known");
+    }
+
+    @Test
     void takeBackFindsThoseWhoCameThroughSomebodyWhoIsOut() {
         letIn("revoked", from("laptop", "invite --admin"));
         letIn("left", from("laptop", "invite --admin"));

@@ -142,11 +142,16 @@ public final class Proposal<T> {
                         .println("The network keeps changing, so the outcome may differ from this: see '"
                                 + command.command() + " ledger'.");
             }
+            Call<T> signing =
+                    call.get().with("override", command.override ? true : null).with("digest", insists ? null : digest);
+            command.ifAgentIsLost = "No answer came, so it is not known whether this is signed: see '"
+                    + command.command() + " ledger'.";
             try {
-                return Optional.of(command.ask(call.get()
-                        .with("override", command.override ? true : null)
-                        .with("digest", insists ? null : digest)));
+                T answer = command.ask(signing);
+                command.ifAgentIsLost = "The agent has accepted this, but it is not known where this is in force.";
+                return Optional.of(answer);
             } catch (RefusedException e) {
+                command.ifAgentIsLost = null;
                 if (!e.isAbout("digest") || round == MAX_PREVIEWS) {
                     throw e;
                 }

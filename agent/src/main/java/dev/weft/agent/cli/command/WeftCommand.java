@@ -11,6 +11,7 @@ import dev.weft.agent.finding.Remedies;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.client.AgentNotRunningException;
 import dev.weft.agent.http.client.Call;
+import dev.weft.agent.http.connection.SocketException;
 import dev.weft.agent.instance.FolderOwner;
 import dev.weft.agent.instance.Service;
 import dev.weft.agent.os.Clock;
@@ -32,6 +33,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -58,13 +60,22 @@ public abstract class WeftCommand implements Callable<Integer> {
     @Mixin
     HelpOption help;
 
+    /** Goes before the error, which alone would read as if nothing had happened. */
+    @Nullable
+    String ifAgentIsLost;
+
     private int exitCode = ExitCode.DONE;
 
     protected abstract void run();
 
     @Override
     public final Integer call() {
-        run();
+        try {
+            run();
+        } catch (SocketException e) {
+            Optional.ofNullable(ifAgentIsLost).ifPresent(err()::println);
+            throw e;
+        }
         return exitCode;
     }
 
