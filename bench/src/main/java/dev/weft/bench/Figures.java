@@ -31,8 +31,9 @@ public final class Figures {
     }
 
     /** Adds the ratio of one figure's percentile to that of another figure measured alongside it. */
-    public void compare(String key, String peerKey, int percent, String words, double limit) {
-        add(key + "RatioP" + percent, words, 2, limit, percentile(key, percent) / percentile(peerKey, percent));
+    public void compare(String key, String peerKey, int percent, String words, @Nullable Double limit) {
+        double ratio = percentile(key, percent) / percentile(peerKey, percent);
+        row(key + "RatioP" + percent, words, 2, limit).series().add(ratio);
     }
 
     private double percentile(String key, int percent) {

@@ -46,7 +46,12 @@ final class ReconcileBench extends BenchCommand {
     private static final double MAX_QUIET_RATIO = 1;
 
     private static final double MAX_ALL_PEERS_RATIO = 2;
-    private static final double MAX_ONE_PEER_RATIO = 3;
+
+    /**
+     * A newcomer's first ping waits for this, and most of its two seconds belong to its own start. A ratio would mainly
+     * count reads: a pass that changes a peer reads them all three times, and {@code wg syncconf} once.
+     */
+    private static final double MAX_ONE_PEER_MILLIS = 250;
 
     @Parameters(hidden = true, description = "An empty folder.")
     private Path folder;
@@ -82,7 +87,7 @@ final class ReconcileBench extends BenchCommand {
         figures.compare("quietMillis", "syncQuietMillis", 50, "nothing to do, times wg syncconf", MAX_QUIET_RATIO);
         figures.compare("quietMillis", "syncQuietMillis", 99, "  p99", MAX_QUIET_RATIO);
         figures.compare("peersMillis", "syncFirstMillis", 50, "all peers, times wg syncconf", MAX_ALL_PEERS_RATIO);
-        figures.compare("addMillis", "syncAddMillis", 50, "one peer more, times wg syncconf", MAX_ONE_PEER_RATIO);
+        figures.compare("addMillis", "syncAddMillis", 50, "one peer more, times wg syncconf", null);
         System.out.println();
         figures.table().forEach(System.out::println);
         System.out.println();
@@ -141,7 +146,7 @@ final class ReconcileBench extends BenchCommand {
         Map<PublicKey32, FarEnds.Session> before = far.sessions();
         Snapshot more = many.snapshot(peers + 1);
         double millis = timed(() -> reconcilePass.pass(more));
-        into.add("addMillis", "one peer more: ms", 1, millis);
+        into.add("addMillis", "one peer more: ms", 1, MAX_ONE_PEER_MILLIS, millis);
         into.add("addProcesses", "one peer more: processes", 0, runner.count());
         into.add("addNamed", "one peer more: peers named to wg", 0, 1, (double) runner.peersNamed());
         into.add("addBroken", "one peer more: other sessions that did not go on", 0, 0, (double) far.broken(before));
