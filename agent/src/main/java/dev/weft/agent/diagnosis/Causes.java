@@ -41,7 +41,8 @@ public final class Causes {
             Code.PLANE_STALE,
             Code.DHT_UNREACHABLE,
             Code.ENDPOINT_UNRESOLVED,
-            Code.IPV4_UNREACHABLE);
+            Code.IPV4_UNREACHABLE,
+            Code.NETWORK_UNREACHABLE);
 
     private final Snapshot snapshot;
     private final List<Link> links;

@@ -123,6 +123,19 @@ class CausesTest {
     }
 
     @Test
+    void anUnpluggedRouterHasOneWarning(WorldStage stage) {
+        Machine router = stage.found(stage.machineInLan("router"));
+        stage.join(stage.machine("laptop", Kind.PUBLIC), router);
+        router.weft("route", "add", Stage.LAN);
+        router.weft("route", "approve", "router", Stage.LAN);
+        router.set(Fault.UNPLUGGED, true);
+        stage.pass(ofMinutes(1));
+
+        assertThat(Mesh.findings(router)).contains("network-unreachable");
+        assertThat(summary(router)).containsOnlyOnce("warning").contains("[machine-offline]");
+    }
+
+    @Test
     void lossIsNoFirewall(WorldStage stage) {
         List<Machine> all = Mesh.of(stage, "one", "two", "three", "four");
         Mesh.awaitAllPings(stage, all, Mesh.SOON);
