@@ -125,6 +125,24 @@ class TrueStoriesTest {
     }
 
     @Test
+    void aVerdictThatAMembersFileHidesConfirmsNoTunnel() {
+        story.begin(1, Fault.POWERLESS);
+        story.pass(HOOK_MILLIS);
+        // That makes node1 a silent peer, whose handshakes are answered and whose packets are dropped.
+        assertThat(story.site.machine(2).pings(story.site.machine(1))).isFalse();
+        story.pass(HOOK_MILLIS);
+        story.begin(2, Fault.PAUSED);
+        story.end(1, Fault.POWERLESS);
+        story.pass(HOOK_MILLIS);
+        story.use(PlaneKind.STATIC, List.of(1));
+        story.pass(Chronicle.TUNNEL_MILLIS);
+
+        assertThat(story.site.machine(1).pings(story.site.machine(2))).isFalse();
+        assertThat(story.get(1, "/v1/members/node2").at("/tunnel/cause").asText())
+                .isEqualTo("no-answer");
+    }
+
+    @Test
     void theEndOfAConnectionOverTcpKillsNobody() {
         stage.world.name("hub.example.org", story.site.machine(1).outerAddress());
         story.restart(1, "config", "set", "relay", "true");

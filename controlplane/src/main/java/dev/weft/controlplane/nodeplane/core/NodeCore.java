@@ -228,7 +228,7 @@ public final class NodeCore {
                 members,
                 new ProbeActions(self, clock, ledger, transmitter, intake, gossip, outbox, random),
                 random);
-        TunnelProbes probes = new TunnelProbes(ledger, tunnels, transmitter, detector::patience, random);
+        TunnelProbes probes = new TunnelProbes(ledger, tunnels, activeRole, transmitter, detector::patience, random);
         RelayChoice relays = new RelayChoice(self, ledger, members, tunnels, transmitter);
         this.reachability = new Reachability(
                 clock,

@@ -8,6 +8,7 @@ import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.NodeRecord;
 import dev.weft.controlplane.ledger.event.Event.Announced;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
+import dev.weft.controlplane.nodeplane.delivery.ActiveRole;
 import dev.weft.controlplane.nodeplane.delivery.Transmitter;
 import dev.weft.controlplane.nodeplane.delivery.TunnelPaths;
 import dev.weft.controlplane.nodeplane.wire.Message.Ping;
@@ -66,6 +67,7 @@ public final class TunnelProbes {
 
     private final Ledger ledger;
     private final TunnelPaths tunnels;
+    private final ActiveRole activeRole;
     private final Transmitter transmitter;
     private final LongToIntFunction patience;
     private final RandomGenerator random;
@@ -102,11 +104,13 @@ public final class TunnelProbes {
     public TunnelProbes(
             Ledger ledger,
             TunnelPaths tunnels,
+            ActiveRole activeRole,
             Transmitter transmitter,
             LongToIntFunction patience,
             RandomGenerator random) {
         this.ledger = ledger;
         this.tunnels = tunnels;
+        this.activeRole = activeRole;
         this.transmitter = transmitter;
         this.patience = patience;
         this.random = random;
@@ -310,7 +314,10 @@ public final class TunnelProbes {
     }
 
     private void probe(NodeId peer, State state, long now) {
-        if (!isAlive(peer)) {
+        // A passive node checks no accusation, and need not show it. Its probes must then speak for themselves.
+        boolean isAway =
+                !isAlive(peer) && (activeRole.isTaken() || tunnels.path().dead().contains(peer));
+        if (isAway) {
             // A stalled or absent agent responds to no one, which says nothing about its tunnel.
             state.unanswered = 0;
             silent.remove(peer);
@@ -322,7 +329,7 @@ public final class TunnelProbes {
         if (state.unanswered >= TunnelProbe.SILENT_PROBES && !state.isSinceDeath && state.roundTripMillis.isPresent()) {
             silent.add(peer);
         }
-        state.nextAt = now + (soon && !isDead(peer) ? waitMillis(state, now) : DOUBT_MILLIS);
+        state.nextAt = now + (soon && !(isAway && isDead(peer)) ? waitMillis(state, now) : DOUBT_MILLIS);
         Optional<InetSocketAddress> to = tunnels.to(peer);
         if (to.isPresent()) {
             state.sentAt = now;
