@@ -78,8 +78,7 @@ final class NewsJudge {
         } else if (status.equals("alive")) {
             // A return that this machine has missed is told late, with the time at which it happened.
             long since = Screens.millis(member.required("since"));
-            boolean wasMissed = truth.hasRestarted(self, since, now);
-            long signed = wasMissed && truth.datesRightly(self) && truth.datesRightly(other) ? since : now;
+            long signed = since < now && truth.hasRestarted(self, since, now) ? since : now;
             // Its announcement may come by way of another member, which has not missed it yet.
             judge.require(
                     IntStream.rangeClosed(Site.COORDINATOR, truth.site.size())

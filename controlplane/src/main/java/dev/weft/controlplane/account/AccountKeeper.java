@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  *   dead, and a notice arrives  dead and missed   stopped, since now
  *   alive, long after a notice  alive             suspect, which people read as stopped
  *   alive                       dead              alive, since now or since its agent started
+ *   alive, by an old entry      dead              the same, unless nothing speaks against the entry for a moment
  *   nothing yet                 dead              the same, until there is a new incarnation
  * </pre>
  */
@@ -36,7 +37,9 @@ final class AccountKeeper {
 
     static final long CALM_MILLIS = 180_000;
 
-    /** A coordinator sends its statuses and the entries apart, and repeats what is lost after a heartbeat. */
+    /**
+     * Entries arrive in pieces, and apart from a coordinator's statuses. What is lost is repeated after a heartbeat.
+     */
     static final long CATCH_UP_MILLIS = 2_000;
 
     /** A plane that works has found a stopped member gone by then. */
@@ -58,6 +61,7 @@ final class AccountKeeper {
     private long calmAt = NEVER;
     private long graceEndsAt = NEVER;
     private long heldUntil = NEVER;
+    private long returnsAt = NEVER;
     private long stoppedBy = NEVER;
     private boolean hasStopped;
     private @Nullable EntryRef accusation;
@@ -79,7 +83,9 @@ final class AccountKeeper {
     }
 
     long nextWakeMillis() {
-        return Math.min(Math.min(heldUntil, hasStopped ? NEVER : stoppedBy), Math.min(calmAt, graceEndsAt));
+        return returnsAt != NEVER
+                ? returnsAt
+                : Math.min(Math.min(heldUntil, hasStopped ? NEVER : stoppedBy), Math.min(calmAt, graceEndsAt));
     }
 
     /**
@@ -97,6 +103,9 @@ final class AccountKeeper {
     /** @param said what the plane says of that incarnation */
     void see(Observation said, long incarnation, StopNotice.@Nullable Purpose notice, Moment at) {
         boolean isRenewed = incarnation > account.incarnation();
+        if (awaitsLaterNews(said, isRenewed, at)) {
+            return;
+        }
         Observation seen = withNotice(unlessOutdated(said, isRenewed, at), notice, isRenewed);
         stoppedBy = notice == null ? NEVER : Math.min(isRenewed ? NEVER : stoppedBy, at.millis() + STOPPING_MILLIS);
         hasStopped = at.millis() >= stoppedBy
@@ -127,6 +136,16 @@ final class AccountKeeper {
             case ALIVE, LEFT, REVOKED -> false;
         };
         account = new Account(incarnation, now, history, isMissed, restarts >= MAX_RESTARTS);
+    }
+
+    /** An announcement that this machine had missed arrives before the verdicts that may have followed it. */
+    private boolean awaitsLaterNews(Observation said, boolean isRenewed, Moment at) {
+        boolean isOldReturn = isRenewed
+                && (account.now().status() == MemberStatus.DEAD || account.isMissed())
+                && said.status() == MemberStatus.ALIVE
+                && said.since().toEpochMilli() <= at.wallMillis() - LAG_MILLIS;
+        returnsAt = isOldReturn && at.millis() < returnsAt ? Math.min(returnsAt, at.millis() + CATCH_UP_MILLIS) : NEVER;
+        return returnsAt != NEVER;
     }
 
     /** A grace that an earlier run has begun goes on, but leaves this run the time to hear of a return. */
@@ -216,11 +235,12 @@ final class AccountKeeper {
 
     /**
      * An entry's time is nearer to the event than its arrival here, if it is fresh or of the time when this machine was
-     * off.
+     * off. But a slow clock can date an accusation, however fresh it looks, into a time in which the member was there.
      */
     private Instant dated(Observation seen, Observation before, Instant clock) {
         Instant signed = seen.since();
-        boolean isCredible = signed.isAfter(clock.minusMillis(LAG_MILLIS))
+        boolean isAccused = seen.status() == MemberStatus.SUSPECT || seen.status() == MemberStatus.DEAD;
+        boolean isCredible = (!isAccused && signed.isAfter(clock.minusMillis(LAG_MILLIS)))
                 || (clock.isBefore(catchesUpUntil) && signed.isAfter(ranUntil.minusMillis(LAG_MILLIS)));
         return isCredible && signed.isAfter(before.since()) && signed.isBefore(clock) ? signed : clock;
     }

@@ -33,6 +33,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** From the entries that reach the founder to what it tells of the others. */
@@ -114,9 +115,27 @@ class AccountsTest extends LedgerStory {
         Instant healed = Instant.ofEpochMilli(now);
         arrive(unheard, stillAway);
         startAnna();
+        pass(2_000);
 
         assertThat(events).allMatch(event -> event.member().id().equals(boris.id));
         assertThat(shown.account(member(boris)).now().since()).isAfter(healed);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anAnnouncementThatWasMissedWaitsForWhatHasFollowedIt(boolean hasFailedSince) {
+        lose(anna, Evidence.SILENT);
+        Entry missed = anna.at(now).announce("anna");
+        pass(60_000);
+        arrive(missed);
+        assertThat(accounts.nextWakeMillis()).isEqualTo(now + 2_000);
+        if (hasFailedSince) {
+            Entry suspicion = boris.at(now - 30_000).suspect(life(anna));
+            arrive(suspicion, boris.at(now - 28_000).declareDead(life(anna), suspicion));
+        }
+        pass(2_000);
+
+        assertThat(alerts).isEqualTo(hasFailedSince ? List.of(Kind.DEAD) : List.of(Kind.DEAD, Kind.RECOVERED));
     }
 
     @Test
@@ -158,10 +177,10 @@ class AccountsTest extends LedgerStory {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aSlowClockDatesNoDeathIntoATimeInWhichThisMachineSawTheMember(boolean hasRestarted) {
-        long stuck = now + 1_000;
+    @CsvSource({"false, 49000", "true, 49000", "false, 5000"})
+    void aSlowClockDatesNoDeathIntoATimeInWhichThisMachineSawTheMember(boolean hasRestarted, long lagMillis) {
         pass(50_000);
+        long stuck = now - lagMillis;
         if (hasRestarted) {
             accounts = new Accounts(shown.accounts(), Instant.ofEpochMilli(now), new Moment(now, now));
         }
