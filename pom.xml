@@ -281,6 +281,10 @@
             <trimStackTrace>false</trimStackTrace>
             <!-- sqlite-jdbc loads a native library, which JDK 24 and newer warn about unless it is allowed. -->
             <argLine>-Dfile.encoding=UTF-8 -XX:+UseSerialGC -Xmx2g --enable-native-access=ALL-UNNAMED ${test.javaOptions}</argLine>
+            <!-- The launchers see to that for the product. Without a locale, Java refuses every path that is not ASCII. -->
+            <environmentVariables>
+              <LC_ALL>C.UTF-8</LC_ALL>
+            </environmentVariables>
             <properties>
               <!-- One class after the other, but for those that say something else. Java's fork-join pool, which is the default, starts
                    further ones where a test waits. -->

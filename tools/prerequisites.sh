@@ -167,7 +167,7 @@ require_browser() {
 # serve. So is what gives one machine of a lab a wrong clock.
 require_test_programs() {
     local prometheus=(prometheus libfaketime)
-    require_programs iperf3:iperf3 dig:bind9-dnsutils ssh:openssh-client jq:jq openssl:openssl
+    require_programs iperf3:iperf3 dig:bind9-dnsutils ssh:openssh-client jq:jq openssl:openssl git:git
     if [[ ! -x target/prometheus/usr/bin/promtool || ! -d target/prometheus/usr/share/doc/libfaketime ]]; then
         refresh_lists
         ! package_exists promtool || prometheus+=(promtool) # a package of its own since Debian 13

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -141,6 +142,7 @@ class RunScriptTest {
     }
 
     @Test
+    @Tag("slow") // it needs git, which a source archive does without
     void cloneWithWindowsLineEndsKeepsItsScripts() throws IOException {
         String said = bash("""
                 cp "$0/.gitattributes" . && git init -q && git add . && rm -r run tools
