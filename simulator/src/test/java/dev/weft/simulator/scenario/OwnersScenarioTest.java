@@ -160,6 +160,32 @@ class OwnersScenarioTest {
                 .doesNotContain(stolen.id);
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    void aRecoveryReachesTheOneMemberWhomAThiefHasSpared(long seed) {
+        start(seed);
+        SimulatedNode stolen = node(1);
+        long genuine = stolen.core().lastEntry();
+        for (int victim = 2; victim < SIZE; victim++) {
+            revoke(stolen, node(victim), OptionalLong.empty());
+        }
+        mesh.run(10_000);
+        mesh.losePower(stolen);
+
+        mesh.cutOff(node(0));
+        mesh.command(
+                node(3),
+                (core, at) -> core.sign(
+                        new TrustChange.Recover(phrase, List.of(new Governance.Loss(stolen.id, genuine, null))), at));
+        // It misses the broadcast, but is back before anybody suspects it.
+        mesh.run(100);
+        mesh.heal();
+        mesh.run(1_500);
+
+        assertThat(node(0).core().ledger().recoveryKeys().signer()).isNotNull();
+        awaitOneView(allBut(stolen), seed);
+    }
+
     @Test
     void aMachineThatHasRestartedWithAVoidAdmissionIsHeardAgainAfterTheRecovery() {
         start(1);

@@ -188,9 +188,13 @@ public final class IntroductionHandler {
             sync.answer(new Want(0, List.of(new Range(node, theirHead, held))), MAX_ANSWER_PACKETS)
                     .forEach(packet -> transmitter.reply(node, from, packet));
         }
+        offerRecovery(node, from);
+    }
+
+    /** For a machine that a thief may have revoked, or that refuses this one on a thief's word. */
+    public void offerRecovery(NodeId node, InetSocketAddress to) {
         if (ledger.recoveryKeys().signer() != null && isDue(node, recoveryAt, ANSWER_PERIOD_MILLIS)) {
-            // It may be a machine that a thief has revoked.
-            RecoverySpread.packets(ledger, clock.millis()).forEach(packet -> transmitter.reply(node, from, packet));
+            RecoverySpread.packets(ledger, clock.millis()).forEach(packet -> transmitter.reply(node, to, packet));
         }
     }
 

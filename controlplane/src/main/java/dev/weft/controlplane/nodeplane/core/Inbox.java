@@ -436,6 +436,8 @@ final class Inbox {
             case REFUSED -> {
                 answers.doubted(sender, from, (Refused) message);
                 answers.refused(sender, (Refused) message);
+                // A refusal is a sign of life, so its sender is never among the silent, who are sent the recovery.
+                introductionHandler.offerRecovery(sender, from);
             }
             case SIGHTED -> reachability.sighted(sender, (Sighted) message);
             case RELAY_REQUEST -> reachability.requested(sender, (RelayRequest) message);
