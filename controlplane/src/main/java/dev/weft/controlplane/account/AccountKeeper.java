@@ -10,6 +10,7 @@ import dev.weft.controlplane.time.Moment;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  *   dead, and a notice arrives  dead and missed   stopped, since now
  *   alive, long after a notice  alive             suspect, which people read as stopped
  *   alive                       dead              alive, since now or since its agent started
- *   alive, by an old entry      dead              the same, unless nothing speaks against the entry for a moment
+ *   alive, by old hearsay       dead              the same, until nothing has spoken against it for a moment
+ *   suspect, in a new life      dead              the same
  *   nothing yet                 dead              the same, until there is a new incarnation
  * </pre>
  */
@@ -64,6 +66,7 @@ final class AccountKeeper {
     private long returnsAt = NEVER;
     private long stoppedBy = NEVER;
     private boolean hasStopped;
+    private StopNotice.@Nullable Purpose lastNotice;
     private @Nullable EntryRef accusation;
     private boolean isFromAfar;
 
@@ -83,9 +86,9 @@ final class AccountKeeper {
     }
 
     long nextWakeMillis() {
-        return returnsAt != NEVER
-                ? returnsAt
-                : Math.min(Math.min(heldUntil, hasStopped ? NEVER : stoppedBy), Math.min(calmAt, graceEndsAt));
+        return LongStream.of(heldUntil, returnsAt, hasStopped ? NEVER : stoppedBy, calmAt, graceEndsAt)
+                .min()
+                .orElseThrow();
     }
 
     /**
@@ -102,10 +105,22 @@ final class AccountKeeper {
 
     /** @param said what the plane says of that incarnation */
     void see(Observation said, long incarnation, StopNotice.@Nullable Purpose notice, Moment at) {
-        boolean isRenewed = incarnation > account.incarnation();
-        if (awaitsLaterNews(said, isRenewed, at)) {
-            return;
+        boolean isHearsay = said.status() == MemberStatus.ALIVE && said.reason() == Reason.REPORTED;
+        boolean wasAway = account.now().status() == MemberStatus.DEAD || account.isMissed();
+        boolean mayBeBack = wasAway && incarnation > account.incarnation();
+        // An announcement that this machine had missed arrives before the verdict that may have followed it.
+        boolean isOld = mayBeBack && isHearsay && said.since().toEpochMilli() <= at.wallMillis() - LAG_MILLIS;
+        returnsAt = isOld && at.millis() < returnsAt ? Math.min(returnsAt, at.millis() + CATCH_UP_MILLIS) : NEVER;
+        if (returnsAt != NEVER || (mayBeBack && said.status() == MemberStatus.SUSPECT)) {
+            follow(account.now(), account.incarnation(), lastNotice, at);
+        } else {
+            follow(isHearsay ? said.because(Reason.NONE) : said, incarnation, notice, at);
         }
+    }
+
+    private void follow(Observation said, long incarnation, StopNotice.@Nullable Purpose notice, Moment at) {
+        lastNotice = notice;
+        boolean isRenewed = incarnation > account.incarnation();
         Observation seen = withNotice(unlessOutdated(said, isRenewed, at), notice, isRenewed);
         stoppedBy = notice == null ? NEVER : Math.min(isRenewed ? NEVER : stoppedBy, at.millis() + STOPPING_MILLIS);
         hasStopped = at.millis() >= stoppedBy
@@ -136,16 +151,6 @@ final class AccountKeeper {
             case ALIVE, LEFT, REVOKED -> false;
         };
         account = new Account(incarnation, now, history, isMissed, restarts >= MAX_RESTARTS);
-    }
-
-    /** An announcement that this machine had missed arrives before the verdicts that may have followed it. */
-    private boolean awaitsLaterNews(Observation said, boolean isRenewed, Moment at) {
-        boolean isOldReturn = isRenewed
-                && (account.now().status() == MemberStatus.DEAD || account.isMissed())
-                && said.status() == MemberStatus.ALIVE
-                && said.since().toEpochMilli() <= at.wallMillis() - LAG_MILLIS;
-        returnsAt = isOldReturn && at.millis() < returnsAt ? Math.min(returnsAt, at.millis() + CATCH_UP_MILLIS) : NEVER;
-        return returnsAt != NEVER;
     }
 
     /** A grace that an earlier run has begun goes on, but leaves this run the time to hear of a return. */

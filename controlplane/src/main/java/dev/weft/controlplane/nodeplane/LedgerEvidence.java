@@ -12,18 +12,23 @@ import dev.weft.controlplane.ledger.NodeRecord;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
-/** Tells from the ledger why this node shows members as suspect or dead. */
+/** Tells from the ledger why this node shows members as suspect or dead, and who is alive only by hearsay. */
 final class LedgerEvidence {
     private LedgerEvidence() {}
 
-    static Map<NodeId, Account> of(View shown, Ledger ledger) {
+    /** @param isHeard whether a datagram has just come from the member itself */
+    static Map<NodeId, Account> of(View shown, Ledger ledger, Predicate<NodeId> isHeard) {
         Map<NodeId, Account> accounts = new HashMap<>();
         for (Member member : shown.members()) {
             if (member.status() == MemberStatus.SUSPECT || member.status() == MemberStatus.DEAD) {
                 ledger.record(member.id())
                         .ifPresent(record -> accounts.put(
                                 member.id(), Account.of(member, observation(member, record, ledger.self()))));
+            } else if (member.status() == MemberStatus.ALIVE && !isHeard.test(member.id())) {
+                accounts.put(
+                        member.id(), Account.of(member, Observation.of(member).because(Reason.REPORTED)));
             }
         }
         return accounts;

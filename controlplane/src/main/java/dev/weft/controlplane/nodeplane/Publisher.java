@@ -47,7 +47,7 @@ final class Publisher {
                 core.get().standing(),
                 view,
                 core.get().reachability().reach(),
-                LedgerEvidence.of(view, core.get().ledger()));
+                LedgerEvidence.of(view, core.get().ledger(), core.get()::isHeard));
         this.namesakes = NamingOrder.of(view, core.get().ledger());
         this.status = currentStatus("", "");
     }
@@ -116,7 +116,7 @@ final class Publisher {
                 standing,
                 view,
                 reach,
-                LedgerEvidence.of(view, core.get().ledger()));
+                LedgerEvidence.of(view, core.get().ledger(), core.get()::isHeard));
         listeners.tell(snapshot, events);
     }
 

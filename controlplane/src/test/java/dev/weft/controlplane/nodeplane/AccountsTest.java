@@ -43,6 +43,7 @@ class AccountsTest extends LedgerStory {
     private final List<MembershipEvent> events = new ArrayList<>();
     private final List<Kind> alerts = new ArrayList<>();
     private Snapshot shown;
+    private boolean isHeard = true;
 
     @BeforeEach
     void found() {
@@ -53,7 +54,12 @@ class AccountsTest extends LedgerStory {
     private Snapshot look() {
         View view = ledger.view();
         Snapshot said = new Snapshot(
-                0, founder.id, Snapshot.Standing.MEMBER, view, Reach.NONE, LedgerEvidence.of(view, ledger));
+                0,
+                founder.id,
+                Snapshot.Standing.MEMBER,
+                view,
+                Reach.NONE,
+                LedgerEvidence.of(view, ledger, node -> isHeard));
         return accounts.see(said, Set.of(), new Moment(now, now));
     }
 
@@ -115,7 +121,6 @@ class AccountsTest extends LedgerStory {
         Instant healed = Instant.ofEpochMilli(now);
         arrive(unheard, stillAway);
         startAnna();
-        pass(2_000);
 
         assertThat(events).allMatch(event -> event.member().id().equals(boris.id));
         assertThat(shown.account(member(boris)).now().since()).isAfter(healed);
@@ -127,15 +132,29 @@ class AccountsTest extends LedgerStory {
         lose(anna, Evidence.SILENT);
         Entry missed = anna.at(now).announce("anna");
         pass(60_000);
+        isHeard = false;
         arrive(missed);
         assertThat(accounts.nextWakeMillis()).isEqualTo(now + 2_000);
         if (hasFailedSince) {
             Entry suspicion = boris.at(now - 30_000).suspect(life(anna));
-            arrive(suspicion, boris.at(now - 28_000).declareDead(life(anna), suspicion));
+            arrive(suspicion);
+            assertThat(ofAnna().now().status()).isEqualTo(MemberStatus.DEAD);
+            arrive(boris.at(now - 28_000).declareDead(life(anna), suspicion));
         }
         pass(2_000);
 
         assertThat(alerts).isEqualTo(hasFailedSince ? List.of(Kind.DEAD) : List.of(Kind.DEAD, Kind.RECOVERED));
+        assertThat(ofAnna().now().reason()).isEqualTo(hasFailedSince ? Reason.SILENT : Reason.NONE);
+    }
+
+    @Test
+    void aMemberThatIsHeardIsBackAtOnceWhateverItsClockSays() {
+        lose(anna, Evidence.SILENT);
+        long stuck = now;
+        pass(60_000);
+        arrive(anna.at(stuck).announce("anna"));
+
+        assertThat(alerts).containsExactly(Kind.DEAD, Kind.RECOVERED);
     }
 
     @Test
@@ -145,7 +164,7 @@ class AccountsTest extends LedgerStory {
         lose(boris, Evidence.SILENT);
         take(suspicion, verdict);
         View view = ledger.view();
-        Map<NodeId, Account> said = new HashMap<>(LedgerEvidence.of(view, ledger));
+        Map<NodeId, Account> said = new HashMap<>(LedgerEvidence.of(view, ledger, node -> isHeard));
         said.put(
                 anna.id,
                 Account.of(

@@ -284,6 +284,11 @@ public final class NodeCore {
         return ShownView.of(ledger.view(), detector::isShownDead);
     }
 
+    /** Whether a datagram has just come from the member. */
+    public boolean isHeard(NodeId member) {
+        return transmitter.isHeard(member, clock.millis());
+    }
+
     /** How many members {@link #shownView} has as dead, without the cost of building it. */
     public long shownDead() {
         return members.dead().stream().filter(detector::isShownDead).count();

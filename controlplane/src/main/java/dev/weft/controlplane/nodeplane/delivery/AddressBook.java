@@ -86,6 +86,11 @@ public final class AddressBook {
         return heard.containsKey(peer);
     }
 
+    boolean isHeard(NodeId peer, long now) {
+        Heard last = heard.get(peer);
+        return last != null && now - last.at < FRESH_MILLIS;
+    }
+
     List<InetSocketAddress> addressesOf(NodeId peer, long now) {
         Heard last = heard.get(peer);
         if (last != null && now - last.at < FRESH_MILLIS) {

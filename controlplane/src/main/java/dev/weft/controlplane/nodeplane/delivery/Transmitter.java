@@ -240,6 +240,11 @@ public final class Transmitter {
         return addresses.wasHeard(peer);
     }
 
+    /** Whether one has come in the last few seconds. */
+    public boolean isHeard(NodeId peer, long now) {
+        return addresses.isHeard(peer, now);
+    }
+
     /** Sends an introduction, unless one was sent a moment ago. */
     public void introduce(NodeId peer, long now) {
         Long last = introducedAt.get(peer);
