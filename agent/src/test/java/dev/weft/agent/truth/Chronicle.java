@@ -37,6 +37,8 @@ public final class Chronicle {
     /** A minute until each pair has a path, from a rest that begins 20 s after the last event; see reachability.md. */
     public static final long MENDING_MILLIS = 80_000;
 
+    private static final long FOLLOWED_LEAD_MILLIS = 600_000;
+
     final Site site;
 
     private final Map<Integer, Long> mendedAt = new TreeMap<>();
@@ -125,6 +127,12 @@ public final class Chronicle {
     /** A machine dates by its own clock, and its entries' times never go back; see ledger.md. */
     boolean datesRightly(int node) {
         return !soFar(then -> then.has(node, Condition.AHEAD, Condition.BEHIND));
+    }
+
+    /** An entry is dated later than all that its author has seen, also of a clock that is ahead; see ledger.md. */
+    long entriesLeadMillis() {
+        boolean wasAhead = soFar(then -> then.marks().stream().anyMatch(mark -> mark.condition() == Condition.AHEAD));
+        return wasAhead ? FOLLOWED_LEAD_MILLIS : 0;
     }
 
     public boolean soFar(Predicate<Situation> fact) {

@@ -171,7 +171,9 @@ final class ScreenJudge {
         if (offline.find()) {
             int other = truth.site.named(offline.group(1));
             judge.require(
-                    truth.ever(NOTICE_MILLIS, time, then -> !then.talk(author, other)), "a verdict has a cause", entry);
+                    truth.ever(NOTICE_MILLIS + truth.entriesLeadMillis(), time, then -> !then.talk(author, other)),
+                    "a verdict has a cause",
+                    entry);
         }
     }
 

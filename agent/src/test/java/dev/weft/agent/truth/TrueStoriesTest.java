@@ -112,6 +112,22 @@ class TrueStoriesTest {
     }
 
     @Test
+    void aVerdictOnAMemberThatHasSinceLeftTheCoordinatorPagesNobody() {
+        story.use(PlaneKind.COORDINATOR);
+        story.pass(HOOK_MILLIS);
+        story.begin(1, Fault.UNPLUGGED);
+        story.split(Set.of(Site.COORDINATOR, 1));
+        story.use(PlaneKind.GOSSIP, List.of(2));
+        story.split(Set.of());
+        story.pass(NOTICE_MILLIS);
+        story.begin(2, Fault.UNPLUGGED);
+        story.end(1, Fault.UNPLUGGED);
+        story.pass(NOTICE_MILLIS);
+
+        assertThat(story.pages(1)).noneMatch(page -> page.contains("node2"));
+    }
+
+    @Test
     void aDeadMemberStaysMissedThroughAllPlanes() {
         story.use(PlaneKind.COORDINATOR);
         story.begin(5, Fault.POWERLESS);

@@ -109,7 +109,9 @@ final class AccountKeeper {
         boolean wasAway = account.now().status() == MemberStatus.DEAD || account.isMissed();
         boolean mayBeBack = wasAway && incarnation > account.incarnation();
         // An announcement that this machine had missed arrives before the verdict that may have followed it.
-        boolean isOld = mayBeBack && isHearsay && said.since().toEpochMilli() <= at.wallMillis() - LAG_MILLIS;
+        boolean isOld = mayBeBack
+                && isHearsay
+                && Math.abs(at.wallMillis() - said.since().toEpochMilli()) >= LAG_MILLIS;
         returnsAt = isOld && at.millis() < returnsAt ? Math.min(returnsAt, at.millis() + CATCH_UP_MILLIS) : NEVER;
         if (returnsAt != NEVER || (mayBeBack && said.status() == MemberStatus.SUSPECT)) {
             follow(account.now(), account.incarnation(), lastNotice, at);
@@ -121,7 +123,7 @@ final class AccountKeeper {
     private void follow(Observation said, long incarnation, StopNotice.@Nullable Purpose notice, Moment at) {
         lastNotice = notice;
         boolean isRenewed = incarnation > account.incarnation();
-        Observation seen = withNotice(unlessOutdated(said, isRenewed, at), notice, isRenewed);
+        Observation seen = withNotice(unlessOutdated(said, at), notice, isRenewed);
         stoppedBy = notice == null ? NEVER : Math.min(isRenewed ? NEVER : stoppedBy, at.millis() + STOPPING_MILLIS);
         hasStopped = at.millis() >= stoppedBy
                 || (notice != null && !isRenewed && account.now().status() != MemberStatus.ALIVE);
@@ -164,19 +166,16 @@ final class AccountKeeper {
     }
 
     /**
-     * The coordinator has a member for dead that left it without a goodbye. That verdict shows for a moment when the
-     * member announces its return to that plane, or when this machine starts with an old ledger.
+     * The coordinator suspects before it judges, so a verdict without a suspicion is one that this machine has missed.
+     * The member may since have left that plane without a goodbye, or come back to it, and the entries that say so
+     * follow.
      */
-    private Observation unlessOutdated(Observation said, boolean isRenewed, Moment at) {
+    private Observation unlessOutdated(Observation said, Moment at) {
         Observation was = account.now();
         boolean isSudden = said.reason() == Reason.COORDINATOR
                 && said.status() == MemberStatus.DEAD
                 && was.status() == MemberStatus.ALIVE;
-        if (!isSudden || at.millis() >= heldUntil) {
-            heldUntil = NEVER;
-        } else if (isRenewed || was.reason() == Reason.UNCHECKED) {
-            heldUntil = Math.min(heldUntil, at.millis() + CATCH_UP_MILLIS);
-        }
+        heldUntil = isSudden && at.millis() < heldUntil ? Math.min(heldUntil, at.millis() + CATCH_UP_MILLIS) : NEVER;
         return heldUntil == NEVER ? said : was.because(Reason.UNCHECKED);
     }
 

@@ -34,7 +34,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** From the entries that reach the founder to what it tells of the others. */
 class AccountsTest extends LedgerStory {
@@ -127,10 +126,10 @@ class AccountsTest extends LedgerStory {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void anAnnouncementThatWasMissedWaitsForWhatHasFollowedIt(boolean hasFailedSince) {
+    @CsvSource({"false, 0", "true, 0", "true, 240000"})
+    void anAnnouncementThatWasMissedWaitsForWhatHasFollowedIt(boolean hasFailedSince, long aheadMillis) {
         lose(anna, Evidence.SILENT);
-        Entry missed = anna.at(now).announce("anna");
+        Entry missed = anna.at(now + aheadMillis).announce("anna");
         pass(60_000);
         isHeard = false;
         arrive(missed);
