@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *   dead, and a notice arrives  dead and missed   stopped, since now
  *   alive, long after a notice  alive             suspect, which people read as stopped
  *   alive                       dead              alive, since now or since its agent started
- *   alive, by old hearsay       dead              the same, until nothing has spoken against it for a moment
+ *   old news of a new life      dead              the same for a moment, in which the rest arrives
  *   suspect, in a new life      dead              the same
  *   nothing yet                 dead              the same, until there is a new incarnation
  * </pre>
@@ -108,9 +108,9 @@ final class AccountKeeper {
         boolean isHearsay = said.status() == MemberStatus.ALIVE && said.reason() == Reason.REPORTED;
         boolean wasAway = account.now().status() == MemberStatus.DEAD || account.isMissed();
         boolean mayBeBack = wasAway && incarnation > account.incarnation();
-        // An announcement that this machine had missed arrives before the verdict that may have followed it.
+        // What this machine has missed arrives life by life, and each announcement before the verdict that followed it.
         boolean isOld = mayBeBack
-                && isHearsay
+                && (isHearsay || said.status() == MemberStatus.DEAD)
                 && Math.abs(at.wallMillis() - said.since().toEpochMilli()) >= LAG_MILLIS;
         returnsAt = isOld && at.millis() < returnsAt ? Math.min(returnsAt, at.millis() + CATCH_UP_MILLIS) : NEVER;
         if (returnsAt != NEVER || (mayBeBack && said.status() == MemberStatus.SUSPECT)) {

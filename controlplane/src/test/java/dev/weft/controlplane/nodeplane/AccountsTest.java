@@ -147,6 +147,20 @@ class AccountsTest extends LedgerStory {
     }
 
     @Test
+    void theEndOfALifeThatWasMissedExplainsNoLaterAbsence() {
+        lose(anna, Evidence.SILENT);
+        long then = now;
+        pass(60_000);
+        isHeard = false;
+        take(anna.at(then).announce("anna"));
+        Entry suspicion = boris.at(then).write(new Event.Suspected(life(anna), Evidence.REFUSED));
+        arrive(suspicion, boris.at(then).declareDead(life(anna), suspicion));
+        arrive(anna.at(then).announce("anna"));
+
+        assertThat(ofAnna().now().reason()).isEqualTo(Reason.SILENT);
+    }
+
+    @Test
     void aMemberThatIsHeardIsBackAtOnceWhateverItsClockSays() {
         lose(anna, Evidence.SILENT);
         long stuck = now;
