@@ -2,10 +2,13 @@ package dev.weft.simulator.laws;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.ledger.trust.Limits;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -76,6 +79,34 @@ class JudgedHistoriesTest {
 
         founder.lacking(anna, boris.id).forEach(entry -> founder.take(entry, anna));
         assertThat(founder.ledger.rights().owners()).containsExactly(founder.id, anna.id);
+    }
+
+    @Test
+    void forgettingRegainsItsForceWhenAPlainEntryCompletesACut() {
+        List<Entry> backup = Stage.backup(boris);
+        stage.name(boris, "printer", "10.0.0.1");
+        stage.name(boris, "scanner", "10.0.0.2");
+        world.pull(founder, boris);
+        stage.sign(founder, new TrustChange.Revoke(boris.id));
+        Machine visitor = world.join(
+                founder.inviter.issue(new InviteRequest(Duration.ofHours(1), 1, false, new JoinTerms(List.of(), 60))),
+                founder);
+        world.sign(visitor, new TrustChange.Leave());
+        world.pull(founder, visitor);
+        for (int check = 0; check < 8; check++) {
+            world.pass(Duration.ofSeconds(10));
+            world.keepHouse(founder, founder::sweep);
+        }
+        Machine restored = stage.restore(boris, backup);
+        stage.sign(restored, new TrustChange.Revoke(founder.id));
+        anna.lacking(founder, founder.id).forEach(entry -> anna.take(entry, founder));
+        assertThat(anna.ledger.tombstones().of(visitor.id)).isPresent();
+        anna.lacking(restored, boris.id).forEach(entry -> anna.take(entry, restored));
+        assertThat(anna.ledger.rights().owners()).doesNotContain(founder.id);
+
+        anna.lacking(founder, boris.id).forEach(entry -> anna.take(entry, founder));
+        assertThat(anna.ledger.rights().owners()).contains(founder.id);
+        assertThat(anna.ledger.tombstones().of(visitor.id)).isPresent();
     }
 
     @Test

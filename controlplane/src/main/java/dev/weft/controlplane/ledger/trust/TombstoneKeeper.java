@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the {@link Tombstones} in step with the entries that are in force. Finding those takes long, and most entries
@@ -25,6 +26,7 @@ final class TombstoneKeeper {
     private final Set<NodeId> forgetters = new HashSet<>();
 
     private boolean isStale;
+    private @Nullable Appointments settledUnder;
     private Map<NodeId, Entry> forgotten = Map.of();
 
     /** What an entry does to the tombstones. */
@@ -76,8 +78,10 @@ final class TombstoneKeeper {
 
     /** Rule 5: only the lists of an owner or of the recovery key are in force. */
     void settle(Appointments appointments) {
-        if (isStale && !forgetters.isEmpty()) {
+        // Even a plain entry changes the owners, if it completes a cut.
+        if ((isStale || !appointments.equals(settledUnder)) && !forgetters.isEmpty()) {
             isStale = false;
+            settledUnder = appointments;
             tombstones.set(
                     appointments.deciders().stream()
                             .filter(forgetters::contains)
