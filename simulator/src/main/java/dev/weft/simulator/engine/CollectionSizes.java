@@ -41,6 +41,9 @@ public final class CollectionSizes {
     }
 
     private void visit(@Nullable Object object, String name) {
+        if (unbounded.isInstance(object)) {
+            return;
+        }
         if (object instanceof Map<?, ?> map) {
             seen.accept(name, map.size());
             map.values().forEach(value -> visit(value, name));
@@ -55,7 +58,7 @@ public final class CollectionSizes {
     }
 
     private boolean isInspected(Class<?> type) {
-        return type.getName().startsWith("dev.weft.") && !type.isEnum() && type != unbounded && type != Entry.class;
+        return type.getName().startsWith("dev.weft.") && !type.isEnum() && type != Entry.class;
     }
 
     private static List<Field> fieldsOf(Class<?> type) {
