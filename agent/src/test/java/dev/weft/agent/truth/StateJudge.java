@@ -39,11 +39,11 @@ record StateJudge(Chronicle truth, Falsehoods judge, int self, int other) {
             default -> false;
         };
         // The evidence may be older than this machine's knowledge of it.
-        long from = Math.min(
-                since,
-                member.has("entryTime") && !reason.equals("coordinator")
-                        ? Screens.millis(member.get("entryTime"))
-                        : since);
+        long signed = member.has("entryTime") && !reason.equals("coordinator")
+                ? Screens.millis(member.get("entryTime"))
+                : since;
+        // A clock that was ahead has left no trace of how much older.
+        long from = signed > now && !truth.datesRightly(witness) ? truth.startMillis() : Math.min(since, signed);
         judge.require(
                 truth.ever(now - from + NOTICE_MILLIS, now, cause), "the reason '" + reason + "' was caused", member);
     }

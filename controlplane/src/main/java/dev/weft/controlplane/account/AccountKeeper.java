@@ -67,6 +67,10 @@ final class AccountKeeper {
     private long stoppedBy = NEVER;
     private boolean hasStopped;
     private StopNotice.@Nullable Purpose lastNotice;
+
+    /** Whether the notice that holds was here before this run began. */
+    private boolean isNoticeOld = true;
+
     private @Nullable EntryRef accusation;
     private boolean isFromAfar;
 
@@ -121,8 +125,9 @@ final class AccountKeeper {
     }
 
     private void follow(Observation said, long incarnation, StopNotice.@Nullable Purpose notice, Moment at) {
-        lastNotice = notice;
         boolean isRenewed = incarnation > account.incarnation();
+        isNoticeOld &= notice != null && !(isRenewed && lastNotice != null);
+        lastNotice = notice;
         Observation seen = withNotice(unlessOutdated(said, at), notice, isRenewed);
         stoppedBy = notice == null ? NEVER : Math.min(isRenewed ? NEVER : stoppedBy, at.millis() + STOPPING_MILLIS);
         hasStopped = at.millis() >= stoppedBy
@@ -242,9 +247,10 @@ final class AccountKeeper {
      * off. But a slow clock can date an accusation, however fresh it looks, into a time in which the member was there.
      */
     private Instant dated(Observation seen, Observation before, Instant clock) {
-        Instant signed = seen.since();
+        Instant signed = isNoticeOld ? ranUntil : seen.since();
         boolean isAccused = seen.status() == MemberStatus.SUSPECT || seen.status() == MemberStatus.DEAD;
-        boolean isCredible = (!isAccused && signed.isAfter(clock.minusMillis(LAG_MILLIS)))
+        boolean isCredible = isNoticeOld
+                || (!isAccused && signed.isAfter(clock.minusMillis(LAG_MILLIS)))
                 || (clock.isBefore(catchesUpUntil) && signed.isAfter(ranUntil.minusMillis(LAG_MILLIS)));
         return isCredible && signed.isAfter(before.since()) && signed.isBefore(clock) ? signed : clock;
     }

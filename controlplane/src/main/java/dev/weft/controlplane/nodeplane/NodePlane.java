@@ -12,6 +12,7 @@ import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.StopNotice;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.TunnelProbe;
 import dev.weft.controlplane.TunnelReport;
@@ -57,6 +58,7 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The decentralized control plane: the protocol core, driven by one thread over UDP, with its ledger on disk. */
@@ -96,8 +98,11 @@ public final class NodePlane implements ControlPlane, MemberCaller {
         }
         core.keepNotesIn(folder);
         Ledger loaded = core.get().ledger();
-        this.ranUntil =
-                loaded.feeds().head(loaded.self()).map(loaded.times()::at).orElse(Instant.EPOCH);
+        this.ranUntil = Stream.concat(Stream.of(loaded.self()), StopNotice.in(loaded.view()).keySet().stream())
+                .flatMap(author -> loaded.feeds().head(author).stream())
+                .map(loaded.times()::at)
+                .max(Instant::compareTo)
+                .orElse(Instant.EPOCH);
         this.publisher = new Publisher(core);
         publisher.subscribe((snapshot, events) -> governance.signDue());
     }
@@ -379,7 +384,9 @@ public final class NodePlane implements ControlPlane, MemberCaller {
                 .thenApply(Publisher::snapshot);
     }
 
-    /** When the last run signed its last entry, which is its notice if it was stopped. */
+    /**
+     * When the last run signed its last entry, which is its notice if it was stopped, or got another member's notice.
+     */
     public Instant ranUntil() {
         return ranUntil;
     }

@@ -84,12 +84,16 @@ class AccountsTest extends LedgerStory {
     }
 
     private void stopAnna(Purpose purpose) {
+        giveNotice(purpose);
+        lose(anna, Evidence.REFUSED);
+    }
+
+    private void giveNotice(Purpose purpose) {
         long incarnation = life(anna).sequence();
         Map<String, String> fields = StopNotice.TOPIC.writer().apply(new StopNotice(purpose, incarnation));
         arrive(anna.at(now)
                 .write(new Event.Stated(
                         StopNotice.TOPIC.name(), false, StopNotice.KEY, incarnation, new TreeMap<>(fields))));
-        lose(anna, Evidence.REFUSED);
     }
 
     private void startAnna() {
@@ -220,6 +224,21 @@ class AccountsTest extends LedgerStory {
         arrive(suspicion, boris.at(stuck).declareDead(life(anna), suspicion));
 
         assertThat(ofAnna().now().since().toEpochMilli()).isEqualTo(now);
+    }
+
+    @Test
+    void aStopWhoseNoticeCameJustBeforeThisMachinesOwnIsDatedThen() {
+        pass(20_000);
+        giveNotice(Purpose.SHUTDOWN);
+        Instant ranUntil = Instant.ofEpochMilli(now);
+        now += 3_600_000;
+        accounts = new Accounts(shown.accounts(), ranUntil, new Moment(now, now));
+        pass(0);
+        pass(12_000);
+        lose(anna, Evidence.SILENT);
+
+        assertThat(ofAnna().now().reason()).isEqualTo(Reason.STOPPED);
+        assertThat(ofAnna().now().since()).isEqualTo(ranUntil);
     }
 
     @Test
