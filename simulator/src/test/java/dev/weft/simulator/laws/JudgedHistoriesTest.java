@@ -7,6 +7,7 @@ import dev.weft.controlplane.Role;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.JoinTerms;
+import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.trust.Limits;
 import java.time.Duration;
 import java.util.List;
@@ -38,6 +39,27 @@ class JudgedHistoriesTest {
         stage.checkpoint(restored);
         world.pull(founder, restored);
         assertThat(Stage.names(founder)).containsEntry("printer", "10.0.0.2");
+    }
+
+    @Test
+    void restoredMachineWritesNoCheckpointBeforeEntriesThatItHasToName() {
+        List<Entry> backup = Stage.backup(anna);
+        List<String> names = List.of("printer", "scanner", "camera", "nas");
+        names.forEach(name -> stage.name(anna, name, "10.0.0.1"));
+        world.pull(founder, anna);
+        Machine restored = stage.restore(anna, backup);
+        restored.lacking(founder, anna.id).forEach(entry -> restored.take(entry, founder));
+        restored.synced();
+        world.keepHouse(restored, restored::retain);
+
+        assertThat(restored.ledger.feeds().held())
+                .allSatisfy(entry -> assertThat(
+                                world.event(entry) instanceof Event.Checkpoint checkpoint
+                                        ? checkpoint.kept()
+                                        : List.<Long>of())
+                        .allMatch(number -> number < entry.sequence()));
+        stage.checkpoint(restored);
+        assertThat(Stage.names(restored)).containsOnlyKeys(names);
     }
 
     @Test

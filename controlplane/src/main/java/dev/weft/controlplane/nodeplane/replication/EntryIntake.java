@@ -232,6 +232,10 @@ public final class EntryIntake {
     /** Nothing reads the ledger between two parts, since an accusation may be released by one and kept by the next. */
     private void writeCheckpoint() {
         checkpointRoom = 0;
+        if (ownFeed.nextSequence(clock.wallMillis()) <= ledger.feeds().headSequence(ownFeed.self())) {
+            // It would stand before entries of another run that it has to name. The next decision tries again.
+            return;
+        }
         int overflow = Checkpoints.overflow(ledger, ownFeed.self(), releaseMillis());
         if (overflow > 0) {
             outbox.warn("checkpoint.overflow", "released", overflow);
