@@ -44,6 +44,12 @@ final class DeathChecks {
         confirm(node, life);
     }
 
+    /** A silence counts from the member's last datagram at the earliest. */
+    void heardFrom(NodeId node, long now) {
+        doubts.computeIfPresent(
+                node, (same, doubt) -> new Doubt(doubt.life, Math.max(doubt.since, now), doubt.isAfresh));
+    }
+
     /** Whether this node has known of the doubt for at least {@code millis}. */
     boolean isDoubtedFor(NodeId node, long millis, long now) {
         Doubt known = doubts.get(node);

@@ -298,6 +298,8 @@ public final class FailureDetector {
         }
         if (queries.isSuspect(node)) {
             deaths.forget(node);
+        } else {
+            deaths.heardFrom(node, now);
         }
     }
 

@@ -207,6 +207,12 @@ public class MassFailureTest {
         heal("a stall", 15_000);
     }
 
+    /** With this seed, two members hear it between two stalls, just before their checks fail. */
+    @Test
+    void aMemberThatWasHeardAMomentAgoIsNotShownAsDead() {
+        with(2).aMemberThatStallsWhileASplitHealsIsNotShownAsDeadByItsOwnSide();
+    }
+
     /** Its side has long heard the other again when the other side's author takes everybody else off its list. */
     @Test
     void aMemberThatStallsWhileALateAuthorRetractsIsNotShownAsDeadByItsOwnSide() {
