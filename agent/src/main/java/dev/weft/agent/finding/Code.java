@@ -241,8 +241,9 @@ public enum Code {
     TUNNEL_UNANSWERED(
             Symptom.TUNNELS,
             Severity.WARNING,
-            "No WireGuard handshake with the member succeeds. Its port is blocked, or both machines are behind"
-                    + " NATs that allow no direct path.",
+            "No WireGuard handshake with the member succeeds. Its port is blocked, both machines are behind"
+                    + " NATs that allow no direct path, or it has lost its way to the internet, and only the members in"
+                    + " its LAN still hear it.",
             "Open or forward the WireGuard port, UDP 51820 by default, on one side, or run 'weft config set relay true' on a member that both can reach."),
     TUNNEL_SILENT(
             Symptom.TUNNELS,

@@ -98,7 +98,7 @@ final class Verdict {
             return Cause.STAYS_STOPPED;
         } else if (state == State.DOWN) {
             return Cause.OFFLINE;
-        } else if (reason == Reason.COORDINATOR && !probe.isSilent()) {
+        } else if (reason == Reason.COORDINATOR && probe.unansweredProbes() < TunnelProbe.BLOCKED_PROBES) {
             return Cause.UNREPORTED;
         }
         return state.works() || path.status() == TunnelState.Status.UNCONFIRMED ? Cause.AGENT_DOWN : Cause.UNTESTED;

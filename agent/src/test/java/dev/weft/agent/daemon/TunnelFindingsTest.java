@@ -60,6 +60,7 @@ class TunnelFindingsTest {
             DEAD     | COORDINATOR | UP       | answered since       | UP      | COORDINATOR_LOST | MEMBER_UNREPORTED
             DEAD     | COORDINATOR | UP       | answered since stale | UP      | WORKS            |
             DEAD     | COORDINATOR | UP       | silent since         | UP      | AGENT_DOWN       | AGENT_DOWN
+            DEAD     | COORDINATOR | UP       | briefly silent since | UP      | UNREPORTED       | MEMBERS_DEAD
             DEAD     | RESTARTING  | UP       | -                    | UP      | RESTARTING       |
             DEAD     | OVERDUE     | UP       | missed               | UP      | AGENT_DOWN       | AGENT_DOWN
             DEAD     | STOPPED     | UP       | -                    | UP      | STOPPED          |

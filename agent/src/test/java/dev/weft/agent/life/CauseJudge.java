@@ -42,11 +42,19 @@ final class CauseJudge implements Judge {
             for (FindingJson cause : causes(node)) {
                 boolean isTrue = node == culprit
                         ? OF_ISOLATION.contains(cause.code())
-                        : cause.code().equals(code) && story.site.id(culprit).equals(cause.id());
+                        : (cause.code().equals(code) || isAliveInItsLan(cause, culprit))
+                                && story.site.id(culprit).equals(cause.id());
                 require(isTrue || hasSecondCause(node, cause, culprit), "no machine names another cause", node, cause);
             }
         }
         require(isNamed, "some machine names the cause", culprit, story.now());
+    }
+
+    /** Its neighbours vouch for it, so those outside see only that its tunnel fails. */
+    private boolean isAliveInItsLan(FindingJson cause, int culprit) {
+        return cause.has(Code.TUNNEL_UNANSWERED)
+                && story.now().has(culprit, Condition.ROUTELESS)
+                && story.now().has(culprit, Condition.HIDDEN, Condition.IN_LAN);
     }
 
     /** A network without UDP or IPv4 is a cause too, once the one relay for it fails. */

@@ -250,9 +250,13 @@ final class ScreenJudge {
         };
         judge.require(hasCause, "the finding " + code + " has a cause", finding.path("evidence"));
         if (finding.path("commands").toString().contains("weft up")) {
-            // The advice rests on the last answer through the tunnel.
+            // The advice rests on the last answer through the tunnel, and a lossy line can swallow all later ones.
             judge.require(
-                    truth.ever(TUNNEL_MILLIS, now, then -> named.stream().anyMatch(other -> !then.acts(other))),
+                    truth.ever(
+                            TUNNEL_MILLIS,
+                            now,
+                            then -> named.stream()
+                                    .anyMatch(other -> !then.acts(other) || then.has(other, Condition.LOSSY))),
                     "only an absent agent is to be started",
                     finding.path("evidence"));
         }
