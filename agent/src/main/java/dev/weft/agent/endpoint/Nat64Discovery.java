@@ -11,6 +11,7 @@ import dev.weft.agent.path.Candidates;
 import dev.weft.agent.path.Hints;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
+import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
@@ -164,7 +165,15 @@ public final class Nat64Discovery implements EndpointSource {
 
     private List<Finding> cutOff(List<NodeId> needing, Search search) {
         Snapshot snapshot = search.snapshot();
+        // A member with IPv4 that this machine reaches would vouch for any other that runs.
+        boolean hasWitness =
+                needing.stream().anyMatch(member -> !search.silent().contains(member));
         return needing.stream()
+                .filter(member -> !hasWitness
+                        || snapshot.view()
+                                .member(member)
+                                .filter(known -> known.status() == MemberStatus.DEAD)
+                                .isEmpty())
                 .filter(member -> search.silent().contains(member)
                         && !snapshot.reach().relays().containsKey(member))
                 .filter(member -> endpoints(member, search)

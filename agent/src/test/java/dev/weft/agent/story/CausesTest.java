@@ -46,6 +46,18 @@ class CausesTest {
     }
 
     @Test
+    void aMachineWithoutIpv4DoesNotBlameThatForAMemberThatIsOff(WorldStage stage) {
+        Machine cloud = stage.found(stage.machine("cloud", Kind.DUAL_STACK));
+        Machine home = stage.join(stage.machine("home", Kind.PUBLIC), cloud);
+        Machine modern = stage.join(stage.machine("modern", Kind.IPV6_ONLY), cloud);
+        Mesh.awaitPing(stage, modern, home, ofMinutes(1));
+        home.set(Fault.POWERLESS, true);
+        stage.pass(ofMinutes(2));
+
+        assertThat(Mesh.findings(modern)).contains("members-dead").doesNotContain("ipv4-unreachable");
+    }
+
+    @Test
     void aDeadRelayIsOneFindingAndNoFirewall(WorldStage stage) {
         Tutorial net = Tutorial.on(stage, Kind.SYMMETRIC);
         net.cloud.set(Fault.POWERLESS, true);
