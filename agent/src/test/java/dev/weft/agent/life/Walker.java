@@ -108,7 +108,11 @@ public final class Walker {
     /** Lets the judges have the network at rest, for as long as the manual lets anything take. */
     public void rest() {
         // A members file is a copy that grows old, so nothing is promised to come right under it.
-        use(plane == PlaneKind.STATIC ? PlaneKind.GOSSIP : plane);
+        // And a member that has moved out of its coordinator's reach is a fault that rightly stays on every status.
+        boolean isStranded = story.members().stream()
+                .anyMatch(node ->
+                        story.now().has(node, Condition.REMOTE) && story.now().plane(node) == PlaneKind.COORDINATOR);
+        use(plane == PlaneKind.STATIC || isStranded ? PlaneKind.GOSSIP : plane);
         story.use(
                 PlaneKind.GOSSIP,
                 story.members().stream()

@@ -130,7 +130,7 @@ final class ScreenJudge {
                 screens.membersText());
         judge.require(
                 hasLine(screens.statusText(), tunnel.path("summary").asText() + " .*" + name)
-                        && (isUp(tunnel) || !hasLine(screens.statusText(), "connected .*(?<!through )" + name)),
+                        && (isUp(tunnel) || !hasLine(screens.statusText(), "connected [^:\\n]*(?<!through )" + name)),
                 "weft status agrees with the list",
                 member,
                 tunnel,
