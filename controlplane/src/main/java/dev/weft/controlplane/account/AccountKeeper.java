@@ -107,16 +107,31 @@ final class AccountKeeper {
         return isFromAfar;
     }
 
-    /** @param said what the plane says of that incarnation */
-    void see(Observation said, long incarnation, StopNotice.@Nullable Purpose notice, Moment at) {
+    /**
+     * @param said what the plane says of that incarnation
+     * @param isListedBySelf whether the account rests on an outage of this machine
+     */
+    void see(
+            Observation said,
+            long incarnation,
+            StopNotice.@Nullable Purpose notice,
+            boolean isListedBySelf,
+            Moment at) {
         boolean isHearsay = said.status() == MemberStatus.ALIVE && said.reason() == Reason.REPORTED;
         boolean wasAway = account.now().status() == MemberStatus.DEAD || account.isMissed();
         boolean mayBeBack = wasAway && incarnation > account.incarnation();
-        // What this machine has missed arrives life by life, and each announcement before the verdict that followed it.
-        boolean isOld = mayBeBack
-                && (isHearsay || said.status() == MemberStatus.DEAD)
+        boolean isOld = (isHearsay || said.status() == MemberStatus.SUSPECT || said.status() == MemberStatus.DEAD)
                 && Math.abs(at.wallMillis() - said.since().toEpochMilli()) >= LAG_MILLIS;
-        returnsAt = isOld && at.millis() < returnsAt ? Math.min(returnsAt, at.millis() + CATCH_UP_MILLIS) : NEVER;
+        if (!isOld || at.millis() >= returnsAt) {
+            returnsAt = NEVER;
+        } else if (returnsAt == NEVER && mayBeBack && said.status() != MemberStatus.SUSPECT) {
+            // What this machine has missed arrives life by life, each announcement before the verdict that followed it.
+            returnsAt = at.millis() + CATCH_UP_MILLIS;
+        } else if (returnsAt == NEVER && isListedBySelf && said.status() != MemberStatus.DEAD) {
+            // No answer has ended the outage: this machine was restored, and its earlier run's entries have replaced
+            // it.
+            returnsAt = at.millis() + LAG_MILLIS;
+        }
         if (returnsAt != NEVER || (mayBeBack && said.status() == MemberStatus.SUSPECT)) {
             follow(account.now(), account.incarnation(), lastNotice, at);
         } else {

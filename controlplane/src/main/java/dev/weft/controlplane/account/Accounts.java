@@ -52,7 +52,10 @@ public final class Accounts {
                     member.id(),
                     id -> new AccountKeeper(
                             new Account(member.incarnation(), seen, List.of(), false, false), ranUntil, startedAt));
-            keeper.see(seen, member.incarnation(), isSelf ? null : notices.get(member.id()), at);
+            Observation was = keeper.account().now();
+            boolean isListedBySelf =
+                    was.reason() == Reason.OUTAGE && said.self().equals(was.witness());
+            keeper.see(seen, member.incarnation(), isSelf ? null : notices.get(member.id()), isListedBySelf, at);
             accounts.put(member.id(), keeper.account());
             members.add(member.withStatus(keeper.account().now().status()));
         }

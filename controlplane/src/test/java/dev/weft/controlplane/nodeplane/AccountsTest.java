@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.Account;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.MembershipEvent;
 import dev.weft.controlplane.MembershipEvent.Kind;
 import dev.weft.controlplane.Observation;
 import dev.weft.controlplane.Observation.Reason;
 import dev.weft.controlplane.Reach;
+import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.StopNotice;
 import dev.weft.controlplane.StopNotice.Purpose;
@@ -162,6 +164,21 @@ class AccountsTest extends LedgerStory {
         arrive(anna.at(then).announce("anna"));
 
         assertThat(ofAnna().now().reason()).isEqualTo(Reason.SILENT);
+    }
+
+    @Test
+    void anOwnOutageThatEndsWithoutAnAnswerRevivesNobodyAtOnce() {
+        Service mesh = new Service(Service.MESH, 1, Map.of(FeatureLevel.ATTRIBUTE, "" + FeatureLevel.OUTAGES));
+        arrive(anna.write(new Event.Announced("anna", anna.wireguardKey(), List.of(), List.of(), List.of(mesh))));
+        pass(60_000);
+        arrive(founder.at(now).write(new Event.Outage(0, 0, List.of(life(anna).shortHash()))));
+        isHeard = false;
+        arrive(founder.at(now).write(new Event.Outage(0, 1, List.of())));
+        pass(9_000);
+        assertThat(alerts).containsExactly(Kind.DEAD);
+
+        pass(1_000);
+        assertThat(alerts).containsExactly(Kind.DEAD, Kind.RECOVERED);
     }
 
     @Test
