@@ -43,7 +43,9 @@ record StateJudge(Chronicle truth, Falsehoods judge, int self, int other) {
                 ? Screens.millis(member.get("entryTime"))
                 : since;
         // A clock that was ahead has left no trace of how much older.
-        long from = signed > now && !truth.datesRightly(witness) ? truth.startMillis() : Math.min(since, signed);
+        long from = signed > now && !truth.datesRightly(witness)
+                ? truth.startMillis()
+                : Math.min(since, signed > since ? signed - truth.entriesLeadMillis() : signed);
         judge.require(
                 truth.ever(now - from + NOTICE_MILLIS, now, cause), "the reason '" + reason + "' was caused", member);
     }
