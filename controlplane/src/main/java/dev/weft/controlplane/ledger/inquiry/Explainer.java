@@ -96,8 +96,10 @@ final class Explainer {
             }
         }
         reportAsides(Long.MAX_VALUE);
-        lines.subList(admitted, lines.size()).sort(Comparator.comparing(Line::time));
+        int timed = lines.size();
         addCause();
+        lines.subList(admitted, member.status() == MemberStatus.REVOKED ? timed : lines.size())
+                .sort(Comparator.comparing(Line::time));
         return new Explanation(member, List.copyOf(lines), leftOut, incarnationHistory.wholeSince(Gaps.of(ledger)));
     }
 
