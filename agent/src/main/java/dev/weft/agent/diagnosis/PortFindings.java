@@ -10,6 +10,9 @@ import dev.weft.controlplane.Observation;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.invite.Contact;
+import java.net.InetAddress;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -48,19 +51,37 @@ final class PortFindings {
                             + ": a firewall on this machine or on its way out may block " + ownPort(snapshot)
                             + "; without tunnels it would be cut off"));
         }
-        // A NAT drops a public machine's calls without any firewall. The member behind it can call out, and judges that
-        // path.
-        View view = snapshot.view();
-        boolean isPublic = view.member(snapshot.self())
-                .filter(self -> Inbound.of(self, view).isOpen())
-                .isPresent();
         return inside.stream()
-                .filter(member -> !isPublic || Inbound.of(member, view) != Inbound.CLOSED)
+                .filter(member -> !isBehindAnotherNat(member, snapshot))
                 .map(member -> Code.CONTROL_PORT_BLOCKED.found(
                         member,
                         member.name() + ": its agent answers through the tunnel alone" + tried(Stream.of(member))
                                 + ": a firewall there, here or on the way may block that UDP port; without the tunnel"
                                 + " it would be cut off"))
+                .toList();
+    }
+
+    /**
+     * A NAT drops calls without any firewall. If this machine is public, the member can call out and judges that path.
+     */
+    private static boolean isBehindAnotherNat(Member member, Snapshot snapshot) {
+        View view = snapshot.view();
+        return Inbound.of(member, view) == Inbound.CLOSED
+                && view.member(snapshot.self())
+                        .filter(self -> Inbound.of(self, view).isOpen() || areApart(self, member))
+                        .isPresent();
+    }
+
+    private static boolean areApart(Member one, Member other) {
+        List<InetAddress> these = outerAddresses(one);
+        List<InetAddress> those = outerAddresses(other);
+        return !these.isEmpty() && !those.isEmpty() && Collections.disjoint(these, those);
+    }
+
+    private static List<InetAddress> outerAddresses(Member member) {
+        return member.endpoints().stream()
+                .filter(at -> !Contact.isPrivate(at))
+                .map(Endpoint::address)
                 .toList();
     }
 

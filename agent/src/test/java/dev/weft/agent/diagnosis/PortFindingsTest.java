@@ -2,12 +2,19 @@ package dev.weft.agent.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.routing.Inbound;
 import dev.weft.agent.testing.Samples;
+import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The findings for control planes that get no response. */
 class PortFindingsTest {
@@ -26,6 +33,19 @@ class PortFindingsTest {
             assertThat(warning.evidence()).contains("node2", "UDP 198.18.0.2:51821", "firewall");
         });
         assertThat(PortFindings.of(alive, Set.of())).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"198.18.0.1:51820, 1", "198.18.0.2:51820, 0"})
+    void twoMembersBehindNatsSuspectAFirewallOnlyIfTheyShareARouter(String outer, int warnings) {
+        Service closed = new Service(Service.MESH, 51820, Map.of(Inbound.ATTRIBUTE, Inbound.CLOSED.word()));
+        Snapshot hidden = Samples.snapshot(
+                Samples.with(Samples.member(1, "node1", MemberStatus.ALIVE), closed),
+                Samples.with(Samples.member(2, "node2", MemberStatus.ALIVE), closed)
+                        .withEndpoints(List.of(Endpoint.parse(outer))),
+                Samples.member(3, "node3", MemberStatus.ALIVE));
+
+        assertThat(PortFindings.of(hidden, Set.of(TWO))).hasSize(warnings);
     }
 
     @Test
