@@ -88,6 +88,25 @@ class ShortWalksTest {
     }
 
     @Test
+    void ownerIsToldOfAGuestThatItsTwoRunsHaveTaggedDifferently(@TempDir(factory = InMemory.class) Path folder) {
+        try (Network network = new Network(new Machines(new WorldStage(folder, 1)))) {
+            Walk walk = new Walk(network, Walk.Size.ONE);
+            network.add("cloud", "server", "");
+            List.of(
+                            "server: guest set @tablet --no-tags",
+                            "cut server",
+                            "restore server",
+                            "server: tag set @tablet contractor contractor --yes",
+                            "server: rules apply --yes +allow tablet to server port 7001",
+                            "heal")
+                    .forEach(walk::take);
+            assertThat(walk.faults()).as(network::transcript).isEmpty();
+            assertThat(network.findings("server")).contains("decisions-conflict");
+            assertThat(network.transcript()).contains("tablet has the tag contractor.");
+        }
+    }
+
+    @Test
     void cutKeepsATagThatAnOwnerGaveOnTopOfAThiefsRules(@TempDir(factory = InMemory.class) Path folder) {
         try (Network network = new Network(new Machines(new WorldStage(folder, 1)))) {
             Walk walk = new Walk(network, Walk.Size.TWO);

@@ -302,7 +302,9 @@ public final class Walk {
                 .filter(access -> cast.has(access.who()) && !has(access))
                 .collect(Collectors.toCollection(() -> new TreeSet<>(Comparator.comparing(Access::toString))));
         absences += missing.size();
-        List<String> conflicts = missing.isEmpty() || !grants.hasConcurrency() ? List.of() : conflicts();
+        // What a restore has cost the cast may come back from the other members.
+        boolean mayConflict = grants.hasConcurrency() || !hearsay.of(SERVER).containsAll(decisions);
+        List<String> conflicts = missing.isEmpty() || !mayConflict ? List.of() : conflicts();
         for (Access access : missing) {
             if (conflicts.stream().anyMatch(conflict -> names(conflict, access, grants))) {
                 // The owners have been told, and the finding may go before the access returns.
