@@ -122,9 +122,15 @@ final class AccountKeeper {
         boolean mayBeBack = wasAway && incarnation > account.incarnation();
         boolean isOld = (isHearsay || said.status() == MemberStatus.SUSPECT || said.status() == MemberStatus.DEAD)
                 && Math.abs(at.wallMillis() - said.since().toEpochMilli()) >= LAG_MILLIS;
+        // A return in the time when this machine was off is told with its own date, so it claims nothing of the
+        // present.
+        boolean isToldLate = isHearsay
+                && said.since().isBefore(startedAt)
+                && dated(said, account.now(), Instant.ofEpochMilli(at.wallMillis()))
+                        .equals(said.since());
         if (!isOld || at.millis() >= returnsAt) {
             returnsAt = NEVER;
-        } else if (returnsAt == NEVER && mayBeBack && said.status() != MemberStatus.SUSPECT) {
+        } else if (returnsAt == NEVER && mayBeBack && said.status() != MemberStatus.SUSPECT && !isToldLate) {
             // What this machine has missed arrives life by life, each announcement before the verdict that followed it.
             returnsAt = at.millis() + CATCH_UP_MILLIS;
         } else if (returnsAt == NEVER && isListedBySelf && said.status() != MemberStatus.DEAD) {
