@@ -74,7 +74,11 @@ public final class AlertJudge implements Judge {
                 "the hook tells deaths and returns in turn",
                 text);
         String words = site.name(other)
-                + (kind.equals("member-dead") ? " (is dead|was shut down|has not come back)" : " is alive again");
+                + switch (kind) {
+                    case "member-dead" -> " (is dead|was shut down|has not come back)";
+                    case "member-joined" -> " has joined";
+                    default -> " is alive again";
+                };
         judge.require(
                 Pattern.compile(words + "|more changes").matcher(text).find(),
                 "the hook's text agrees with its events",

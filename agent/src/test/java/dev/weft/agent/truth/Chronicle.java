@@ -114,6 +114,12 @@ public final class Chronicle {
         return millis <= restoredAt.getOrDefault(node, 0L) || hasForgotten(node, millis);
     }
 
+    /** Whether the machine runs from a backup that is older than the member. */
+    boolean isRestoredToBefore(int node, int member) {
+        return restoredAt.containsKey(node)
+                && ever(0, backedUpAt.getOrDefault(node, 0L), then -> !then.watches(member));
+    }
+
     boolean mayHaveRestored() {
         return !restoredAt.isEmpty()
                 || soFar(then -> then.marks().stream().anyMatch(mark -> mark.condition() == Condition.UNWATCHED));

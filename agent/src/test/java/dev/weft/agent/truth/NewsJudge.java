@@ -52,7 +52,9 @@ final class NewsJudge {
                         member);
             case "member-updated" ->
                 judge.require(!event.path("changes").isEmpty(), "an update says what has changed", member);
-            default -> judge.require(status.equals("suspect"), "nobody has joined or left", event);
+            case "member-joined" ->
+                judge.require(truth.isRestoredToBefore(self, other), "only a newcomer joins", event);
+            default -> judge.require(status.equals("suspect"), "nobody has left", event);
         }
         if (status.equals("dead") && truth.datesRightly(self)) {
             deaths.put(other, since);
