@@ -20,7 +20,8 @@ final class ChatMemoryOracle {
         world.schedule.in(PERIOD_MILLIS, () -> {
             world.machines.stream()
                     .filter(ChatMachine::isRunning)
-                    .forEach(machine -> CollectionSizes.visit(machine.core(), MemoryChatStore.class, this::checkSize));
+                    .forEach(machine ->
+                            CollectionSizes.visit(machine.core(), MemoryChatStore.class::isInstance, this::checkSize));
             begin();
         });
     }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ObjIntConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,27 +22,27 @@ import org.jspecify.annotations.Nullable;
 public final class CollectionSizes {
     private static final Map<Class<?>, List<Field>> FIELDS = new ConcurrentHashMap<>();
 
-    private final Class<?> unbounded;
+    private final Predicate<Object> isExempt;
     private final ObjIntConsumer<String> seen;
     private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    private CollectionSizes(Class<?> unbounded, ObjIntConsumer<String> seen) {
-        this.unbounded = unbounded;
+    private CollectionSizes(Predicate<Object> isExempt, ObjIntConsumer<String> seen) {
+        this.isExempt = isExempt;
         this.seen = seen;
     }
 
     /**
      * Walks the object graph once.
      *
-     * @param unbounded a class that is exempt and not inspected
+     * @param isExempt the objects that are not inspected
      * @param seen receives the name and size of each collection
      */
-    public static void visit(Object object, Class<?> unbounded, ObjIntConsumer<String> seen) {
-        new CollectionSizes(unbounded, seen).visit(object, object.getClass().getSimpleName());
+    public static void visit(Object object, Predicate<Object> isExempt, ObjIntConsumer<String> seen) {
+        new CollectionSizes(isExempt, seen).visit(object, object.getClass().getSimpleName());
     }
 
     private void visit(@Nullable Object object, String name) {
-        if (unbounded.isInstance(object)) {
+        if (object == null || isExempt.test(object)) {
             return;
         }
         if (object instanceof Map<?, ?> map) {
@@ -50,7 +51,7 @@ public final class CollectionSizes {
         } else if (object instanceof Collection<?> collection) {
             seen.accept(name, collection.size());
             collection.forEach(value -> visit(value, name));
-        } else if (object != null && isInspected(object.getClass()) && visited.add(object)) {
+        } else if (isInspected(object.getClass()) && visited.add(object)) {
             for (Field field : FIELDS.computeIfAbsent(object.getClass(), CollectionSizes::fieldsOf)) {
                 visit(valueOf(field, object), field.getName());
             }

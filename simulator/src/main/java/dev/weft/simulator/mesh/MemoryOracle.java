@@ -1,10 +1,12 @@
 package dev.weft.simulator.mesh;
 
+import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.simulator.engine.CollectionSizes;
 
 /**
- * Checks that no map, list or queue in a core grows without bound. Only the ledger, which holds all entries, is exempt.
+ * Checks that no map, list or queue in a core grows without bound. Only the ledger and its feeds, which hold all
+ * entries, are exempt.
  */
 final class MemoryOracle {
     private static final long PERIOD_MILLIS = 10_000;
@@ -29,7 +31,7 @@ final class MemoryOracle {
     }
 
     private void check(SimulatedNode node) {
-        CollectionSizes.visit(node.core(), Ledger.class, this::checkSize);
+        CollectionSizes.visit(node.core(), part -> part instanceof Ledger || part instanceof FeedSet, this::checkSize);
     }
 
     private void checkSize(String name, int size) {

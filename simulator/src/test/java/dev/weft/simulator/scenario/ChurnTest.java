@@ -140,7 +140,7 @@ class ChurnTest {
         assertThat(member.disk.load()).hasSameSizeAs(held);
         AtomicLong elements = new AtomicLong();
         // An LruMap enforces its own maximum, which the caches of keys and pings reach only after 40,000 runners.
-        CollectionSizes.visit(member.core(), LruMap.class, (name, size) -> elements.addAndGet(size));
+        CollectionSizes.visit(member.core(), LruMap.class::isInstance, (name, size) -> elements.addAndGet(size));
         elements.addAndGet(-ELEMENTS_PER_LIST * (held.size() - others.size()));
         return new Sample(
                 runners,

@@ -72,7 +72,7 @@ class EphemeralMembersTest {
         mesh.run(SLACK_MILLIS);
         assertThat(knows(1, runner)).isFalse();
         Map<String, Integer> sizes = new HashMap<>();
-        CollectionSizes.visit(node(1).core(), Void.class, sizes::put);
+        CollectionSizes.visit(node(1).core(), Void.class::isInstance, sizes::put);
         assertThat(sizes)
                 .as("sessions and verdicts")
                 .containsEntry("incoming", 2)

@@ -49,7 +49,7 @@ class RestTest {
     private int kept() {
         int[] sum = {0};
         for (SimulatedNode node : mesh.nodes) {
-            CollectionSizes.visit(node.core(), Ledger.class, (name, size) -> sum[0] += size);
+            CollectionSizes.visit(node.core(), Ledger.class::isInstance, (name, size) -> sum[0] += size);
             sum[0] += (int) node.core().ledger().feeds().entryCount();
         }
         return sum[0];
