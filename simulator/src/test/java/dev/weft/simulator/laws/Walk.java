@@ -582,6 +582,9 @@ final class Walk {
             String message = String.valueOf(refusal.getMessage());
             world.story.add(machine + " is refused: " + message);
             assertThat(message).as("law 4: a refusal that no waiting ends").doesNotContain("try again later");
+            assertThat(message)
+                    .as("law 4: a refusal only once the feed is full")
+                    .doesNotContain("as members accept");
             for (Limit limit : Limit.values()) {
                 if (message.equals(limit.refusal(machine.ledger).getMessage())) {
                     reached(machine, limit);

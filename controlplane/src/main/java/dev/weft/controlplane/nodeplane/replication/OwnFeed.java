@@ -1,5 +1,6 @@
 package dev.weft.controlplane.nodeplane.replication;
 
+import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.feed.HybridTime;
@@ -153,6 +154,10 @@ public final class OwnFeed {
                 EventCodec.encode(event));
         Verdict verdict = ledger.offer(entry);
         if (!verdict.isTaken()) {
+            if (ledger.feeds().heldCount(self) >= ledger.limits().entriesPerAuthor()) {
+                throw new ControlPlaneException("this machine has written as many lasting entries as members accept,"
+                        + " so nothing was signed. 'weft replace' on another owner gives it a new feed");
+            }
             throw new IllegalStateException("own entry of kind " + entry.kind() + " not accepted: " + verdict.word());
         }
         lastWritten = entry;
