@@ -49,6 +49,31 @@ class BusyRelayTest extends PathScenario {
         traffic.forEach(each -> assertThat(each.takeLongestGapMillis()).isLessThan(1_500 + 3L * roundTripMillis));
     }
 
+    /** A late packet through a former relay can do that, because WireGuard answers by the path that it came. */
+    @Test
+    void tunnelsThatRunInsideEachOtherArePartedWithinTenSeconds() {
+        Node hub = add("hub", Kind.PUBLIC, RELAY);
+        Node spare = add("spare", Kind.PUBLIC, RELAY);
+        Node one = add("one", Kind.EASY);
+        // Whatever came from a relay would draw its tunnel back by itself.
+        world.drop((from, to) -> to.address().equals(one.outerAddress()));
+        nest(one, hub, spare);
+        nest(one, spare, hub);
+        new SteadyTraffic(world, one, hub);
+
+        assertThat(world.within(ofSeconds(10), () -> !one.isRelayedTo(hub) || !one.isRelayedTo(spare)))
+                .isTrue();
+        world.lose(0);
+        assertThat(world.reaches(one, hub, ofSeconds(10))).isTrue();
+        assertThat(world.reaches(one, spare, ofSeconds(10))).isTrue();
+    }
+
+    private static void nest(Node node, Node peer, Node relay) {
+        node.kernel()
+                .type("wg set wg0 peer " + peer.key().orElseThrow() + " endpoint "
+                        + relay.meshAddress().orElseThrow().getHostAddress() + ":61000");
+    }
+
     @Test
     void isNeverStalledWhereThereIsNoDirectPath() {
         add("hub", Kind.PUBLIC, RELAY);

@@ -25,6 +25,9 @@ final class WireGuardModel extends FakeWireGuard {
     private static final int MAX_ATTEMPTS = 18;
     private static final int MAX_STAGED = 128;
 
+    /** How long agents may leave tunnels inside each other. A real kernel passes their packets round meanwhile. */
+    private static final long MAX_CIRCLE_MILLIS = 10_000;
+
     private record Initiation(PublicKey32 from, PublicKey32 to, long timestamp, long session) {}
 
     private record Response(PublicKey32 from, long session) {}
@@ -154,6 +157,12 @@ final class WireGuardModel extends FakeWireGuard {
         long latestTimestamp;
         long consumedMillis = Long.MIN_VALUE / 2;
         int attempts;
+        boolean isTransmitting;
+
+        /** Since when each of its packets has come back to it, through the tunnels in which it is nested. */
+        long circleMillis = Long.MAX_VALUE;
+
+        long circled;
 
         Remote(PublicKey32 remoteKey, Peer peer) {
             this.remoteKey = remoteKey;
@@ -299,11 +308,23 @@ final class WireGuardModel extends FakeWireGuard {
         }
 
         void transmit(int bytes, Object message) {
+            if (isTransmitting) {
+                circled++;
+                circleMillis = Math.min(circleMillis, time.millis);
+                if (time.millis - circleMillis > MAX_CIRCLE_MILLIS) {
+                    throw new AssertionError("the tunnels of " + host.node + " stay inside each other");
+                }
+                return;
+            }
             passive.cancel();
             traversed();
+            long circledBefore = circled;
+            isTransmitting = true;
             if (peer.endpoint != null && host.send(Kernel.Way.UNDERLAY, source, port, peer.endpoint, bytes, message)) {
                 peer.sentBytes += bytes;
             }
+            isTransmitting = false;
+            circleMillis = circled == circledBefore ? Long.MAX_VALUE : circleMillis;
         }
 
         void traversed() {
