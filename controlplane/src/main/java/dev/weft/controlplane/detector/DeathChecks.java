@@ -19,6 +19,7 @@ final class DeathChecks {
     private final Map<NodeId, Incarnation> confirmed = new TreeMap<>();
     private final Map<NodeId, Long> open = new TreeMap<>();
     private final Map<NodeId, Doubt> doubts = new TreeMap<>();
+    private final Map<NodeId, Incarnation> missed = new TreeMap<>();
 
     /**
      * When this node first learned that the incarnation is in doubt.
@@ -54,6 +55,20 @@ final class DeathChecks {
     boolean isDoubtedFor(NodeId node, long millis, long now) {
         Doubt known = doubts.get(node);
         return known != null && now - known.since >= millis;
+    }
+
+    /** Records that a probe of this run has failed. */
+    void miss(NodeId node, Incarnation life) {
+        missed.put(node, life);
+    }
+
+    boolean hasMissed(NodeId node, Incarnation life) {
+        return life.equals(missed.get(node));
+    }
+
+    /** Forgets a node that is no longer a member. */
+    void leave(NodeId node) {
+        missed.remove(node);
     }
 
     void confirm(NodeId node, Incarnation life) {
@@ -102,6 +117,7 @@ final class DeathChecks {
         confirmed.clear();
         open.clear();
         doubts.clear();
+        missed.clear();
     }
 
     List<NodeId> due(long now) {

@@ -35,6 +35,7 @@ import java.util.random.RandomGenerator;
  *   its time is over, this node is an accuser       pronounce the verdict
  *   the same, but something came from the target    probe the target again
  *   its time is over, this node is none             probe the target again
+ *   the same, and only an earlier run was one       probe the target again
  *   the target refutes, leaves, is dead or no member forgotten
  *
  *   of one verdict of others (see {@link DeathChecks})
@@ -361,6 +362,7 @@ public final class FailureDetector {
         }
         if (status == MemberStatus.LEFT || status == MemberStatus.REVOKED) {
             strain.forget(node);
+            deaths.leave(node);
         }
         contacts.review(node, status == MemberStatus.DEAD && !node.equals(self), now);
         if (node.equals(self) || life == null) {
@@ -390,7 +392,7 @@ public final class FailureDetector {
                 }
             }
             case DEAD -> {
-                boolean isAgreed = (queries.isAccuser(node) && !wasHeard) || deaths.isConfirmed(node, life);
+                boolean isAgreed = (standsByAccusation(node) && !wasHeard) || deaths.isConfirmed(node, life);
                 if ((rollCall.takeSilence(node, life, now) && !mayBeHealing(node, now))
                         || (isAgreed && couldRefute(node, now) && !deaths.isOpen(node))) {
                     deaths.confirm(node, life);
@@ -478,6 +480,7 @@ public final class FailureDetector {
         MemberStatus status = members.status(target).orElse(MemberStatus.LEFT);
         boolean isChecked = isVerdictToBeChecked(target);
         Incarnation life = members.incarnation(target).orElse(null);
+        missed(target);
         if (life != null && (isChecked || status == MemberStatus.SUSPECT)) {
             if (evidence == Evidence.REFUSED) {
                 deaths.settle(target, life);
@@ -518,6 +521,18 @@ public final class FailureDetector {
                 || deaths.isDoubtedFor(target, standstillMillis(), now);
     }
 
+    void missed(NodeId target) {
+        members.incarnation(target).ifPresent(life -> deaths.miss(target, life));
+    }
+
+    /** An accusation in this node's feed may be from an earlier run, and is then no evidence until a probe fails. */
+    private boolean standsByAccusation(NodeId target) {
+        return queries.isAccuser(target)
+                && members.incarnation(target)
+                        .filter(life -> deaths.hasMissed(target, life))
+                        .isPresent();
+    }
+
     private long standstillMillis() {
         return config.standstillMillis(members.present().size() + 1);
     }
@@ -536,7 +551,7 @@ public final class FailureDetector {
             if (!queries.isSuspect(target)) {
                 // Another node's entry has ended the target's membership.
                 suspicions.forget(target);
-            } else if (queries.isAccuser(target) && !suspicions.wasHeard(target) && !isHeldBack(target)) {
+            } else if (standsByAccusation(target) && !suspicions.wasHeard(target) && !isHeldBack(target)) {
                 // If the verdict turns out not to count, repeating it immediately would not help.
                 suspicions.postponeUntil(target, now + config.probePeriodMillis());
                 actions.declareDead(target);

@@ -157,6 +157,9 @@ final class DetectorStage implements DetectorActions {
     }
 
     void accuse(NodeId target, Evidence evidence, NodeId... accusers) {
+        if (List.of(accusers).contains(self)) {
+            detector.missed(target);
+        }
         for (NodeId accuser : accusers) {
             members.accuse(target, accuser, evidence);
         }

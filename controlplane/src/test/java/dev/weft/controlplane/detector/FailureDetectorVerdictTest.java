@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event.Evidence;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Other nodes' verdicts are verified by a local probe, and dead members are retried. */
@@ -31,6 +32,27 @@ class FailureDetectorVerdictTest {
         stage.members.become(target, MemberStatus.DEAD);
 
         assertThat(stage.detector.isShownDead(target)).isFalse();
+    }
+
+    @Test
+    void accusationByAnEarlierRunIsNoEvidence() {
+        stage.start();
+        NodeId gone = id(8);
+        NodeId condemned = id(9);
+        stage.silent.add(gone);
+        for (NodeId node : List.of(target, gone, condemned)) {
+            stage.members.accuse(node, stage.self, Evidence.REFUSED);
+            stage.accuse(node, Evidence.REFUSED, id(1));
+        }
+        stage.become(condemned, MemberStatus.DEAD);
+        assertThat(stage.detector.isShownDead(condemned)).isFalse();
+
+        stage.run(PROBE - 1);
+        assertThat(stage.deeds(Deed.DeclareDead.class)).isEmpty();
+        stage.run(10_000);
+        assertThat(stage.deeds(Deed.DeclareDead.class))
+                .map(Deed.DeclareDead::target)
+                .containsExactly(gone);
     }
 
     @Test
