@@ -125,6 +125,14 @@ public final class Chronicle {
                 || ever(site.millis() - millis, site.millis(), then -> !then.watches(node));
     }
 
+    /** Whether a restored machine first reached the others just before that time, and so dropped what it had signed. */
+    boolean hasJustDroppedItsEntries(int node, long millis, long withinMillis) {
+        long before = millis - withinMillis;
+        long restored = restoredAt.getOrDefault(node, Long.MAX_VALUE);
+        Predicate<Situation> isUp = then -> then.runs(node) && then.isOnline(node);
+        return restored < before && !ever(before - restored - 1, before, isUp) && ever(0, millis, isUp);
+    }
+
     /** Whether the machine's state folder may have been replaced since that time. */
     boolean hasLostState(int node, long millis) {
         return millis <= restoredAt.getOrDefault(node, 0L) || hasForgotten(node, millis);

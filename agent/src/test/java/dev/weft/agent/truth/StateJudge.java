@@ -94,8 +94,11 @@ record StateJudge(Chronicle truth, Falsehoods judge, int self, int other) {
                     other,
                     state);
             judge.require(
-                    truth.ever(
-                            VERDICT_MILLIS, since, then -> then.mayAct(other) || then.plane(self) == PlaneKind.STATIC),
+                    truth.hasJustDroppedItsEntries(self, since, CATCH_UP_MILLIS)
+                            || truth.ever(
+                                    VERDICT_MILLIS,
+                                    since,
+                                    then -> then.mayAct(other) || then.plane(self) == PlaneKind.STATIC),
                     "no return lies within the absence",
                     other,
                     state);
