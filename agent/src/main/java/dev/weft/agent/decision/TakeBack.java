@@ -246,17 +246,22 @@ final class TakeBack {
                         && FactKind.of(about) != FactKind.BAN
                         && seen.add(List.of(about.topic(), about.key())))
                 .forEach(about -> {
-                    String subject = "the " + about.topic() + " '" + about.key() + "'";
                     Optional<TrustChange.State<?>> fact = without.fact(about);
                     fact.ifPresent(facts::add);
                     if (fact.isPresent() && without.isPastLost(about)) {
-                        notes.add(
-                                "this stays closed until an owner decides it again, because what held before no longer counts: "
-                                        + subject);
+                        noteLost(about);
                     } else if (fact.isEmpty() && !without.present(about).equals(without.former(about))) {
-                        notes.add(subject + " stays removed");
+                        notes.add(subject(about) + " stays removed");
                     }
                 });
+        log.all(Event.Stated.class)
+                .filter(each -> undone.contains(each.entry()) && log.isCutOff(each.entry()))
+                .map(DecisionLog.Logged::event)
+                .filter(about -> about.byOwners()
+                        && FactKind.of(about) != FactKind.BAN
+                        && seen.add(List.of(about.topic(), about.key()))
+                        && without.hasLapsed(about))
+                .forEach(this::noteLost);
         List<TrustChange> part = new ArrayList<>();
         // A guest's tags and the rules give access together, so the guest is away while the rules change.
         facts.stream()
@@ -266,6 +271,15 @@ final class TakeBack {
         part.addAll(rules);
         facts.stream().filter(fact -> fact.value() != null).forEach(part::add);
         attempt(part, noting("its rules, guests, routes and names stay"));
+    }
+
+    private void noteLost(Event.Stated about) {
+        notes.add("this stays closed until an owner decides it again, because what held before no longer counts: "
+                + subject(about));
+    }
+
+    private static String subject(Event.Stated about) {
+        return "the " + about.topic() + " '" + about.key() + "'";
     }
 
     /** The rules of a stolen owner do not stay beside the others if all are replaced here. */

@@ -122,18 +122,35 @@ record Without(DecisionLog log, Set<Entry> disowned) {
                         .allMatch(each -> disowned.contains(each.entry()));
     }
 
+    /**
+     * Whether the fact is gone because its last other statement has lost its force. A demotion upholds only what is in
+     * force, so what a thief had replaced by then does not return with a cut.
+     */
+    boolean hasLapsed(Event.Stated about) {
+        return present(about).isEmpty()
+                && statements(about)
+                        .filter(each -> !disowned.contains(each.entry()) && !log.isCutOff(each.entry()))
+                        .max(Comparator.comparingLong(each -> each.event().version()))
+                        .filter(last -> !last.event().isRemoval() && !log.counts(last.entry()))
+                        .isPresent();
+    }
+
     /** The earlier statements may be pruned, or have gone with their signer's role. */
     private boolean lacksFirst(Event.Stated about) {
         return versions(about).headMap(Event.Stated.VERSION_STEP + 1).isEmpty();
     }
 
     private SortedMap<Long, List<DecisionLog.Logged<Event.Stated>>> versions(Event.Stated about) {
+        return statements(about)
+                .filter(each -> log.counts(each.entry()) || disowned.contains(each.entry()))
+                .collect(Collectors.groupingBy(each -> each.event().version(), TreeMap::new, Collectors.toList()));
+    }
+
+    private Stream<DecisionLog.Logged<Event.Stated>> statements(Event.Stated about) {
         return log.all(Event.Stated.class)
                 .filter(each -> each.event().byOwners()
                         && each.event().topic().equals(about.topic())
-                        && each.event().key().equals(about.key())
-                        && (log.counts(each.entry()) || disowned.contains(each.entry())))
-                .collect(Collectors.groupingBy(each -> each.event().version(), TreeMap::new, Collectors.toList()));
+                        && each.event().key().equals(about.key()));
     }
 
     /** A statement repeats all of a guest's fields, so its signer has decided only those that it changed. */

@@ -306,6 +306,19 @@ class DecisionFlowTest {
     }
 
     @Test
+    void cutSaysSoWhenADemotionKeepsTheEarlierValueFromReturning() {
+        mesh.setRole(mesh.id(third), Role.OWNER);
+        mesh.state(third, Guest.TOPIC, "phone", guest("phone", 9));
+        Instant theft = mesh.after(Duration.ofMinutes(1)).now();
+        mesh.after(Duration.ofMinutes(1)).state(third, Guest.TOPIC, "phone", null);
+        mesh.setRole(mesh.id(third), Role.MEMBER);
+
+        assertThat(run("revoke node3 --since " + theft).out())
+                .contains("stays closed until an owner decides it again", "the guest 'phone'");
+        assertThat(Guest.in(mesh.view())).isEmpty();
+    }
+
+    @Test
     void partThatCannotBeTakenBackHoldsUpNeitherTheRevocationNorTheRest() throws IOException {
         Instant theft = mesh.after(Duration.ofMinutes(1)).now();
         fromDevice(() -> {
