@@ -125,15 +125,16 @@ final class Commands {
         return walk.network.file(lines.toArray(String[]::new));
     }
 
-    private void run(Typed typed, String line) {
-        Decision decision = typed.decision();
+    private void run(Typed meant, String line) {
+        Decision decision = meant.decision();
         Network network = walk.network;
         SixthLaw law = walk.lawAt(decision.signer, decision.time);
         Cast.Names names = walk.cast.namesAmong(
                 network.get(decision.signer, "/v1/members"), place -> law.mayLast(Access.place(place)));
-        Printed printed = typed.is("guest") && !typed.newcomer().isEmpty()
-                ? network.connect(typed.newcomer(), decision.signer, line, whole -> attempt(typed, whole))
-                : attempt(typed, line);
+        Printed printed = meant.is("guest") && !meant.newcomer().isEmpty()
+                ? network.connect(meant.newcomer(), decision.signer, line, whole -> attempt(meant, whole))
+                : attempt(meant, line);
+        Typed typed = meant.is("guest renew") ? forRenewedGuest(meant, printed) : meant;
         boolean isKilled = typed.kills() && !network.machines().runs(decision.signer);
         if (isKilled) {
             network.start(decision.signer, network.name(decision.signer));
@@ -164,6 +165,19 @@ final class Commands {
                 Integer::sum);
         walk.decisions.add(decision);
         walk.hearsay.tell(decision);
+    }
+
+    /** On a machine that has missed a change, the name stands for a former guest. The user is shown its key. */
+    private Typed forRenewedGuest(Typed meant, Printed printed) {
+        List<Device> shown = walk.cast
+                .all()
+                .filter(device -> device.isGuest() && printed.all().contains("key " + device.guestKey + " ->"))
+                .toList();
+        if (shown.isEmpty()) {
+            return meant;
+        }
+        meant.decision().named = shown;
+        return new Typed(meant.decision(), meant.text(), shown, meant.newcomer(), meant.kills());
     }
 
     private Printed attempt(Typed typed, String line) {
