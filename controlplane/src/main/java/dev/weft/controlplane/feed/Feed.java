@@ -446,13 +446,13 @@ final class Feed {
         if (!isCatchingUp()) {
             return counting();
         }
-        Extent before = extent;
-        for (int tried = 0; tried < MAX_INCOMPLETE_CHECKPOINTS && !before.holdsAllKept(); tried++) {
+        List<Extent> extents = new ArrayList<>(List.of(extent));
+        for (Extent before = extent; extents.size() <= MAX_INCOMPLETE_CHECKPOINTS && !before.holdsAllKept(); ) {
             before = Extent.of(held, rules, Cut.at(before.base() - 1));
+            extents.add(before);
         }
-        Extent complete = before;
         return visible().stream()
-                .filter(entry -> extent.counts(entry) || complete.counts(entry))
+                .filter(entry -> extents.stream().anyMatch(each -> each.counts(entry)))
                 .toList();
     }
 

@@ -59,6 +59,8 @@ final class Deeds {
         final List<Entry> entries;
         /** Whether one of the exceptions under "Where the laws end" applies, other than the loss of the right. */
         boolean isExcused;
+        /** Whether a restore has taken the last copy of one of its entries. */
+        boolean isLost;
         /** The others that have signed its outcome again, after which its signer may release it. */
         final Set<NodeId> copiers = new HashSet<>();
 
@@ -109,7 +111,9 @@ final class Deeds {
     /** What only the lost disk held is gone with it. */
     void restored(NodeId node, Knowledge backup, Predicate<Entry> survives) {
         knowledge.put(node, backup.copy());
-        excuse(deed -> !backup.sure().get(deed.number) && !deed.entries.stream().allMatch(survives));
+        all.forEach(deed -> deed.isLost |=
+                !backup.sure().get(deed.number) && !deed.entries.stream().allMatch(survives));
+        excuse(deed -> deed.isLost);
     }
 
     /** A checkpoint releases what an earlier run has signed, unless the machine has heard of that. */
@@ -180,7 +184,19 @@ final class Deeds {
             return false;
         }
         return removals(deed.signer)
-                .anyMatch(removal -> (!deed.knew(removal) || mayMissARecovery(deed)) && !keeps(removal, deed));
+                .anyMatch(removal -> (!deed.knew(removal) || mayMissARecovery(deed) || isUndoneInVain(removal, deed))
+                        && !keeps(removal, deed));
+    }
+
+    /** Whether the promotion that gave the signer its right back has been lost with the disks that held it. */
+    private boolean isUndoneInVain(Deed removal, Deed deed) {
+        return removal.wish instanceof Setting demotion
+                && all.stream()
+                        .anyMatch(other -> other.isLost
+                                && other.wish instanceof Setting promotion
+                                && promotion.target().equals(demotion.target())
+                                && other.knew(removal)
+                                && deed.knew(other));
     }
 
     /**

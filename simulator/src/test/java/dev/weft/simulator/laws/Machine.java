@@ -162,6 +162,11 @@ final class Machine {
         }
     }
 
+    /** The same while entries are still on their way. */
+    void upkeepAmidSync() {
+        caretaker.ledgerChanged();
+    }
+
     /** Writes a checkpoint if one is due, and prunes. */
     void retain() {
         retention.wake(clock.millis());

@@ -195,10 +195,11 @@ final class Reference {
         Cut cut = cutOf(author);
         Set<Long> held = feed(author).stream().map(Entry::sequence).collect(Collectors.toSet());
         long last = cut.last();
+        List<Entry> before = new ArrayList<>();
         while (namedBy(author, cut).isEmpty() && !held.containsAll(named(chain(upTo(author, last))))) {
             last = chain(upTo(author, last)).get(0).entry().sequence() - 1;
+            before.addAll(unreleased(author, last));
         }
-        List<Entry> before = last == cut.last() ? List.of() : unreleased(author, last);
         return Stream.concat(counting(author, cut).stream(), before.stream())
                 .distinct()
                 .sorted(BY_NUMBER)

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.InviteRequest;
+import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.feed.Entry;
@@ -24,9 +25,14 @@ import dev.weft.controlplane.naming.OwnDomain;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The shortest histories in which roles, plans or upkeep would break a law without one of their provisions. */
 class SignedHistoriesTest {
@@ -210,6 +216,71 @@ class SignedHistoriesTest {
     }
 
     @Test
+    void cutIsRefusedIfItCannotAlsoKeepARevokedOwnerOut() {
+        // The founder's last entry has made Boris an owner.
+        long beforeBoris = Stage.head(founder) - 1;
+        long cut = Stage.head(anna);
+        stage.revoke(anna, founder, beforeBoris);
+        stage.setRole(anna, boris, Role.OWNER);
+        stage.heal();
+        assertThatThrownBy(() -> stage.revoke(boris, anna, cut))
+                .hasMessageContainingAll("keep up the removal of " + founder.name, "--restore");
+
+        Readmissions restored = new Readmissions(Map.of(founder.id, founder.name), Set.of(), Set.of());
+        stage.sign(boris, new TrustChange.Revoke(anna.id, OptionalLong.of(cut), restored));
+        assertThat(Stage.roles(boris)).containsOnlyKeys(founder.id, boris.id);
+    }
+
+    @Test
+    void heirOutlastsADemotionThatAVoidCutHadHidden() {
+        Machine heir = stage.join(founder, Role.ADMIN, null);
+        stage.heal();
+        long cut = Stage.head(founder);
+        stage.setRole(founder, heir, Role.MEMBER);
+        stage.heal();
+        stage.setRole(anna, boris, Role.MEMBER);
+        // Without this, Boris would sign the demotion again.
+        Readmissions role = new Readmissions(Map.of(), Set.of(), Set.of("role:" + heir.name));
+        stage.sign(boris, new TrustChange.Revoke(founder.id, OptionalLong.of(cut), role));
+        world.pull(heir, boris);
+        stage.sign(heir, new TrustChange.Recover(world.phrase, List.of(new Governance.Loss(founder.id, null, null))));
+        stage.heal();
+        assertThat(Stage.roles(anna)).containsEntry(heir.id, Role.OWNER);
+    }
+
+    @Test
+    void demotionThatOvertakesTheRulesWhichItUpholdsUndoesNoEarlierOnes() {
+        stage.sign(boris, new TrustChange.SignRules("deny all to all port 22", 0, false));
+        stage.heal();
+        stage.sign(anna, new TrustChange.SignRules("deny all to all port 22\ndeny all to all port 23", 0, false));
+        stage.heal();
+        stage.sign(boris, new TrustChange.SignRules("deny all to all port 24", 0, false));
+        world.pull(founder, boris);
+        stage.sign(founder, new TrustChange.SetRole(boris.id, Role.MEMBER)).forEach(entry -> anna.take(entry, founder));
+
+        assertThat(world.write(anna, anna::upkeepAmidSync)).isEmpty();
+        stage.heal();
+        assertThat(Outcome.of(anna.ledger).permanentRules())
+                .singleElement()
+                .matches(rules -> rules.text().contains("port 24"));
+    }
+
+    @Test
+    void whatIsInEffectStaysWhenACheckpointOvertakesAnIncompleteOne() {
+        stage.name(anna, "printer", "10.0.0.1");
+        stage.checkpoint(anna);
+        boris.take(anna.ledger.feeds().head(anna.id).orElseThrow(), anna);
+        stage.sign(anna, new TrustChange.State<>(Walk.NAMES, "nas", "10.0.0.2"))
+                .forEach(entry -> boris.take(entry, anna));
+        assertThat(Stage.names(boris)).isEqualTo(Map.of("nas", "10.0.0.2"));
+
+        stage.name(anna, "nas", "10.0.0.3");
+        stage.checkpoint(anna);
+        boris.take(anna.ledger.feeds().head(anna.id).orElseThrow(), anna);
+        assertThat(Stage.names(boris)).isEqualTo(Map.of("nas", "10.0.0.2"));
+    }
+
+    @Test
     void factThatAConflictHadRemovedStaysRemovedAfterAnEarlyCut() {
         stage.name(anna, "printer", "10.0.0.1");
         stage.name(boris, "printer", "10.0.0.2");
@@ -334,6 +405,24 @@ class SignedHistoriesTest {
         stage.sign(restored, new TrustChange.SignRules("deny all to all port 22", 0, false));
         stage.sign(restored, new TrustChange.SignRules("deny all to all port 23", 0, true));
         stage.sign(restored, new TrustChange.SignRules("deny all to all port 24", 60_000, false));
+        stage.heal();
+        assertThat(Outcome.of(founder.ledger).permanentRules())
+                .anyMatch(rules -> rules.text().contains("port 22"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void rulesOfWhichAnEarlierRunHasReleasedOnlyTheFirstPartAreSignedAgain(boolean areOwn) {
+        List<Entry> backup = Stage.backup(anna);
+        anna.announce();
+        stage.checkpoint(anna);
+        stage.heal();
+        Machine restored = stage.restore(anna, backup);
+        // Noise does not compress.
+        String noise =
+                new Random(1).longs(120).mapToObj(Long::toHexString).collect(Collectors.joining("\n# ", "\n# ", ""));
+        assertThat(stage.sign(restored, new TrustChange.SignRules("deny all to all port 22" + noise, 0, areOwn)))
+                .hasSizeGreaterThan(1);
         stage.heal();
         assertThat(Outcome.of(founder.ledger).permanentRules())
                 .anyMatch(rules -> rules.text().contains("port 22"));

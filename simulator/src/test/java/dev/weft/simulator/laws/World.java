@@ -321,11 +321,17 @@ final class World {
         }
     }
 
-    /** Two runs of a restored machine can together exceed the entries that members hold of one author. */
+    /**
+     * Two runs of a restored machine can together exceed the entries that members hold of one author, or those up to
+     * which its agent signs by itself. So can a feed and what a member keeps in effect while it catches up with it.
+     */
     boolean isOverfull(Machine machine) {
-        return restored.stream()
-                .anyMatch(author -> machine.ledger.feeds().heldCount(author)
-                        >= setting.limits().entriesPerAuthor());
+        FeedSet feeds = machine.ledger.feeds();
+        int most = setting.limits().entriesPerAuthor();
+        return restored.stream().anyMatch(author -> feeds.heldCount(author) >= most)
+                || (restored.contains(machine.id) && feeds.heldCount(machine.id) >= most * 24L / 25)
+                || feeds.authors().stream()
+                        .anyMatch(author -> feeds.isCatchingUp(author) && feeds.heldCount(author) >= most);
     }
 
     /** Whether a restored machine has heard of a successor, but not yet that it had revoked the void predecessor. */

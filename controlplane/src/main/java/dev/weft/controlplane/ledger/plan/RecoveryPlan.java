@@ -18,6 +18,7 @@ import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.trust.Act;
 import dev.weft.controlplane.ledger.trust.RecoveryKeys;
+import dev.weft.controlplane.ledger.trust.RoleChange;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,15 +54,24 @@ public final class RecoveryPlan {
                                     + " weft recover --new-phrase");
         }
         List<Event> revocations = new ArrayList<>();
+        List<RoleChange> withinCuts = new ArrayList<>();
         for (Loss loss : losses) {
             if (loss.machine().equals(heir)) {
                 throw new ControlPlaneException("this machine cannot be both lost and the new owner");
             }
-            revocations.addAll(Revocation.parts(loss.machine(), cut(ledger, loss)));
+            Cut cut = cut(ledger, loss);
+            revocations.addAll(Revocation.parts(loss.machine(), cut));
+            for (Entry entry : ledger.feeds().counting(loss.machine(), cut)) {
+                if (entry.kind() == EventCodec.ROLE_SET && EventCodec.decode(entry) instanceof Event.RoleSet set) {
+                    withinCuts.add(new RoleChange(entry, set));
+                }
+            }
         }
         trial = new Draft(ledger, wallMillis).ledger();
         signAll(known, revocations);
-        Event appointment = RolePlan.roleSet(trial, heir, Role.OWNER);
+        // Another's earlier cut may hide a demotion of the heir, which would count once that cut turned out void.
+        Event appointment =
+                RolePlan.roleSet(trial, heir, Role.OWNER, trial.rights().history(heir, withinCuts), List.of());
         if (ledger.rights().may(heir, Act.GOVERN)) {
             // A cut may void the heir's present appointment, and what it has closed would be open until the new one.
             trial = new Draft(ledger, wallMillis).ledger();

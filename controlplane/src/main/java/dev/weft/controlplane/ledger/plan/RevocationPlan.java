@@ -2,6 +2,7 @@ package dev.weft.controlplane.ledger.plan;
 
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Readmissions;
+import dev.weft.controlplane.Role;
 import dev.weft.controlplane.feed.Cut;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.Invite;
@@ -17,6 +18,7 @@ import dev.weft.controlplane.ledger.event.Event.InviteIssued;
 import dev.weft.controlplane.ledger.event.Event.InviteWithdrawn;
 import dev.weft.controlplane.ledger.event.Event.Revoked;
 import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.trust.Act;
 import dev.weft.controlplane.ledger.trust.Trust;
 import dev.weft.controlplane.ledger.trust.Trust.Fate;
 import dev.weft.controlplane.routing.Guest;
@@ -144,7 +146,33 @@ final class RevocationPlan {
                 .forEachOrdered(events::add);
         requireRoom(events.size());
         events.addAll(revocation);
+        requireEffect(events);
         return events;
+    }
+
+    /**
+     * This machine may have one appointment beyond the cut, and its other one beyond a removal that it signs again.
+     * Only one of the two removals would then take effect.
+     */
+    private void requireEffect(List<Event> events) {
+        List<NodeId> owners = events.stream()
+                .flatMap(RevocationPlan::removed)
+                .filter(node -> !node.equals(target) && now.rights().wasOwner(node))
+                .distinct()
+                .toList();
+        if (!isCutOn(then) || owners.stream().anyMatch(owner -> then.rights().may(owner, Act.GOVERN))) {
+            throw new ControlPlaneException("this cut cannot take effect and also keep up the removal of "
+                    + owners.stream().map(this::nameOf).collect(Collectors.joining(", "))
+                    + ", because this machine would then be no owner: choose a later cut, undo that removal with"
+                    + " --restore, or use 'weft recover'");
+        }
+    }
+
+    private static Stream<NodeId> removed(Event event) {
+        if (event instanceof Event.RoleSet set) {
+            return Stream.of(set.target()).filter(any -> set.role() != Role.OWNER);
+        }
+        return event instanceof Revoked revoked ? Stream.of(revoked.target()) : Stream.empty();
     }
 
     /**

@@ -43,8 +43,11 @@ public final class Upkeep {
     /** The rules and the former owners when they were last compared, which takes a copy of the ledger. */
     private List<?> comparedRules = List.of();
 
-    /** The length of the recovery key's feed when this node last held all that another did. */
-    private long recoveriesAtSync;
+    /** The {@link #removals} when this node last held all that another did. */
+    private Removals removalsAtSync = new Removals(0, 0);
+
+    /** @param recoveries the length of the recovery key's feed */
+    private record Removals(long recoveries, int byOwners) {}
 
     public Upkeep(Ledger ledger) {
         this.self = ledger.self();
@@ -53,14 +56,16 @@ public final class Upkeep {
 
     /** Notes that this node holds all that another does, and returns whether a duty may have waited for that. */
     public boolean caughtUp() {
-        long former = recoveriesAtSync;
-        recoveriesAtSync = recoveries();
-        return former != recoveriesAtSync;
+        Removals former = removalsAtSync;
+        removalsAtSync = removals();
+        return !former.equals(removalsAtSync);
     }
 
-    private long recoveries() {
+    private Removals removals() {
         NodeId key = ledger.recoveryKeys().signer();
-        return key == null ? 0 : ledger.feeds().headSequence(key);
+        return new Removals(
+                key == null ? 0 : ledger.feeds().headSequence(key),
+                ledger.rights().removals());
     }
 
     /**
@@ -183,7 +188,8 @@ public final class Upkeep {
      */
     private Stream<Event> rulesBuiltOnVoidOnes(long wallMillis) {
         // A recovery travels ahead of all other entries. A copy of rules that those replace would block the newer ones.
-        if (recoveriesAtSync != recoveries()) {
+        // A demotion may overtake the text that it upholds, without which the earlier ones seem void.
+        if (!removalsAtSync.equals(removals())) {
             return Stream.empty();
         }
         List<?> formerOwners = ledger.rights().appointed().stream()
@@ -263,10 +269,11 @@ public final class Upkeep {
 
     /** Lost rules apply beside those of the earlier run, as they do on two branches that both count. */
     private Stream<Event> lostRules() {
-        List<Entry> lost = lost(EventCodec.ACCESS_RULES);
+        List<Entry> lost = new ArrayList<>(lost(EventCodec.ACCESS_RULES));
         if (lost.isEmpty()) {
             return Stream.empty();
         }
+        lost.addAll(partsAfter(lost.get(lost.size() - 1)));
         // Only a permanent text of the same kind takes the place of a lost one.
         List<Entry> later = ledger.feeds().counting(self).stream()
                 .filter(entry -> entry.kind() == EventCodec.ACCESS_RULES
@@ -287,6 +294,19 @@ public final class Upkeep {
                         .stream(),
                 newestOwnRules(lost).filter(text -> newestOwnRules(later).isEmpty()).stream()
                         .flatMap(text -> RulesPlan.parts(RulesText.besideOwn(text) + "\n").stream()));
+    }
+
+    /** The rest of a text that lies across the checkpoint. Those parts count, but are nothing by themselves. */
+    private List<Entry> partsAfter(Entry lost) {
+        return EventCodec.decode(lost) instanceof AccessRules first
+                ? ledger.feeds().counting(self).stream()
+                        .filter(entry -> entry.kind() == EventCodec.ACCESS_RULES
+                                && EventCodec.decode(entry) instanceof AccessRules part
+                                && part.digest() == first.digest()
+                                && part.part() > first.part())
+                        .limit(first.parts() - first.part())
+                        .toList()
+                : List.of();
     }
 
     /** The last permanent text among these entries that is for this node and those below it. The founder has none. */

@@ -124,8 +124,13 @@ public final class Rights {
 
     /** The changes of the node's role that count. */
     public RoleHistory history(NodeId node) {
+        return history(node, List.of());
+    }
+
+    /** The same, as if these further changes counted. */
+    public RoleHistory history(NodeId node, List<RoleChange> further) {
         RoleHistory history = new RoleHistory();
-        appointments.changes().stream()
+        Stream.concat(appointments.changes().stream(), further.stream())
                 .filter(change -> change.set().target().equals(node))
                 .forEach(history::add);
         return history;
