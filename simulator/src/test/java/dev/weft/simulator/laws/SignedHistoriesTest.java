@@ -232,6 +232,19 @@ class SignedHistoriesTest {
     }
 
     @Test
+    void cutKeepsARoleDownThatOnlyAnOwnerWhomItKeepsDemotedHadLoweredToo() {
+        Machine admin = stage.join(founder, Role.ADMIN, null);
+        stage.heal();
+        long cut = Stage.head(anna);
+        stage.setRole(boris, admin, Role.MEMBER);
+        stage.setRole(anna, admin, Role.MEMBER);
+        stage.setRole(anna, boris, Role.MEMBER);
+        stage.heal();
+        stage.revoke(founder, anna, cut);
+        assertThat(Stage.roles(founder)).containsEntry(boris.id, Role.MEMBER).containsEntry(admin.id, Role.MEMBER);
+    }
+
+    @Test
     void heirOutlastsADemotionThatAVoidCutHadHidden() {
         Machine heir = stage.join(founder, Role.ADMIN, null);
         stage.heal();

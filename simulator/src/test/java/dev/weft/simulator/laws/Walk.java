@@ -154,6 +154,15 @@ final class Walk {
     }
 
     void run() {
+        try {
+            takeSteps();
+            checkEnd();
+        } catch (World.BeyondTheLaws end) {
+            world.count(NOT_JUDGED);
+        }
+    }
+
+    private void takeSteps() {
         Machine founder = world.machines.get(0);
         for (Role role : List.of(Role.OWNER, Role.OWNER, Role.ADMIN)) {
             issue(founder, () -> founder.inviter.issue(Duration.ofDays(1), role, null, Plan.of(List.of())));
@@ -182,7 +191,6 @@ final class Walk {
             rollBackAgainAndAgain();
         }
         heal();
-        checkEnd();
     }
 
     // Decisions
@@ -748,8 +756,9 @@ final class Walk {
                 old.id,
                 backup.knowledge(),
                 entry -> backup.entries().contains(entry)
-                        || others.stream()
-                                .anyMatch(other -> other.ledger.feeds().holds(entry)));
+                        || (others.stream()
+                                        .anyMatch(other -> other.ledger.feeds().holds(entry))
+                                && !(entry.author().equals(old.id) && world.isReleasedByAnEarlierRun(entry))));
         world.restored.add(old.id);
         return world.restart(old, backup.entries());
     }

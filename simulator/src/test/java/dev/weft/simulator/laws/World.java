@@ -161,6 +161,7 @@ final class World {
         boolean haveRunsFilledIt = restored.contains(machine.id)
                 && Limit.DECISIONS.used(machine.ledger, now())
                         > setting.limits().keptDecisions();
+        List<Revoked> wholeCuts = wholeCutsOfForkedOwners(machine);
         machine.effects();
         signing.run();
         Step step = machine.effects();
@@ -184,6 +185,9 @@ final class World {
         }
         if (written.stream().anyMatch(entry -> event(entry) instanceof Event.Decision)) {
             noteOverdue(machine);
+        }
+        if (!wholeCutsOfForkedOwners(machine).containsAll(wholeCuts) && !hasOwnersOf(machine.ledger, feeds.held())) {
+            throw new BeyondTheLaws();
         }
         Outcome end = checkAgainstReference(machine);
         assertThat(step.logs())
@@ -216,6 +220,20 @@ final class World {
                     .isEmpty();
         }
         return written;
+    }
+
+    /** The order of the removals has rested on a branch of a fork that a machine has pruned. */
+    static final class BeyondTheLaws extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+
+    private List<Revoked> wholeCutsOfForkedOwners(Machine machine) {
+        return restored.stream()
+                .filter(machine.ledger.rights()::wasOwner)
+                .flatMap(owner -> revocationsOf(owner).stream())
+                .map(entry -> (Revoked) event(entry))
+                .filter(revoked -> machine.ledger.feeds().isWhole(revoked.target(), revoked.end()))
+                .toList();
     }
 
     private boolean endsRules(Entry entry) {
@@ -341,6 +359,16 @@ final class World {
                         .filter(old -> host.ledger.trust().fate(old).isVoid())
                         .map(this::revocationsOf)
                         .anyMatch(signed -> !signed.isEmpty() && signed.stream().noneMatch(host.ledger.feeds()::holds));
+    }
+
+    /** Only a machine that still holds such a fact or text can sign it again. */
+    boolean isReleasedByAnEarlierRun(Entry entry) {
+        return (event(entry) instanceof Stated || event(entry) instanceof AccessRules)
+                && events.keySet().stream()
+                        .anyMatch(other -> other.kind() == EventCodec.CHECKPOINT
+                                && other.author().equals(entry.author())
+                                && other.sequence() >= entry.sequence()
+                                && other.time() < entry.time());
     }
 
     /** By anybody. */

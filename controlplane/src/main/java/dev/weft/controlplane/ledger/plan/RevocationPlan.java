@@ -189,10 +189,14 @@ final class RevocationPlan {
             return new Closings(closings, List.of());
         }
         Restatements restatements = new Restatements(ledger, draft.ledger());
-        closings.putAll(restatements.roles((present, later) -> later.compareTo(present) > 0));
-        closings.keySet().removeAll(restored);
-        // The roles decide whose facts and rules count.
-        closings.values().forEach(draft::write);
+        // The roles decide whose facts and rules count, and whose changes of other roles.
+        Map<String, List<Event>> roles;
+        do {
+            roles = restatements.roles((present, later) -> later.compareTo(present) > 0);
+            roles.keySet().removeIf(word -> restored.contains(word) || closings.containsKey(word));
+            roles.values().forEach(draft::write);
+            closings.putAll(roles);
+        } while (!roles.isEmpty());
         closings.putAll(restatements.removals());
         boolean isRestored = restored.contains(Restatements.RULES);
         ReversalPlan reversal = new ReversalPlan(draft.ledger(), wallMillis, isRestored ? List.of() : ledger.rules());
