@@ -53,7 +53,8 @@ final class FeedOracle {
                 .mapToLong(Entry::sequence)
                 .distinct() // the branches of a fork share their numbers
                 .count();
-        if (unmarked > retention.checkpointEntries()) {
+        // A newcomer whose invite is refused has been in step with nobody, and rightly puts its checkpoints off.
+        if (unmarked > retention.checkpointEntries() && ledger.isFounded()) {
             throw new AssertionError("node" + node.index + " has written no checkpoint for " + unmarked + " entries");
         }
         for (NodeId author : feeds.authors()) {

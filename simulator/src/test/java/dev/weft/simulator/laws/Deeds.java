@@ -8,6 +8,7 @@ import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.AccessRules;
 import dev.weft.controlplane.ledger.event.Event.Stated;
+import dev.weft.controlplane.ledger.event.EventCodec;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -61,6 +62,8 @@ final class Deeds {
         boolean isExcused;
         /** Whether a restore has taken the last copy of one of its entries. */
         boolean isLost;
+        /** Whether a change of role has stated its fact again, which ends the report of a conflict. */
+        boolean isRestated;
         /** The others that have signed its outcome again, after which its signer may release it. */
         final Set<NodeId> copiers = new HashSet<>();
 
@@ -91,6 +94,12 @@ final class Deeds {
         all.add(deed);
         of(signer).sure().set(deed.number);
         of(signer).possible().set(deed.number);
+        if (wish instanceof Setting) {
+            all.stream()
+                    .filter(earlier -> deed.knew.possible().get(earlier.number))
+                    .forEach(earlier -> earlier.isRestated |=
+                            entries.stream().anyMatch(entry -> isAbout(earlier, EventCodec.decode(entry))));
+        }
         if (wish instanceof Setting set && set.role() != Role.MEMBER) {
             dependsOn(set.target(), signer);
         }
@@ -132,11 +141,15 @@ final class Deeds {
     void signed(NodeId node, Event event) {
         all.stream()
                 .filter(deed -> !deed.signer.equals(node) && of(node).possible().get(deed.number))
-                .filter(deed -> deed.wish instanceof Stating fact
-                        ? event instanceof Stated stated
-                                && stated.key().equals(fact.slot().key())
-                        : deed.wish instanceof Ruling && event instanceof AccessRules)
+                .filter(deed -> isAbout(deed, event))
                 .forEach(deed -> deed.copiers.add(node));
+    }
+
+    private static boolean isAbout(Deed deed, Event event) {
+        return deed.wish instanceof Stating fact
+                ? event instanceof Stated stated
+                        && stated.key().equals(fact.slot().key())
+                : deed.wish instanceof Ruling && event instanceof AccessRules;
     }
 
     void excuse(Predicate<Deed> which) {

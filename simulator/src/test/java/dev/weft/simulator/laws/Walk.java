@@ -351,20 +351,18 @@ final class Walk {
             Outcome after = decide(machine, change, plan, new Deeds.Setting(target, role, isComplete));
             Map<NodeId, Role> roles = new TreeMap<>(before.roles());
             roles.computeIfPresent(target, (same, old) -> role);
-            // A newcomer whose place is not free is in no view, and may go with its inviter's right.
+            // A checkpoint amid the restatements can turn them into conflicts.
+            boolean mayClose = role == Role.OWNER && machine.ledger.feeds().base(machine.id) != base;
             Map<Outcome.Slot, Map<String, String>> facts = new HashMap<>(before.facts());
-            facts.keySet()
-                    .removeIf(slot -> slot.member() != null
-                            && !roles.containsKey(slot.member())
-                            && !after.facts().containsKey(slot));
-            if (role == Role.OWNER && machine.ledger.feeds().base(machine.id) != base) {
-                // A checkpoint amid the restatements can turn them into conflicts.
-                after.facts().forEach((slot, fields) -> {
-                    if (Outcome.allowsNoMore(fields, facts.getOrDefault(slot, Map.of()))) {
-                        facts.put(slot, fields);
-                    }
-                });
-            }
+            Stream.concat(before.facts().keySet().stream(), after.facts().keySet().stream())
+                    // A newcomer whose place is not free is in no view, and comes and goes with its inviter's right.
+                    .filter(slot -> (slot.member() != null && !roles.containsKey(slot.member()))
+                            || (mayClose
+                                    && Outcome.allowsNoMore(
+                                            after.facts().getOrDefault(slot, Map.of()),
+                                            before.facts().getOrDefault(slot, Map.of()))))
+                    .forEach(slot ->
+                            facts.compute(slot, (same, former) -> after.facts().get(slot)));
             assertThat(after.inForce()
                             .differencesFrom(
                                     new Outcome(Map.of(), roles, after.owners(), before.permanentRules(), facts)))
@@ -878,6 +876,7 @@ final class Walk {
             String subject = null;
             if (deed.wish instanceof Deeds.Stating fact
                     && fact.slot().member() == null
+                    && !deed.isRestated
                     && !fact.fields().equals(end.facts().getOrDefault(Deeds.slot(fact, successors), Map.of()))
                     && binding.stream()
                             .anyMatch(other -> other.wish instanceof Deeds.Stating rival

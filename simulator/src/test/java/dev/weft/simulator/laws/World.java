@@ -123,6 +123,9 @@ final class World {
     Machine restart(Machine old, List<Entry> stored) {
         Machine machine = new Machine(old.name, old.keys, setting, stored);
         machines.set(machines.indexOf(old), machine);
+        if (overdue.remove(old)) {
+            noteOverdue(machine);
+        }
         return machine;
     }
 
