@@ -53,8 +53,10 @@ final class FeedOracle {
                 .mapToLong(Entry::sequence)
                 .distinct() // the branches of a fork share their numbers
                 .count();
-        // A newcomer whose invite is refused has been in step with nobody, and rightly puts its checkpoints off.
-        if (unmarked > retention.checkpointEntries() && ledger.isFounded()) {
+        // A refused newcomer or the last member may have been in step with nobody, and then puts its checkpoints off.
+        boolean hasCompany = ledger.view().members().stream()
+                .anyMatch(other -> !other.id().equals(node.id) && other.status().isPresent());
+        if (unmarked > retention.checkpointEntries() && hasCompany) {
             throw new AssertionError("node" + node.index + " has written no checkpoint for " + unmarked + " entries");
         }
         for (NodeId author : feeds.authors()) {
@@ -77,10 +79,10 @@ final class FeedOracle {
         if (base == null || !(EventCodec.decode(base) instanceof Checkpoint checkpoint)) {
             return false;
         }
-        Set<Entry> counting = Set.copyOf(feeds.counting(author));
+        Set<Entry> inEffect = Set.copyOf(feeds.inEffect(author));
         return held.stream()
                 .anyMatch(entry -> entry.sequence() < base.sequence()
                         && !checkpoint.kept().contains(entry.sequence())
-                        && !counting.contains(entry));
+                        && !inEffect.contains(entry));
     }
 }

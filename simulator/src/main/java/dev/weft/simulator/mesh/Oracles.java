@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Invariants that must hold at all times. */
 final class Oracles {
@@ -202,7 +203,7 @@ final class Oracles {
             require(
                     holder == null
                             || admittedAt(node, holder) <= admittedAt(node, member)
-                            || isFirstChoice(view, member),
+                            || hasMovedUp(view, member, address),
                     node,
                     member,
                     "lost its address to a later one");
@@ -210,12 +211,15 @@ final class Oracles {
     }
 
     /**
-     * Whether the member now has the address it would get if it were alone: the previous holder is gone, and the
+     * Whether the member now has an address that it tries before its former one: the previous holder is gone, and the
      * member's old address is free for others.
      */
-    private static boolean isFirstChoice(View view, Member member) {
-        return MeshAddresses.assign(view.ipv4Range(), List.of(new MeshAddresses.Claim(member.id(), 0)))
-                .containsValue(member.meshIp4());
+    private static boolean hasMovedUp(View view, Member member, Inet4Address former) {
+        return IntStream.range(0, view.ipv4Range().capacity())
+                .mapToObj(attempt -> new MeshAddresses.Claim(member.id(), 0, attempt))
+                .flatMap(claim -> MeshAddresses.assign(view.ipv4Range(), List.of(claim)).values().stream())
+                .takeWhile(candidate -> !candidate.equals(former))
+                .anyMatch(candidate -> candidate.equals(member.meshIp4()));
     }
 
     private boolean isRightlyRevoked(SimulatedNode node, Member member) {

@@ -395,6 +395,7 @@ final class World {
         one.feeds().held().stream()
                 .filter(entry -> !other.feeds().holds(entry))
                 .filter(entry -> isAppointmentBeyondCut(entry, one)
+                        || isAppointmentBeyondCut(entry, other)
                         || other.trust().fate(entry.author()).isVoid())
                 .forEach(withHidden::add);
         return !hasOwnersOf(one, one.feeds().entries())
