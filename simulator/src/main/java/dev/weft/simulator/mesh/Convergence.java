@@ -248,10 +248,14 @@ final class Convergence {
         return revocations(view).map(Revoked::target).collect(Collectors.toSet());
     }
 
+    /** A signer that was demoted may owe its new role to the target, and the revocation would then void itself. */
     private Stream<Revoked> revocations(View view) {
         return entriesOfMembers(view)
-                .flatMap(entry ->
-                        EventCodec.decode(entry) instanceof Revoked revoked ? Stream.of(revoked) : Stream.empty());
+                .flatMap(entry -> EventCodec.decode(entry) instanceof Revoked revoked
+                                && !(world.rights.wasDemoted(entry.author())
+                                        && world.rights.hasAppointed(revoked.target()))
+                        ? Stream.of(revoked)
+                        : Stream.empty());
     }
 
     /** Whether every node has discarded the entries that revoked members wrote after their cut. */

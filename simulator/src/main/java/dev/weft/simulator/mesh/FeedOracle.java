@@ -11,6 +11,7 @@ import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.nodeplane.step.RetentionConfig;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Checks that feeds stay bounded: every running node has a recent checkpoint, and no node keeps released entries longer
@@ -80,9 +81,17 @@ final class FeedOracle {
             return false;
         }
         Set<Entry> inEffect = Set.copyOf(feeds.inEffect(author));
+        // A recovery may need an owner's invites, which only another branch of a fork releases.
+        Set<Long> forRecovery = held.stream()
+                .filter(entry -> entry.kind() == EventCodec.INVITE_ISSUED
+                        && world.rights.mayBeOwner(author)
+                        && feeds.forkedAt(author).isPresent())
+                .map(Entry::sequence)
+                .collect(Collectors.toSet());
         return held.stream()
                 .anyMatch(entry -> entry.sequence() < base.sequence()
                         && !checkpoint.kept().contains(entry.sequence())
+                        && !forRecovery.contains(entry.sequence())
                         && !inEffect.contains(entry));
     }
 }

@@ -57,6 +57,14 @@ final class RightsOracle {
         return holders(Role.OWNER, grants).contains(node);
     }
 
+    boolean wasDemoted(NodeId node) {
+        return grants.stream().anyMatch(grant -> grant.to().equals(node) && grant.role() != Role.OWNER);
+    }
+
+    boolean hasAppointed(NodeId node) {
+        return grants.stream().anyMatch(grant -> grant.by().equals(node) && grant.role() == Role.OWNER);
+    }
+
     void check(SimulatedNode node, View view) {
         check(node, view, grants);
     }
