@@ -62,7 +62,10 @@ public final class RecoveryPlan {
             Cut cut = cut(ledger, loss);
             revocations.addAll(Revocation.parts(loss.machine(), cut));
             for (Entry entry : ledger.feeds().counting(loss.machine(), cut)) {
-                if (entry.kind() == EventCodec.ROLE_SET && EventCodec.decode(entry) instanceof Event.RoleSet set) {
+                if (entry.kind() == EventCodec.ROLE_SET
+                        && EventCodec.decode(entry) instanceof Event.RoleSet set
+                        // A thief's hidden change must not use up the versions of the heir's role.
+                        && set.version() < Event.RoleSet.MAX_VERSION / 2) {
                     withinCuts.add(new RoleChange(entry, set));
                 }
             }
