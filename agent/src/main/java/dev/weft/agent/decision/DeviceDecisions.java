@@ -78,7 +78,13 @@ final class DeviceDecisions {
     private Optional<String> fate(Entry entry, List<Entry> rules) {
         Event event = EventCodec.decode(entry);
         Without without = from(entry);
-        if (rules.contains(entry)
+        if (event instanceof Event.Stated fact
+                && fact.isRemoval()
+                && isUndone.test(entry)
+                && without.fact(fact).isPresent()
+                && without.isPastLost(fact)) {
+            return Optional.of(PreviewJson.DecidedJson.CLOSED);
+        } else if (rules.contains(entry)
                 || log.trailOf(List.of(entry)).strangers().stream().anyMatch(log::leavesTraces)
                 || (event instanceof Event.RoleSet set
                         && without.role(set.target()).isPresent())

@@ -321,7 +321,7 @@ final class Commands {
                     .orElseThrow()
                     .group(1);
             decision.isInvite = true;
-            decision.needs = typed.text().equals("invite") ? Access.ADMIN : Access.OWNER;
+            decision.needs = typed.text().matches("invite( --admin)?") ? Access.ADMIN : Access.OWNER;
         }
         // Whoever comes in by a thief's decision is the thief.
         newcomer.stolenSince = walk.cast.get(decision.from.isEmpty() ? decision.signer : decision.from).stolenSince;

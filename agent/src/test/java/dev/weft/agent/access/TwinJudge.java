@@ -35,10 +35,10 @@ record TwinJudge(Set<Access> twin, Set<Access> before, List<String> misdeeds, St
             return isNamedClosing(Access.key(Machines.ROUTER), found);
         } else if (access.isName()) {
             return thiefTyped("name") && stays(Access.ALIAS);
-        } else if (before.contains(access)) {
-            return false;
         } else if (access.equals(Firm.ROUTE)) {
             return thiefTyped("route remove") && stays(Machines.LAN);
+        } else if (before.contains(access)) {
+            return false;
         } else if (access.isRole()) {
             return thiefTyped("role set " + who) && stays(who);
         }

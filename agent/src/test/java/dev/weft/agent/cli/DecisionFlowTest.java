@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.agent.http.AgentServer;
 import dev.weft.agent.http.Await;
+import dev.weft.agent.http.json.PreviewJson.DecidedJson;
 import dev.weft.agent.routing.Inbound;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.MadeUpMesh;
@@ -303,6 +304,22 @@ class DecisionFlowTest {
         assertThat(json("take-back node3").get("notes").toString())
                 .contains("stays closed until an owner decides it again", "the name 'nas'");
         assertThat(run("name").out()).doesNotContain("10.6.6.6", "10.1.0.2");
+    }
+
+    @Test
+    void removalIsNotCalledUndoneIfWhatItRemovedCannotReturn() throws IOException {
+        mesh.setRole(mesh.id(second), Role.OWNER);
+        mesh.state(second, Guest.TOPIC, "phone", guest("phone", 9));
+        fromDevice(() -> {
+            run("guest remove phone");
+            mesh.setRole(mesh.id(second), Role.MEMBER);
+            mesh.add(guest("phone", 11));
+        });
+
+        assertThat(json("take-back node3 --dry-run").get("decided"))
+                .filteredOn(decided -> decided.get("text").asText().contains("phone"))
+                .map(decided -> decided.get("fate").asText())
+                .containsExactly(DecidedJson.CLOSED, DecidedJson.UNDONE);
     }
 
     @Test

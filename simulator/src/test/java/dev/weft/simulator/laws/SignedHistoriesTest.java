@@ -15,6 +15,7 @@ import dev.weft.controlplane.invite.InviteToken;
 import dev.weft.controlplane.ledger.Verdict;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.inquiry.Conflicts;
+import dev.weft.controlplane.ledger.plan.GuestPlan;
 import dev.weft.controlplane.ledger.plan.Plan;
 import dev.weft.controlplane.ledger.plan.RolePlan;
 import dev.weft.controlplane.ledger.trust.Limits;
@@ -22,6 +23,7 @@ import dev.weft.controlplane.naming.Alias;
 import dev.weft.controlplane.naming.DnsServers;
 import dev.weft.controlplane.naming.DomainName;
 import dev.weft.controlplane.naming.OwnDomain;
+import dev.weft.controlplane.routing.Guest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -242,6 +244,20 @@ class SignedHistoriesTest {
         stage.heal();
         stage.revoke(founder, anna, cut);
         assertThat(Stage.roles(founder)).containsEntry(boris.id, Role.MEMBER).containsEntry(admin.id, Role.MEMBER);
+    }
+
+    @Test
+    void cutThatKeepsAnOwnerDemotedKeepsTheGuestThatItHadAddedAndAnotherHasEdited() {
+        stage.sign(anna, stage.newGuest(anna, "tablet"));
+        stage.heal();
+        long cut = Stage.head(boris);
+        stage.setRole(boris, anna, Role.MEMBER);
+        stage.heal();
+        new GuestPlan(founder.ledger.view(), founder.id, world.now() / 1_000)
+                .set("tablet", 86_400L, null)
+                .forEach(change -> stage.sign(founder, change));
+        stage.revoke(founder, boris, cut);
+        assertThat(Guest.in(founder.ledger.view())).hasSize(1);
     }
 
     @Test

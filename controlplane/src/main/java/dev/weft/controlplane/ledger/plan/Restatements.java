@@ -2,6 +2,7 @@ package dev.weft.controlplane.ledger.plan;
 
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Role;
+import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.event.Event;
@@ -12,6 +13,7 @@ import dev.weft.controlplane.ledger.event.RulesText;
 import dev.weft.controlplane.ledger.inquiry.Ban;
 import dev.weft.controlplane.ledger.trust.FactHistory;
 import dev.weft.controlplane.ledger.trust.PublishedFacts.Slot;
+import dev.weft.controlplane.ledger.trust.Statement;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.rules.MemberNames;
 import java.util.ArrayList;
@@ -66,14 +68,22 @@ final class Restatements {
         return events;
     }
 
-    /** A demotion also upholds the member's statements that would return, or they could not be restored. */
+    /**
+     * A demotion also upholds the member's statements that would return, or they could not be restored. So it does
+     * those that count now, or the edits that others have made of them would seem to rest on void ones.
+     */
     private RoleSet roleSet(NodeId member, Role role) {
+        Stream<Entry> counting = now.facts().histories().values().stream()
+                .flatMap(history -> history.statements().stream())
+                .filter(statement ->
+                        statement.author().equals(member) && statement.stated().byOwners())
+                .map(Statement::entry);
         return RolePlan.roleSet(
                 now,
                 member,
                 role,
                 then.rights().history(member),
-                then.facts().restingOn(member).stream()
+                Stream.concat(then.facts().restingOn(member).stream(), counting)
                         .filter(entry -> entry.kind() == EventCodec.STATED)
                         .toList());
     }
