@@ -9,6 +9,7 @@ import dev.weft.controlplane.EarlierVersion;
 import dev.weft.controlplane.LongForm;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.lab.demo.RunningPing;
+import dev.weft.lab.process.Deadline;
 import dev.weft.lab.process.Launcher;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -62,7 +63,11 @@ class ExitUserLabTest {
                     network.heal();
                     network.start(2);
                 }
-                sites.awaitPage(1, SITE, "site sees 198.18.0.2");
+                // The first exit gets its traffic back only once it has answered for half a minute.
+                assertThat(Deadline.of(Duration.ofMinutes(1))
+                                .eventually(() -> sites.fetch(1, SITE).startsWith("site sees 198.18.0.2")))
+                        .as("the first exit carries within a minute")
+                        .isTrue();
                 long start = System.nanoTime();
                 // The node's kernel lives on, and its refusals would hasten the verdict.
                 network.isolate(2);

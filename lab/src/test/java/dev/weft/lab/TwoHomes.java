@@ -101,7 +101,7 @@ final class TwoHomes extends TestLab {
     private String story() {
         return BOTH.stream()
                 .map(node -> "\n== node" + node + "\n"
-                        + sh(node, "weft status; weft rendezvous; wg show wg0 endpoints || true")
+                        + sh(node, "exec 2>&1; set +e; weft status; weft rendezvous; wg show wg0 endpoints; true")
                         + LogTail.of(folder.node("node" + node).agentLog()))
                 .collect(Collectors.joining());
     }

@@ -299,8 +299,8 @@ class PlantedBugsTest extends PlantedBugs {
                 bug(
                         "a listed member waits for the author for ever",
                         "nodeplane/admission/Announcer.java",
-                        "RETRACTION_MILLIS = 8_000;",
-                        "RETRACTION_MILLIS = 8_000_000;",
+                        "return Math.min(MAX_RETRACTION_MILLIS, ",
+                        "return Math.max(8_000_000, ",
                         MassFailureTest.class),
                 bug(
                         "a member believes the outage that lists it",
