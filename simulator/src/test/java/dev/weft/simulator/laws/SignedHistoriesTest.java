@@ -261,6 +261,19 @@ class SignedHistoriesTest {
     }
 
     @Test
+    void promotionByTheFounderKeepsBothVersionsOfTheRules() {
+        stage.setRole(boris, anna, Role.ADMIN);
+        stage.sign(anna, new TrustChange.SignRules("deny all to all port 22", 0, false));
+        stage.sign(founder, new TrustChange.SignRules("deny all to all port 23", 0, false));
+        stage.setRole(founder, boris, Role.ADMIN);
+        stage.heal();
+        stage.setRole(founder, anna, Role.ADMIN);
+        Set<Outcome.Rules> both = Outcome.of(founder.ledger).permanentRules();
+        stage.setRole(founder, boris, Role.OWNER);
+        assertThat(Outcome.of(founder.ledger).permanentRules()).hasSize(2).isEqualTo(both);
+    }
+
+    @Test
     void heirOutlastsADemotionThatAVoidCutHadHidden() {
         Machine heir = stage.join(founder, Role.ADMIN, null);
         stage.heal();

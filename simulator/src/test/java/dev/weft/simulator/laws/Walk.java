@@ -191,6 +191,11 @@ final class Walk {
             rollBackAgainAndAgain();
         }
         heal();
+        if (running().stream().anyMatch(world::holdsAFullFeed)) {
+            // An agent prunes by itself, and then has room again for what the author has room for.
+            running().forEach(machine -> world.keepHouse(machine, machine::retain));
+            heal();
+        }
     }
 
     // Decisions
@@ -877,6 +882,8 @@ final class Walk {
             if (deed.wish instanceof Deeds.Stating fact
                     && fact.slot().member() == null
                     && !deed.isRestated
+                    && (end.facts().containsKey(Deeds.slot(fact, successors))
+                            || owner.ledger.feeds().counting(deed.signer).containsAll(deed.entries))
                     && !fact.fields().equals(end.facts().getOrDefault(Deeds.slot(fact, successors), Map.of()))
                     && binding.stream()
                             .anyMatch(other -> other.wish instanceof Deeds.Stating rival

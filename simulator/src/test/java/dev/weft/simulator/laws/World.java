@@ -355,6 +355,12 @@ final class World {
                         .anyMatch(author -> feeds.isCatchingUp(author) && feeds.heldCount(author) >= most);
     }
 
+    boolean holdsAFullFeed(Machine machine) {
+        FeedSet feeds = machine.ledger.feeds();
+        return feeds.authors().stream()
+                .anyMatch(author -> feeds.heldCount(author) >= setting.limits().entriesPerAuthor());
+    }
+
     /** Whether a restored machine has heard of a successor, but not yet that it had revoked the void predecessor. */
     private boolean hasLostARevocation(Machine host) {
         return restored.contains(host.id)
