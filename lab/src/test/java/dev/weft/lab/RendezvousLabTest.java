@@ -75,7 +75,12 @@ class RendezvousLabTest {
 
             homes.renumber();
             homes.lab.start(List.of(FIRST));
-            homes.sh(FIRST, "weft rendezvous on --yes --bootstrap " + LabDht.BOOTSTRAP);
+            // An agent signs nothing while it waits for the members' answers to its start.
+            List<String> switchOn = List.of("weft", "rendezvous", "on", "--yes", "--bootstrap", LabDht.BOOTSTRAP);
+            homes.await(
+                    minute(),
+                    "the rendezvous is on again",
+                    () -> homes.lab.attempt(FIRST, switchOn).exitCode() == 0);
             assertThat(homes.sh(SECOND, "weft join " + homes.sh(FIRST, "weft invite")))
                     .contains("keeps its identity");
             homes.await(

@@ -1,10 +1,13 @@
 package dev.weft.simulator.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Service;
 import dev.weft.simulator.mesh.SimulatedNode;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -16,6 +19,22 @@ class SlowStartTest {
 
     private final VirtualMesh mesh = new VirtualMesh(3, NODES, 0);
     private final SimulatedNode slow = mesh.nodes.get(2);
+
+    @Test
+    void memberThatAwaitsTheAnswersToItsStartIsNotToldThatItHasNotJoined() {
+        VirtualMesh pair = new VirtualMesh(1, 2, 0);
+        pair.bootAll();
+        pair.runUntil(() -> pair.allShowAlive(2), 10_000);
+        SimulatedNode founder = pair.nodes.get(0);
+        founder.halt();
+        pair.cutOff(founder);
+        pair.boot(founder);
+        InviteRequest request = new InviteRequest(Duration.ofHours(1), 1, false);
+
+        assertThatThrownBy(() -> pair.invite(founder, request)).hasMessageContaining("still starting");
+        pair.run(1_000);
+        assertThat(pair.invite(founder, request)).isNotNull();
+    }
 
     @Test
     void nodeThatAnnouncesASlowStartIsNotDeclaredDead() {

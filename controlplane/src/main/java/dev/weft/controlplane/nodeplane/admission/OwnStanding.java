@@ -39,7 +39,12 @@ public final class OwnStanding {
     public void require(boolean running, String otherwise) {
         if (!running || !members.isSynced()) {
             throw new ControlPlaneException(
-                    now() == Standing.REVOKED ? expulsion.text() : "this node has not joined yet, so " + otherwise);
+                    switch (now()) {
+                        case REVOKED -> expulsion.text();
+                        case LEFT -> "this node has left, so " + otherwise;
+                        case MEMBER -> "this agent is still starting, so " + otherwise + ": try again in a second";
+                        default -> "this node has not joined yet, so " + otherwise;
+                    });
         }
     }
 
