@@ -36,7 +36,11 @@ record TwinJudge(Set<Access> twin, Set<Access> before, List<String> misdeeds, St
         } else if (access.isName()) {
             return thiefTyped("name") && stays(Access.ALIAS);
         } else if (access.equals(Firm.ROUTE)) {
-            return thiefTyped("route remove") && stays(Machines.LAN);
+            return thiefTyped("route remove")
+                    && (stays(Machines.LAN) || shows("Note: .*" + Machines.LAN + "' stays removed."));
+        } else if (access.isRole() && before.contains(access)) {
+            // A stranger has given back the role that the thief took, and the preview shows that it goes again.
+            return thiefTyped("role set " + who + " (admin|member)") && shows("role +" + who + " .*: owner -> .*");
         } else if (before.contains(access)) {
             return false;
         } else if (access.isRole()) {
