@@ -234,7 +234,7 @@ final class TakeBack {
         }
         return IntStream.range(0, texts.size())
                 .<TrustChange>mapToObj(at -> new TrustChange.SignRules(
-                        at == 0 ? texts.get(at) : RulesText.besideOwn(texts.get(at)) + "\n", 0, areOwn))
+                        at == 0 ? texts.get(at) : RulesText.besideOwn(texts.get(at)), 0, areOwn))
                 .toList();
     }
 

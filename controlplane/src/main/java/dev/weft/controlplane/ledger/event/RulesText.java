@@ -98,12 +98,12 @@ public final class RulesText {
      * Makes the text one of the network's that applies beside all earlier ones, except those that the edition names.
      */
     public static String beside(String text, Edition edition) {
-        return withEdition(besideOwn(text), edition);
+        return withEdition(text + "\n" + BESIDE, edition);
     }
 
     /** Once it has an {@link Edition}, the text replaces only what that names. */
     public static String besideOwn(String text) {
-        return text + "\n" + BESIDE;
+        return text + "\n" + BESIDE + "\n";
     }
 
     /** Whether {@link #beside} made the text. */

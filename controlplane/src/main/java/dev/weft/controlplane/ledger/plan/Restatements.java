@@ -174,8 +174,8 @@ final class Restatements {
         }
         // Several texts apply together, so the originals are replaced only by the last of the copies.
         List<Event> events = new ArrayList<>(RulesPlan.beside(then, present.subList(1, present.size())));
-        events.addAll(RulesPlan.parts(
-                then.publishedRules().asNetworkRules(now.self(), RulesText.besideOwn(present.get(0)) + "\n")));
+        events.addAll(
+                RulesPlan.parts(then.publishedRules().asNetworkRules(now.self(), RulesText.besideOwn(present.get(0)))));
         return events;
     }
 

@@ -293,7 +293,7 @@ public final class Upkeep {
                                 .toList())
                         .stream(),
                 newestOwnRules(lost).filter(text -> newestOwnRules(later).isEmpty()).stream()
-                        .flatMap(text -> RulesPlan.parts(RulesText.besideOwn(text) + "\n").stream()));
+                        .flatMap(text -> RulesPlan.parts(RulesText.besideOwn(text)).stream()));
     }
 
     /** The rest of a text that lies across the checkpoint. Those parts count, but are nothing by themselves. */
