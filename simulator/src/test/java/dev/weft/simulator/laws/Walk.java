@@ -809,9 +809,7 @@ final class Walk {
                         .roles()
                         .containsKey(machine.id))
                 .toList();
-        if (members.isEmpty()
-                || members.stream()
-                        .anyMatch(machine -> lacksEntries(machine) || world.isTangled(machine, members.get(0)))) {
+        if (members.isEmpty() || members.stream().anyMatch(this::lacksEntries) || areTangled(members)) {
             world.count(NOT_JUDGED);
             return;
         }
@@ -831,6 +829,18 @@ final class Walk {
                         .as("law 4: %s is out although nobody has revoked it", node.shortText())
                         .isTrue());
         checkClosings(witness, end);
+    }
+
+    /** The first member alone does not tell: it may never have got the admission of a node that is void. */
+    private boolean areTangled(List<Machine> members) {
+        return members.stream()
+                .anyMatch(one -> members.stream()
+                        .filter(other -> other == members.get(0)
+                                || !other.ledger
+                                        .rights()
+                                        .owners()
+                                        .equals(one.ledger.rights().owners()))
+                        .anyMatch(other -> world.isTangled(one, other)));
     }
 
     /** An entry that a restored machine's checkpoint names may have been lost with its disk. */
