@@ -77,8 +77,9 @@ class AcceptingRouterLabTest {
             homes.sh(SECOND, "weft join " + homes.sh(FIRST, "weft invite"));
             homes.await(
                     Deadline.of(Duration.ofMinutes(1)),
-                    "the inviter's record",
-                    () -> homes.rendezvous(FIRST).searches().stream().anyMatch(search -> search.published()));
+                    "the inviter's record, with its outer endpoint",
+                    () -> !homes.sh(FIRST, "weft status").contains("[outer-ports-unknown]")
+                            && homes.rendezvous(FIRST).searches().stream().anyMatch(search -> search.published()));
             homes.switchOff(List.of(FIRST));
             homes.lab.start(List.of(SECOND));
             homes.await(

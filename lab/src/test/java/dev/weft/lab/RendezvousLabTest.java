@@ -71,7 +71,9 @@ class RendezvousLabTest {
             homes.switchOff(List.of(FIRST));
             int before = toDht(second.packets()).size();
             assertNoSearch(homes, SECOND, search -> true);
-            assertThat(toDht(second.packets()).size()).isEqualTo(before);
+            assertThat(toDht(second.packets()).stream().skip(before))
+                    .as("packets to the DHT after the switch")
+                    .isEmpty();
 
             homes.renumber();
             homes.lab.start(List.of(FIRST));

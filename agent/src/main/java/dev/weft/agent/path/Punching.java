@@ -138,6 +138,9 @@ public final class Punching {
         if (found.wireguard().isPresent() && !found.wireguard().equals(learned)) {
             learned = found.wireguard();
             publishedMillis = nowMillis + RENDEZVOUS_MILLIS;
+        } else if (learned.isEmpty() && !found.equals(before) && !found.isConclusive()) {
+            // A newcomer knows few nodes at first, and the next rounds mostly succeed. An early packet costs minutes.
+            publishedMillis = nowMillis + RENDEZVOUS_MILLIS;
         }
     }
 

@@ -191,6 +191,24 @@ class PathCoreTest {
                 .containsExactly(one.endpoints().get(0), two.endpoints().get(0));
     }
 
+    /** The nodes never answer, so the first verdict, after 4 s, is that too few agree. */
+    @Test
+    void newcomerHoldsBackForAWhileAfterTheDhtHasFailedToNameItsPorts() {
+        Flow toInviter = new Flow(Flow.Port.WIREGUARD, ELSEWHERE);
+        core.punching()
+                .attend(new Meeting(
+                        List.of(Endpoint.parse("203.0.113.200:6881")), List.of(), List.of(toInviter.to()), List.of()));
+        for (int step = 0; step < 100 && core.punching().outer().problem().isEmpty(); step++) {
+            after(100);
+        }
+        assertThat(core.punching().outer().problem()).contains("too few nodes");
+
+        after(14_900);
+        assertThat(core.punching().ranges()).containsEntry(toInviter, Flow.Range.OWN_ROUTER);
+        after(100);
+        assertThat(core.punching().ranges()).containsEntry(toInviter, Flow.Range.PEER);
+    }
+
     @Test
     void relayedPeersAreKnockedAtInTurns() {
         Member relay = add(2, ELSEWHERE, Worlds.NOW_SECONDS, 1_000);
