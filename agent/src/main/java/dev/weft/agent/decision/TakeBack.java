@@ -25,6 +25,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -96,6 +97,9 @@ final class TakeBack {
                 authors.stream()
                         .flatMap(author -> rules(rules, author).stream())
                         .toList());
+        if (removal.stream().anyMatch(TrustChange.Recover.class::isInstance)) {
+            noteGuestsKeptOut(byKey, before);
+        }
         noteBlindSpots();
         noteNamesakes(before.ledger.view());
     }
@@ -271,6 +275,26 @@ final class TakeBack {
         part.addAll(rules);
         facts.stream().filter(fact -> fact.value() != null).forEach(part::add);
         attempt(part, noting("its rules, guests, routes and names stay"));
+    }
+
+    /** A recovery brings back the guests that a thief has removed. If it removes one anew, no difference shows that. */
+    private void noteGuestsKeptOut(List<Entry> voided, DecisionLog before) {
+        Set<Entry> known =
+                before.all(Event.Stated.class).map(DecisionLog.Logged::entry).collect(Collectors.toSet());
+        Set<String> byThief = removedGuests(voided::contains).collect(Collectors.toSet());
+        removedGuests(entry -> !known.contains(entry))
+                .filter(byThief::contains)
+                .forEach(
+                        name -> notes.add("this stays closed until an owner adds it again, because it would return with"
+                                + " a key, tags or terms from after the cut: the guest '" + name + "'"));
+    }
+
+    private Stream<String> removedGuests(Predicate<Entry> by) {
+        return log.all(Event.Stated.class)
+                .filter(each -> each.event().isRemoval()
+                        && FactKind.of(each.event()) == FactKind.GUEST
+                        && by.test(each.entry()))
+                .map(each -> each.event().key());
     }
 
     private void noteLost(Event.Stated about) {

@@ -264,6 +264,28 @@ class LastingRemovalsTest {
         expect(network.isAdmitted("tablet", SERVER), true);
     }
 
+    /** The demotion upholds only the thief's removal, and none of the statements that were replaced. */
+    @Test
+    void thiefsKeyForAGuestGoesAlthoughTheThiefWasDemotedFirst() {
+        network.connect("tablet", "dora", "guest add tablet --via server");
+        network.connect("phone", "anna", "guest add phone --via server");
+        String theft = network.moment();
+        network.connect("stranger", "dora", "guest renew phone --via server");
+        network.run("dora", "guest set tablet --expires 90d");
+        network.run("anna", "guest set phone --expires 30d");
+        network.run("anna", "guest set tablet --expires 30d");
+        expect(network.isAdmitted("stranger", SERVER), true);
+        network.run("dora", "revoke phone --yes");
+        network.run("anna", "role set dora member --yes");
+
+        assertThat(network.run("anna", "recover dora --since " + theft + " --yes")
+                        .all())
+                .containsPattern("stays closed .*: the guest 'phone'");
+
+        expect(network.isAdmitted("stranger", SERVER), false);
+        expect(network.isAdmitted("tablet", SERVER), true);
+    }
+
     @Test
     void settingAGuestsTagsTakesItOutOfTheTagLines() {
         network.connect("phone", "anna", "guest add phone --via server");

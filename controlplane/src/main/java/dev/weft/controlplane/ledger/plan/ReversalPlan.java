@@ -8,6 +8,7 @@ import dev.weft.controlplane.feed.HybridTime;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.event.Event;
+import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.RulesText;
 import dev.weft.controlplane.ledger.inquiry.Reversal;
 import dev.weft.controlplane.ledger.trust.FactHistory;
@@ -21,6 +22,7 @@ import dev.weft.controlplane.rules.SignedText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -220,27 +222,61 @@ final class ReversalPlan {
      * @param before without the cut
      */
     Map<String, List<Event>> guests(Ledger before) {
+        Map<String, List<Statement>> signed = aboutGuests(before);
+        Map<String, List<Statement>> staying = aboutGuests(ledger);
         Map<String, List<Event>> removals = new TreeMap<>();
         for (Fact<Guest> guest : Guest.in(ledger.view())) {
             Slot slot = new Slot(Guest.TOPIC.name(), guest.key(), null);
             FactHistory history = ledger.facts().history(slot);
-            Set<Entry> counting =
-                    history.statements().stream().map(Statement::entry).collect(Collectors.toSet());
-            if (before.facts().history(slot).statements().stream()
-                    .anyMatch(each -> !counting.contains(each.entry()) && isCarriedOn(each.stated(), history))) {
+            List<Statement> uncut = staying.getOrDefault(guest.key(), List.of());
+            if (Stream.concat(
+                            without(before.facts().history(slot).statements(), history.statements()),
+                            without(signed.getOrDefault(guest.key(), List.of()), uncut))
+                    .anyMatch(voided -> isCarriedOn(voided.stated(), earlier(voided, history, uncut), history))) {
                 removals.put(guest.key(), FactPlan.replacing(slot, Map.of(), history));
             }
         }
         return removals;
     }
 
-    private static boolean isCarriedOn(Event.Stated voided, FactHistory history) {
-        Map<String, String> earlier = history.statements().stream()
+    /** By name, what present and former owners have stated. A history lacks what a demotion has not upheld. */
+    private static Map<String, List<Statement>> aboutGuests(Ledger ledger) {
+        Map<String, List<Statement>> all = new HashMap<>();
+        for (NodeId owner : ledger.rights().appointed()) {
+            for (Entry entry : ledger.feeds().inEffect(owner)) {
+                if (entry.kind() == EventCodec.STATED
+                        && EventCodec.decode(entry) instanceof Event.Stated stated
+                        && stated.byOwners()
+                        && stated.topic().equals(Guest.TOPIC.name())) {
+                    all.computeIfAbsent(stated.key(), name -> new ArrayList<>())
+                            .add(new Statement(entry, stated, Map.of()));
+                }
+            }
+        }
+        return all;
+    }
+
+    private static Stream<Statement> without(List<Statement> statements, List<Statement> others) {
+        Set<Entry> entries = others.stream().map(Statement::entry).collect(Collectors.toSet());
+        return statements.stream().filter(each -> !entries.contains(each.entry()));
+    }
+
+    /** The fields that the statement has changed from. What its own author signed before the cut is vouched for. */
+    private static Map<String, String> earlier(Statement voided, FactHistory history, List<Statement> uncut) {
+        return Stream.concat(
+                        history.statements().stream(),
+                        uncut.stream()
+                                .filter(each -> each.entry()
+                                        .author()
+                                        .equals(voided.entry().author())))
                 .map(Statement::stated)
-                .filter(each -> each.version() < voided.version())
-                .findFirst()
+                .filter(each -> each.version() < voided.stated().version())
+                .max(Comparator.comparingLong(Event.Stated::version))
                 .<Map<String, String>>map(Event.Stated::fields)
                 .orElse(Map.of());
+    }
+
+    private static boolean isCarriedOn(Event.Stated voided, Map<String, String> earlier, FactHistory history) {
         return !voided.isRemoval()
                 && history.heads().stream().anyMatch(head -> head.stated().version() > voided.version())
                 && Stream.concat(voided.fields().keySet().stream(), earlier.keySet().stream())
