@@ -75,6 +75,7 @@ final class KeptEntries {
 
     private final Ledger ledger;
     private final long wallMillis;
+    private final long signedMillis;
     private final long newestSelf;
     private final Set<Long> rules;
     private final Set<Long> replacedRules;
@@ -93,7 +94,7 @@ final class KeptEntries {
                 .map(record -> record.incarnation().sequence())
                 .orElse(0L);
         // By a clock that lags, replaced rules would seem unfinished, and take the places of decisions in force.
-        long signedMillis = ledger.feeds()
+        this.signedMillis = ledger.feeds()
                 .head(author)
                 .map(head -> HybridTime.wallMillis(head.time()))
                 .orElse(0L);
@@ -141,7 +142,8 @@ final class KeptEntries {
 
     private Rank rankOf(Entry entry) {
         if (entry.kind() == EventCodec.STATED && !facts.contains(entry)) {
-            return Rank.IDLE_REMOVAL;
+            // One of the present step may be meant for a promotion that is about to follow.
+            return HybridTime.wallMillis(entry.time()) == signedMillis ? Rank.OPTIONAL : Rank.IDLE_REMOVAL;
         } else if (entry.kind() == EventCodec.ACCESS_RULES && !rules.contains(entry.sequence())) {
             return Rank.REPLACED_RULES;
         }

@@ -1,7 +1,9 @@
 package dev.weft.simulator.laws;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.TrustChange;
@@ -16,6 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The shortest histories in which the ledger or its checkpoints would break a law without one of their provisions. */
 class JudgedHistoriesTest {
@@ -41,6 +45,48 @@ class JudgedHistoriesTest {
         stage.checkpoint(restored);
         world.pull(founder, restored);
         assertThat(Stage.names(founder)).containsEntry("printer", "10.0.0.2");
+    }
+
+    /** Which entry a checkpoint follows depends on how many came before, so this tries each place. */
+    @ParameterizedTest
+    @CsvSource({"6, 0, false", "4, 40, true"})
+    void checkpointsAroundAPromotionKeepTheRemovalsThatItStatesAgain(int places, int changesOfRole, boolean hasRules) {
+        for (int before = 0; before < 8; before++) {
+            Stage small = new Stage(new Limits(100, 8, 100, 100, 4, 100, places, 20, 25_000));
+            Machine owner = small.founder;
+            small.setRole(owner, small.boris, Role.MEMBER);
+            List.of("printer", "nas").forEach(name -> small.name(small.boris, name, "10.0.0.1"));
+            if (hasRules) {
+                small.sign(small.boris, new TrustChange.SignRules("deny all to all port 1", 0, false));
+                small.sign(owner, new TrustChange.SignRules("deny all to all port 2", 0, false));
+            }
+            small.heal();
+            IntStream.range(0, changesOfRole)
+                    .forEach(count -> small.setRole(owner, small.anna, count % 2 == 0 ? Role.ADMIN : Role.MEMBER));
+            IntStream.range(0, before).forEach(count -> small.name(owner, "host" + count, "10.0.0.2"));
+
+            small.setRole(owner, small.boris, Role.OWNER);
+            IntStream.range(0, 3).forEach(count -> small.name(owner, "later" + count, "10.0.0.2"));
+
+            assertThat(Stage.names(owner)).doesNotContainValue("10.0.0.1");
+        }
+    }
+
+    @Test
+    void recoveryThatTheHeirsFeedHasNoRoomForIsRefusedBeforeItBegins() {
+        Stage small = new Stage(new Limits(100, 8, 8, 100, 4, 100, 150, 200, 100));
+        Machine heir = small.anna;
+        long cut = Stage.head(small.boris);
+        small.sign(small.boris, new TrustChange.SignRules("deny all to all port 1", 0, false));
+        small.heal();
+        small.sign(heir, new TrustChange.SignRules("deny all to all port 1\ndeny all to all port 2", 0, false));
+        while (heir.ledger.feeds().heldCount(heir.id) < 100) {
+            heir.announce();
+        }
+        TrustChange recovery =
+                new TrustChange.Recover(small.world.phrase, List.of(new Governance.Loss(small.boris.id, cut, null)));
+
+        assertThatThrownBy(() -> heir.plan(recovery)).hasMessageContaining("'weft recover' on another member");
     }
 
     @Test

@@ -136,6 +136,16 @@ public enum Limit {
         }
     }
 
+    /** A recovery may use all of the margin, but must not end halfway. A chain of checkpoints may fall into it. */
+    static void requireEntriesOfHeir(Ledger ledger, int entries) {
+        if (entries > 0
+                && ledger.feeds().heldCount(ledger.self()) + entries + FeedSet.MAX_LINKS
+                        > ledger.limits().entriesPerAuthor()) {
+            throw new ControlPlaneException("this machine has no room for further " + ENTRIES.what
+                    + ", so nothing was signed. Run 'weft recover' on another member");
+        }
+    }
+
     public ControlPlaneException refusal(Ledger ledger) {
         return new ControlPlaneException(subject() + " has reached the limit of " + most(ledger.limits()) + " " + what
                 + ", so nothing was signed. " + wayOut);

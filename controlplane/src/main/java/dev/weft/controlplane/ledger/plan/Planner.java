@@ -57,7 +57,9 @@ public final class Planner {
 
     public Plan plan(TrustChange change) {
         if (change instanceof TrustChange.Recover recovery) {
-            return new RecoveryPlan(ledger, crypto, recovery.phrase(), self, recovery.losses(), wallMillis).plan();
+            Plan plan = new RecoveryPlan(ledger, crypto, recovery.phrase(), self, recovery.losses(), wallMillis).plan();
+            Limit.requireEntriesOfHeir(ledger, plan.events().size());
+            return plan;
         } else if (change instanceof TrustChange.Leave) {
             return Plan.of(List.of(new Event.Left()));
         } else if (change instanceof TrustChange.FromDevice from) {

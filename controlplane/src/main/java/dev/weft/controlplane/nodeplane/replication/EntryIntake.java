@@ -217,6 +217,10 @@ public final class EntryIntake {
         outbox.signed();
         outbox.store(entry, true);
         listener.signed(entry);
+        if (event instanceof Event.RoleSet || event instanceof Event.Revoked) {
+            // Removals that were stated again just before it matter from now on.
+            checkpointRoom = 0;
+        }
         news.addOwn(entry);
         dropForgotten();
         touch(entry, event);
