@@ -92,6 +92,7 @@ record Outcome(Decision decision, Governance.Preview preview, Instant now, Depen
         });
         notes.addAll(decision.notes.apply(preview));
         if (addsEntries()) {
+            notes.addAll(Aftermath.lostBranches(preview.before(), preview.after()));
             notes.addAll(Reversal.notes(preview));
             Aftermath.noOwner(preview.before().view(), preview.after().view()).ifPresent(notes::add);
             Disagreements.note(preview.after().view(), member -> true).ifPresent(notes::add);

@@ -143,6 +143,7 @@ final class Commands {
         if (printed.succeeded() || MAY_STAND.matcher(printed.err()).find()) {
             Report.read(printed.all(), names, decision);
             describe(typed);
+            decision.voidsABranch = printed.all().contains("a cut keeps only one branch");
             noteWhatWasAskedFor(typed, names, printed);
             noteWhatItRepeats(decision, names);
             noteWhatARemovedDeviceDecided(decision, printed.all());
@@ -221,6 +222,8 @@ final class Commands {
             if (!typed.named().isEmpty()) {
                 // A successor or a new key takes the place over.
                 decision.losses.remove(Access.place(typed.place()));
+                // Also from a machine that only a thief had put out, for which the preview shows no change.
+                decision.taken.add(Access.key(typed.named().get(0).label));
             }
         } else if (typed.is("take-back")) {
             decidedFrom(typed.named().get(0), decision).forEach(decision.undoes::add);

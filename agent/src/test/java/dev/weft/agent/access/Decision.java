@@ -46,6 +46,9 @@ final class Decision {
 
     boolean recovers;
 
+    /** It said that its cut also voids a branch of the machine that it removes. */
+    boolean voidsABranch;
+
     /** A token takes it to members that have not heard from its signer. */
     boolean isInvite;
 

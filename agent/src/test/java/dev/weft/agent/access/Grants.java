@@ -73,12 +73,18 @@ record Grants(SixthLaw law, Cast cast) {
         return remedy.named.stream()
                         .anyMatch(device -> device.place.equals(holder.place) && !remedy.step.contains("take-back"))
                 || law.heard.stream()
+                        .anyMatch(other -> mayBeOnAVoidBranch(remedy, other) && other.gains.contains(access))
+                || law.heard.stream()
                         .filter(other -> disowns(remedy, other))
                         .anyMatch(disowned -> disowned.gains.contains(Access.place(holder.place))
                                 || (holder.isGuest() && names(disowned, holder.place))
                                 || (access.isPort()
                                         && (grant.isInvite || grant.knew.contains(disowned))
                                         && aimsAt(disowned, access)));
+    }
+
+    private static boolean mayBeOnAVoidBranch(Decision remedy, Decision other) {
+        return remedy.voidsABranch && remedy.losses.contains(Access.role(other.signer, Access.OWNER));
     }
 
     /** Whether what was typed concerns the access at all. */
@@ -88,7 +94,7 @@ record Grants(SixthLaw law, Cast cast) {
             return words.contains(Access.ALIAS) ? access.isName() : words.contains("dns") && access.isQueries();
         } else if (words.contains("undo") || words.contains("job")) {
             return true;
-        } else if (words.contains("allow") || words.contains("deny")) {
+        } else if (words.contains("allow") || words.contains("deny") || words.contains("-deny")) {
             return access.isPort()
                     && (names(decision, access.who()) || words.contains("tag"))
                     && access.fits(words.subList(words.lastIndexOf("to"), words.size()));

@@ -64,6 +64,23 @@ class LastingRemovalsTest {
     }
 
     @Test
+    void cutSaysThatItVoidsTheOtherBranchOfARestoredOwner() {
+        network.backUp("dora");
+        network.run("dora", "name add photos --to server");
+        network.run("dora", "name add wiki --to server");
+        assertThat(network.run("anna", "revoke dora --dry-run").all()).doesNotContain("forked");
+        network.cutOff("dora");
+        network.restore("dora");
+        network.run("dora", "name add music --to server");
+        network.heal();
+
+        assertThat(network.run("anna", "revoke dora --dry-run").all())
+                .as(network::transcript)
+                .containsPattern("(music|photos).*-> none")
+                .contains("dora has forked");
+    }
+
+    @Test
     void backupThatSignsBeforeAnyOwnerHasHeardOfTheLeaveOpensNothingForLong() {
         network.backUp("dora");
         network.cutOff("anna");

@@ -11,11 +11,21 @@ import dev.weft.controlplane.routing.Guest;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** What a change of trust leaves behind that its signer may not expect. */
 public final class Aftermath {
+    private static final Set<Integer> DECISIONS = Set.of(
+            EventCodec.INVITE_ISSUED,
+            EventCodec.INVITE_WITHDRAWN,
+            EventCodec.REVOKED,
+            EventCodec.ROLE_SET,
+            EventCodec.ACCESS_RULES,
+            EventCodec.STATED);
+
     private Aftermath() {}
 
     /** The names of the open invites that a revoked member has issued or joined with. */
@@ -58,6 +68,21 @@ public final class Aftermath {
                 .filter(Member::admin)
                 .map(self -> "this machine's key loses its role when another owner hears of the leave; until then a"
                         + " restored backup of it could still sign, so delete its backups");
+    }
+
+    /** Names each member whose cut voids decisions that lie before it, because they are on another branch. */
+    public static List<String> lostBranches(LedgerCopy before, LedgerCopy after) {
+        Set<Entry> voided = Set.copyOf(after.uncounted().cutOff());
+        Map<NodeId, Long> ends =
+                after.entries().stream().collect(Collectors.toMap(Entry::author, Entry::sequence, Math::max));
+        return before.entries().stream()
+                .filter(entry -> DECISIONS.contains(entry.kind()) && voided.contains(entry))
+                .filter(entry -> entry.sequence() <= ends.getOrDefault(entry.author(), 0L))
+                .map(entry -> before.nameOf(entry.author()))
+                .distinct()
+                .map(name -> name + " has forked, by a restore or a copy, and a cut keeps only one branch; what it"
+                        + " decided on the other counts as signed after the cut, so decide again what should stay")
+                .toList();
     }
 
     /** Warns if the change takes the last owner away. */
