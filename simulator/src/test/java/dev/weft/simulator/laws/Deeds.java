@@ -64,6 +64,8 @@ final class Deeds {
         boolean isLost;
         /** Whether a change of role has stated its fact again, which ends the report of a conflict. */
         boolean isRestated;
+        /** Whether its signer's agent has replaced it by the outcome of a conflict, and so may release it. */
+        boolean isMerged;
         /** The others that have signed its outcome again, after which its signer may release it. */
         final Set<NodeId> copiers = new HashSet<>();
 
@@ -125,9 +127,23 @@ final class Deeds {
         excuse(deed -> deed.isLost);
     }
 
-    /** A checkpoint releases what an earlier run has signed, unless the machine has heard of that. */
-    void checkpointed(NodeId node) {
-        excuse(deed -> deed.signer.equals(node) && !of(node).sure().get(deed.number));
+    /**
+     * A checkpoint releases what an earlier run has signed, unless the machine has heard of that. Until it has heard
+     * all of it, the machine may not have signed again what a checkpoint of that run has released.
+     */
+    void checkpointed(NodeId node, Predicate<Entry> isReleased) {
+        Predicate<Deed> isUnheard =
+                deed -> deed.signer.equals(node) && !of(node).sure().get(deed.number);
+        if (all.stream().anyMatch(isUnheard.and(deed -> !deed.isLost))) {
+            excuse(deed -> deed.signer.equals(node) && deed.entries.stream().anyMatch(isReleased));
+        }
+        excuse(isUnheard);
+    }
+
+    /** The node's agent has signed this by itself, in place of the node's own statements about the same. */
+    void merged(NodeId node, Event event) {
+        all.forEach(
+                deed -> deed.isMerged |= deed.signer.equals(node) && event instanceof Stated && isAbout(deed, event));
     }
 
     /** The node's checkpoints may have had no place to spare. */

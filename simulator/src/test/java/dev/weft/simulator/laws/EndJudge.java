@@ -3,6 +3,8 @@ package dev.weft.simulator.laws;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.Role;
+import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.feed.HybridTime;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event.RoleSet;
@@ -61,21 +63,27 @@ final class EndJudge {
         checkClosings(witness, end);
     }
 
-    /** The first member alone does not tell: it may never have got the admission of a node that is void. */
+    /** Any two that disagree can show it: one may lack the admission of a void node, or be out in its own eyes. */
     private boolean areTangled(List<Machine> members) {
-        return members.stream()
+        return world.machines.stream()
+                .filter(one -> one.ledger.isFounded())
                 .anyMatch(one -> members.stream()
-                        .filter(other -> other == members.get(0)
+                        .filter(other -> (other == members.get(0) && members.contains(one))
                                 || !other.ledger
                                         .rights()
                                         .owners()
-                                        .equals(one.ledger.rights().owners()))
+                                        .equals(one.ledger.rights().owners())
+                                || (members.contains(one)
+                                        && other.ledger.rights().removals()
+                                                != one.ledger.rights().removals()))
                         .anyMatch(other -> world.isTangled(one, other)));
     }
 
     /** An entry that a restored machine's checkpoint names may have been lost with its disk. */
     private boolean lacksEntries(Machine machine) {
-        return world.isOverfull(machine) || world.restored.stream().anyMatch(machine.ledger.feeds()::isCatchingUp);
+        return world.isOverfull(machine)
+                || world.hasLostARevocation(machine)
+                || world.restored.stream().anyMatch(machine.ledger.feeds()::isCatchingUp);
     }
 
     private void checkClosings(Machine witness, Outcome end) {
@@ -86,6 +94,8 @@ final class EndJudge {
                         world.restored.contains(copier) || !end.owners().contains(copier)));
         deeds.excuse(
                 deed -> world.restored.contains(deed.signer) && !end.roles().containsKey(deed.signer));
+        deeds.excuse(deed -> deed.isMerged && !end.owners().contains(deed.signer));
+        deeds.excuse(deed -> deed.wish instanceof Deeds.Ruling && hasHiddenFork(witness, deed.signer));
         // Signers stop short of this limit, so only those who could not hear each other get there.
         Rights rights = witness.ledger.rights();
         deeds.excuse(deed -> rights.removals() >= world.setting.limits().removals() && removesOwner(deed.wish, rights));
@@ -105,6 +115,14 @@ final class EndJudge {
                                 .filter(deed -> end.owners().contains(deed.signer))
                                 .toList(),
                         end));
+    }
+
+    /** Whether two entries with one number count, while those with which the fork began have been released. */
+    private static boolean hasHiddenFork(Machine witness, NodeId author) {
+        FeedSet feeds = witness.ledger.feeds();
+        List<Entry> counting = feeds.counting(author);
+        return feeds.forkedAt(author).isEmpty()
+                && counting.stream().map(Entry::sequence).distinct().count() < counting.size();
     }
 
     /** A recovery does not count, as it has no limit. */

@@ -6,6 +6,7 @@ import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.event.RulesText;
+import dev.weft.controlplane.routing.Offer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -113,8 +114,11 @@ record Outcome(
             }
         });
         facts.forEach((slot, fields) -> {
-            if (Stream.of(one, other)
-                    .noneMatch(each -> allowsNoMore(fields, each.facts.getOrDefault(slot, Map.of())))) {
+            boolean hasNoRouter = slot.topic().equals(Offer.APPROVED.name())
+                    && roles.keySet().stream().noneMatch(node -> slot.key().startsWith(node + " "));
+            if (!hasNoRouter
+                    && Stream.of(one, other)
+                            .noneMatch(each -> allowsNoMore(fields, each.facts.getOrDefault(slot, Map.of())))) {
                 open.add(slot + " is " + fields);
             }
         });

@@ -283,7 +283,7 @@ final class Walk {
         Outcome after = decide(machine, change, new Deeds.Stating(slot, fields));
         boolean isBeyondOwnLimit =
                 !topic.byOwners() && Limit.OWN_FACTS.used(machine.ledger, world.now()) > limits.ownFacts();
-        if (!isBeyondOwnLimit) {
+        if (!isBeyondOwnLimit && !world.linksToAStatement(machine, change.key())) {
             assertThat(after.facts().getOrDefault(slot, Map.of()))
                     .as("law 4: the fact that %s has signed", machine)
                     .isEqualTo(fields);
@@ -675,6 +675,13 @@ final class Walk {
             return;
         }
         Machine founder = running().get(0);
+        NodeId id = founder.id;
+        // After a tangle of removals, one that holds it for revoked does not count its forks, and passes them on.
+        if (others(founder).stream()
+                .anyMatch(other -> other.ledger.isFounded()
+                        && other.ledger.trust().fate(id).isCut())) {
+            return;
+        }
         backUp(founder);
         boolean isRefused = false;
         for (int rollback = 0; rollback < 10 && !isRefused; rollback++) {

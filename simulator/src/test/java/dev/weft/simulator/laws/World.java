@@ -143,6 +143,7 @@ final class World {
     /** Lets the machine sign what it does without being asked, which includes revoking a second claimant of a place. */
     void upkeep(Machine machine) {
         for (Entry entry : write(machine, machine::upkeep)) {
+            deeds.merged(machine.id, event(entry));
             if (event(entry) instanceof Revoked revoked) {
                 deeds.add(machine.id, new Deeds.Ousting(revoked.target(), false, false), List.of(entry)).isExcused =
                         true;
@@ -178,7 +179,7 @@ final class World {
         written.forEach(entry -> count("entries: " + EntryKinds.word(entry.kind())));
         written.forEach(entry -> deeds.signed(machine.id, event(entry)));
         // A recovery both voids what a thief has closed and revives what its heir has, unless that is an owner already.
-        boolean isExcepted = !start.owners().contains(machine.id)
+        boolean isExcepted = (!start.owners().contains(machine.id) || hasBeatenCut(machine, held, start))
                 && written.stream().anyMatch(entry -> !entry.author().equals(machine.id))
                 && Stream.concat(held.stream(), written.stream())
                         .anyMatch(entry -> entry.author().equals(machine.id) && needsRight(event(entry)));
@@ -223,6 +224,14 @@ final class World {
                     .isEmpty();
         }
         return written;
+    }
+
+    /** Whether the machine has revoked a member in vain, so that the seniority of an heir may give that effect. */
+    private boolean hasBeatenCut(Machine machine, List<Entry> held, Outcome start) {
+        return held.stream()
+                .anyMatch(entry -> entry.author().equals(machine.id)
+                        && event(entry) instanceof Revoked revoked
+                        && start.roles().containsKey(revoked.target()));
     }
 
     /** The order of the removals has rested on a branch of a fork that a machine has pruned. */
@@ -280,8 +289,8 @@ final class World {
     }
 
     private void noteCheckpoint(Machine machine) {
-        deeds.checkpointed(machine.id);
         FeedSet feeds = machine.ledger.feeds();
+        deeds.checkpointed(machine.id, entry -> isReleasedByAnEarlierRun(entry, feeds.held()));
         if (feeds.links(machine.id).size() == FeedSet.MAX_LINKS) {
             count("full chains of checkpoints");
             deeds.crowded(machine.id);
@@ -361,23 +370,46 @@ final class World {
                 .anyMatch(author -> feeds.heldCount(author) >= setting.limits().entriesPerAuthor());
     }
 
-    /** Whether a restored machine has heard of a successor, but not yet that it had revoked the void predecessor. */
-    private boolean hasLostARevocation(Machine host) {
-        return restored.contains(host.id)
-                && host.ledger.trust().replacements().successors().keySet().stream()
-                        .filter(old -> host.ledger.trust().fate(old).isVoid())
-                        .map(this::revocationsOf)
-                        .anyMatch(signed -> !signed.isEmpty() && signed.stream().noneMatch(host.ledger.feeds()::holds));
+    /** Whether the revocation of a successor's void predecessor is cut off, or has yet to reach a restored host. */
+    boolean hasLostARevocation(Machine host) {
+        FeedSet feeds = host.ledger.feeds();
+        return host.ledger.trust().replacements().successors().keySet().stream()
+                .filter(old -> host.ledger.trust().fate(old).isVoid())
+                .map(this::revocationsOf)
+                .anyMatch(signed -> !signed.isEmpty()
+                        && signed.stream()
+                                .allMatch(entry -> (restored.contains(host.id) && !feeds.holds(entry))
+                                        || entry.sequence()
+                                                > host.ledger
+                                                        .trust()
+                                                        .fate(entry.author())
+                                                        .end()
+                                                        .last()));
     }
 
     /** Only a machine that still holds such a fact or text can sign it again. */
     boolean isReleasedByAnEarlierRun(Entry entry) {
+        return isReleasedByAnEarlierRun(entry, events.keySet());
+    }
+
+    private boolean isReleasedByAnEarlierRun(Entry entry, Collection<Entry> known) {
         return (event(entry) instanceof Stated || event(entry) instanceof AccessRules)
-                && events.keySet().stream()
+                && known.stream()
                         .anyMatch(other -> other.kind() == EventCodec.CHECKPOINT
                                 && other.author().equals(entry.author())
                                 && other.sequence() >= entry.sequence()
                                 && other.time() < entry.time());
+    }
+
+    /** Whether a link in the machine's chain of checkpoints has the number of a statement on another branch. */
+    boolean linksToAStatement(Machine machine, String key) {
+        FeedSet feeds = machine.ledger.feeds();
+        return feeds.links(machine.id).stream()
+                .skip(1)
+                .map(link -> link.checkpoint().sequence())
+                .flatMap(number -> feeds.range(machine.id, number, number).stream())
+                .anyMatch(entry ->
+                        event(entry) instanceof Stated stated && stated.key().equals(key));
     }
 
     /** By anybody. */
@@ -402,14 +434,31 @@ final class World {
                 .filter(entry -> !other.feeds().holds(entry))
                 .filter(entry -> isAppointmentBeyondCut(entry, one)
                         || isAppointmentBeyondCut(entry, other)
+                        || isRemovalThatIsRefused(entry, one, other)
                         || other.trust().fate(entry.author()).isVoid())
                 .forEach(withHidden::add);
         return !hasOwnersOf(one, one.feeds().entries())
                 || !hasOwnersOf(other, withHidden)
+                || !reference(withHidden, other.self())
+                        .inForce()
+                        .differencesFrom(
+                                reference(other.feeds().held(), other.self()).inForce())
+                        .isEmpty()
                 || one.rights().appointed().stream()
                         .anyMatch(owner -> restored.contains(owner)
                                 && one.trust().fate(owner).isCut()
                                 && !other.trust().fate(owner).isCut());
+    }
+
+    /** From beyond a cut, a member accepts only a senior's removals, and only of those whom it knows as owners. */
+    private boolean isRemovalThatIsRefused(Entry entry, Ledger one, Ledger other) {
+        NodeId target = event(entry) instanceof RoleSet set
+                ? set.target()
+                : event(entry) instanceof Revoked revoked ? revoked.target() : null;
+        return target != null
+                && other.trust().fate(entry.author()).isCut()
+                && one.rights().wasOwner(target)
+                && !other.rights().isAnswer(entry);
     }
 
     private boolean isAppointmentBeyondCut(Entry entry, Ledger ledger) {
