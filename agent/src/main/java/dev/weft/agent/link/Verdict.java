@@ -98,10 +98,18 @@ final class Verdict {
             return Cause.STAYS_STOPPED;
         } else if (state == State.DOWN) {
             return Cause.OFFLINE;
-        } else if (reason == Reason.COORDINATOR && probe.unansweredProbes() < TunnelProbe.BLOCKED_PROBES) {
+        } else if (reason == Reason.COORDINATOR && probe.unansweredProbes() < probesForAgentDown()) {
             return Cause.UNREPORTED;
         }
         return state.works() || path.status() == TunnelState.Status.UNCONFIRMED ? Cause.AGENT_DOWN : Cause.UNTESTED;
+    }
+
+    /**
+     * If the agent has just answered, its answers are also what shows the tunnel as up. Two of the slow probes give
+     * WireGuard the time to show that the line has failed.
+     */
+    private int probesForAgentDown() {
+        return TunnelProbe.BLOCKED_PROBES + (probe.roundTripMillis().isPresent() ? 2 : 0);
     }
 
     private Cause ofPresent(State state) {

@@ -59,7 +59,9 @@ class TunnelFindingsTest {
             DEAD     | COORDINATOR | UP       | answered             | UP      | UNREPORTED       | MEMBERS_DEAD
             DEAD     | COORDINATOR | UP       | answered since       | UP      | COORDINATOR_LOST | MEMBER_UNREPORTED
             DEAD     | COORDINATOR | UP       | answered since stale | UP      | WORKS            |
-            DEAD     | COORDINATOR | UP       | silent since         | UP      | AGENT_DOWN       | AGENT_DOWN
+            DEAD     | COORDINATOR | UP       | always silent since  | UP      | AGENT_DOWN       | AGENT_DOWN
+            DEAD     | COORDINATOR | UP       | silent since         | UP      | UNREPORTED       | MEMBERS_DEAD
+            DEAD     | COORDINATOR | UP       | long silent since    | UP      | AGENT_DOWN       | AGENT_DOWN
             DEAD     | COORDINATOR | UP       | briefly silent since | UP      | UNREPORTED       | MEMBERS_DEAD
             DEAD     | RESTARTING  | UP       | -                    | UP      | RESTARTING       |
             DEAD     | OVERDUE     | UP       | missed               | UP      | AGENT_DOWN       | AGENT_DOWN
@@ -127,9 +129,14 @@ class TunnelFindingsTest {
     /** @param evidence words; {@code since} means that the probes were sent after a reported death */
     private static Links links(MemberStatus status, Reason reason, TunnelState.Status path, String evidence) {
         boolean isSilent = evidence.contains("silent");
+        int lost = evidence.contains("briefly")
+                ? TunnelProbe.SILENT_PROBES
+                : evidence.contains("long") ? 14 : TunnelProbe.BLOCKED_PROBES;
         TunnelProbe probe = new TunnelProbe(
-                isSilent || evidence.contains("answered") ? OptionalLong.of(7) : OptionalLong.empty(),
-                evidence.contains("briefly") ? TunnelProbe.SILENT_PROBES : isSilent ? TunnelProbe.BLOCKED_PROBES : 0,
+                (isSilent && !evidence.contains("always")) || evidence.contains("answered")
+                        ? OptionalLong.of(7)
+                        : OptionalLong.empty(),
+                isSilent ? lost : 0,
                 OptionalInt.empty(),
                 evidence.contains("since"));
         TunnelState tunnel = path == TunnelState.Status.RELAYED
