@@ -3,6 +3,7 @@ package dev.weft.agent.decision;
 import dev.weft.agent.http.json.ReadmissionsJson;
 import dev.weft.agent.routing.Statements;
 import dev.weft.controlplane.ControlPlaneException;
+import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.Snapshot;
@@ -98,7 +99,7 @@ final class TakeBack {
                         .flatMap(author -> rules(rules, author).stream())
                         .toList());
         if (removal.stream().anyMatch(TrustChange.Recover.class::isInstance)) {
-            noteGuestsKeptOut(byKey, before);
+            noteGuestsKeptOut(before);
         }
         noteBlindSpots();
         noteNamesakes(before.ledger.view());
@@ -278,23 +279,20 @@ final class TakeBack {
     }
 
     /** A recovery brings back the guests that a thief has removed. If it removes one anew, no difference shows that. */
-    private void noteGuestsKeptOut(List<Entry> voided, DecisionLog before) {
+    private void noteGuestsKeptOut(DecisionLog before) {
         Set<Entry> known =
                 before.all(Event.Stated.class).map(DecisionLog.Logged::entry).collect(Collectors.toSet());
-        Set<String> byThief = removedGuests(voided::contains).collect(Collectors.toSet());
-        removedGuests(entry -> !known.contains(entry))
-                .filter(byThief::contains)
+        List<String> present =
+                Guest.in(before.ledger.view()).stream().map(Fact::key).toList();
+        log.all(Event.Stated.class)
+                .filter(each -> each.event().isRemoval()
+                        && FactKind.of(each.event()) == FactKind.GUEST
+                        && !known.contains(each.entry()))
+                .map(each -> each.event().key())
+                .filter(name -> !present.contains(name))
                 .forEach(
                         name -> notes.add("this stays closed until an owner adds it again, because it would return with"
                                 + " a key, tags or terms from after the cut: the guest '" + name + "'"));
-    }
-
-    private Stream<String> removedGuests(Predicate<Entry> by) {
-        return log.all(Event.Stated.class)
-                .filter(each -> each.event().isRemoval()
-                        && FactKind.of(each.event()) == FactKind.GUEST
-                        && by.test(each.entry()))
-                .map(each -> each.event().key());
     }
 
     private void noteLost(Event.Stated about) {

@@ -304,6 +304,20 @@ class LastingRemovalsTest {
     }
 
     @Test
+    void recoveryNamesAGuestThatStaysOutAfterAThiefsOwnerRemovedIt() {
+        network.connect("phone", "anna", "guest add phone --via server");
+        String theft = network.moment();
+        network.connect("stranger", "dora", "guest renew phone --via server");
+        network.run("anna", "guest set phone --expires 30d");
+        network.add("eve", "dora", "--owner");
+        network.run("eve", "revoke phone --yes");
+
+        assertThat(network.run("anna", "recover dora --since " + theft + " --yes")
+                        .all())
+                .containsPattern("stays closed .*: the guest 'phone'");
+    }
+
+    @Test
     void settingAGuestsTagsTakesItOutOfTheTagLines() {
         network.connect("phone", "anna", "guest add phone --via server");
         network.run("anna", "rules apply --yes " + network.fileWith("anna", "tag family = phone"));
