@@ -254,6 +254,7 @@ final class Convergence {
                 .flatMap(entry -> EventCodec.decode(entry) instanceof Revoked revoked
                                 && !(world.rights.wasDemoted(entry.author())
                                         && world.rights.hasAppointed(revoked.target()))
+                                && !world.rights.isAbove(revoked.target(), entry.author(), view)
                         ? Stream.of(revoked)
                         : Stream.empty());
     }

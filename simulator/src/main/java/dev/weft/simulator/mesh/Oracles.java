@@ -170,7 +170,9 @@ final class Oracles {
             // No checkpoint releases a revocation, but a demotion voids those that its signer had not seen.
             NodeId revoker = earlier.cause().author();
             require(
-                    isOut(view, revoker) || world.mayBeDemoted(revoker, view),
+                    isOut(view, revoker)
+                            || world.mayBeDemoted(revoker, view)
+                            || world.rights.isAbove(member.id(), revoker, view),
                     node,
                     member,
                     "is back after it was revoked");

@@ -65,6 +65,12 @@ final class RightsOracle {
         return grants.stream().anyMatch(grant -> grant.by().equals(node) && grant.role() == Role.OWNER);
     }
 
+    /** An admin's revocation does not bind a member that an owner has meanwhile made an owner. */
+    boolean isAbove(NodeId target, NodeId revoker, View view) {
+        return !view.owners().contains(revoker)
+                && grants.stream().anyMatch(grant -> grant.to().equals(target) && grant.role() == Role.OWNER);
+    }
+
     void check(SimulatedNode node, View view) {
         check(node, view, grants);
     }
