@@ -270,6 +270,8 @@ class ConsoleLabTest {
                 "names", "nas.weft",
                 "rules", "Signed by node1",
                 "activity", "added the guest phone");
+        // An id is drawn at random, and only some are too wide for a phone.
+        browser.run("document.querySelector('#caller td:last-child').textContent = 'w'.repeat(26)");
         for (int width : List.of(390, 1_280)) {
             browser.window(width, 860, false);
             browser.dark(width == 390);
