@@ -228,6 +228,25 @@ class RegainedAccessTest {
         never(network.isLetIn("bob", SERVER, "family"), "--if-nobody-gains has given a tag back");
     }
 
+    @Test
+    void idOfAReplacedMemberIsPreviewedAsItsSuccessor() {
+        String former = network.id("bob");
+        network.run("anna", "tag set bob family --declare");
+        require(network.join(
+                "laptop",
+                "bob",
+                network.run("anna", "invite --replace bob --yes").out()));
+        network.run("anna", "tag set bob");
+        require(!network.isLetIn("laptop", SERVER, "family"));
+        String file = network.fileWith("anna", "tag family = " + former);
+
+        network.attempt("anna", "rules apply --yes --if-nobody-gains " + file);
+        never(network.isLetIn("laptop", SERVER, "family"), "--if-nobody-gains has given the successor a tag");
+
+        Printed applied = network.run("anna", "rules apply --yes " + file);
+        require(network.isLetIn("laptop", SERVER, "family") && showsGain(applied, "bob", "family"));
+    }
+
     private void replaceBobDuring(String revocation) {
         network.add("dora", "anna", "--owner");
         network.run("anna", "tag set bob bob --declare");

@@ -87,8 +87,14 @@ final class FormerNames {
                 .anyMatch(inForce::contains);
     }
 
-    /** A name that nothing has any more stands for the member that has been renamed. */
+    /** Once the text is signed, the id of a replaced member stands for its successor, so a preview must say so too. */
     private NodeId find(String word) {
+        NodeId meant = meantBy(word);
+        return view.successors().getOrDefault(meant, meant);
+    }
+
+    /** A name that nothing has any more stands for the member that has been renamed. */
+    private NodeId meantBy(String word) {
         try {
             NodeId found = present.find(word);
             view.member(found)
