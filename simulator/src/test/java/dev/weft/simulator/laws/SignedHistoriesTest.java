@@ -14,6 +14,7 @@ import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.invite.InviteToken;
 import dev.weft.controlplane.ledger.Verdict;
 import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.event.LedgerLimits;
 import dev.weft.controlplane.ledger.inquiry.Conflicts;
 import dev.weft.controlplane.ledger.plan.GuestPlan;
 import dev.weft.controlplane.ledger.plan.Plan;
@@ -323,6 +324,24 @@ class SignedHistoriesTest {
     }
 
     @Test
+    void factFarIntoAFeedStaysInEffectOnAMemberThatPrunesAndRestartsWhileItCatchesUp() {
+        while (Stage.head(anna) <= LedgerLimits.MAX_ENTRIES_SINCE_CHECKPOINT) {
+            IntStream.range(0, 500).forEach(any -> anna.announce());
+            stage.checkpoint(anna);
+        }
+        stage.name(anna, "nas", "10.0.0.2");
+        stage.checkpoint(anna);
+        world.pull(boris, anna);
+        stage.name(anna, "nas", "10.0.0.3");
+        stage.checkpoint(anna);
+        boris.take(anna.ledger.feeds().head(anna.id).orElseThrow(), anna);
+
+        stage.checkpoint(boris);
+
+        assertThat(Stage.names(world.restart(boris, Stage.backup(boris)))).isEqualTo(Map.of("nas", "10.0.0.2"));
+    }
+
+    @Test
     void factThatAConflictHadRemovedStaysRemovedAfterAnEarlyCut() {
         stage.name(anna, "printer", "10.0.0.1");
         stage.name(boris, "printer", "10.0.0.2");
@@ -468,6 +487,31 @@ class SignedHistoriesTest {
         stage.heal();
         assertThat(Outcome.of(founder.ledger).permanentRules())
                 .anyMatch(rules -> rules.text().contains("port 22"));
+    }
+
+    /** The hashes decide which of two checkpoints with one number a chain follows, so the ports vary them. */
+    @ParameterizedTest
+    @ValueSource(ints = {81, 82, 83, 84, 85, 86, 87, 88})
+    void rulesAreSignedAgainIfAChainOfCheckpointsLeadsIntoTheEarlierRun(int port) {
+        Stage small = new Stage(new Limits(100, 8, 8, 100, 4, 100, 8, 60, 25_000));
+        List<Entry> backup = Stage.backup(small.anna);
+        IntStream.range(0, 3).forEach(any -> small.anna.announce());
+        IntStream.range(0, 7).forEach(number -> small.name(small.anna, "host" + number, "10.0.0.1"));
+        small.world.pull(small.founder, small.anna);
+
+        Machine restored = small.restore(small.anna, backup);
+        small.sign(restored, new TrustChange.SignRules("deny all to all port " + port, 0, false));
+        small.sign(restored, new TrustChange.SignRules("deny all to all port 22", 0, true));
+        IntStream.range(0, 2).forEach(any -> restored.announce());
+        IntStream.range(0, 12).forEach(number -> small.name(restored, "other" + number, "10.0.0.1"));
+        assertThat(restored.ledger.feeds().links(restored.id))
+                .extracting(link -> link.checkpoint().sequence())
+                .hasSize(2)
+                .endsWith(small.founder.ledger.feeds().base(restored.id));
+        small.heal();
+
+        assertThat(Outcome.of(small.founder.ledger).permanentRules())
+                .anyMatch(rules -> rules.text().contains("port " + port));
     }
 
     @Test

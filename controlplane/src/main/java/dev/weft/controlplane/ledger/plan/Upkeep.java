@@ -219,16 +219,27 @@ public final class Upkeep {
 
     /**
      * A machine that was restored from a backup signs under numbers that a checkpoint of its earlier run may have
-     * released. Such an entry is younger than that checkpoint, which therefore cannot have meant it.
+     * released. Such an entry is younger than that checkpoint, which therefore cannot have meant it. The checkpoint is
+     * the newest, or one to which the chain leads in place of this run's with the same number.
      */
     private List<Entry> lost(int kind) {
         FeedSet feeds = ledger.feeds();
-        return feeds.links(self).stream()
-                .limit(1)
+        long base = feeds.base(self);
+        List<Entry> releasing = feeds.links(self).stream()
                 .map(FeedSet.Link::checkpoint)
-                .flatMap(checkpoint -> feeds.range(self, 2, checkpoint.sequence()).stream()
-                        .filter(entry -> entry.kind() == kind && entry.time() > checkpoint.time()))
+                .filter(checkpoint -> checkpoint.sequence() == base || hasRival(checkpoint))
                 .toList();
+        return feeds.range(self, 2, base).stream()
+                .filter(entry -> entry.kind() == kind
+                        && releasing.stream()
+                                .anyMatch(checkpoint ->
+                                        entry.sequence() <= checkpoint.sequence() && entry.time() > checkpoint.time()))
+                .toList();
+    }
+
+    private boolean hasRival(Entry checkpoint) {
+        return ledger.feeds().range(self, checkpoint.sequence(), checkpoint.sequence()).stream()
+                .anyMatch(other -> other.kind() == EventCodec.CHECKPOINT && !other.equals(checkpoint));
     }
 
     /** Signs again what a lost statement closed. What it opened stays closed, which owners see as a conflict. */
