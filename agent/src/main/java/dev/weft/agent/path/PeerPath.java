@@ -366,6 +366,8 @@ final class PeerPath {
             tries = new Tries(peer.now().goesBefore(peer.key()), millis());
         }
         enter(State.UP);
+        // A dead member's agent may be back too, and is otherwise probed only rarely.
+        wantsProbe |= peer.isDead();
         better = new BetterPath();
         wantedMillis = LONG_AGO;
         detours.knockFrom(millis() + ROUND_TRIP_MILLIS);

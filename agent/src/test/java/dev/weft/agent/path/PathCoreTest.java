@@ -143,6 +143,20 @@ class PathCoreTest {
                 .containsExactly(TunnelState.Status.UNKNOWN);
     }
 
+    @Test
+    void newSessionWithADeadMemberAsksForOneProbe() {
+        Member member = Worlds.member(2, MemberStatus.DEAD, PEER, ANNOUNCED);
+        members.add(member);
+        set(member, ANNOUNCED, 0, 0);
+        IntStream.range(0, 60).forEach(any -> after(1_000));
+
+        set(member, ANNOUNCED, Worlds.NOW_SECONDS + 60, 180);
+        after(100);
+        assertThat(core.dataPath().quiet()).containsExactly(member.id());
+        after(100);
+        assertThat(core.dataPath().quiet()).isEmpty();
+    }
+
     /** Where the peer is recreated in each of these seconds, if its initiations arrive in those given. */
     private Map<Integer, Endpoint> triesAmidInitiations(PublicKey32 key, int seconds, Integer... arrivals) {
         Member member = Worlds.member(2, MemberStatus.ALIVE, key, ANNOUNCED);

@@ -79,13 +79,31 @@ class TunnelProbesTest {
         assertThat(probe().isSilent()).as("once it is reported alive").isFalse();
     }
 
+    @Test
+    void agentOfADeadMemberIsAskedAsSoonAsItsTunnelAnswersAgain() {
+        mesh.tunnel(one, other, false);
+        see(Set.of(other.id), other.id);
+        mesh.runUntil(() -> probe().unansweredProbes() > TunnelProbe.BLOCKED_PROBES, 60_000);
+        mesh.run(1_000);
+
+        mesh.tunnel(one, other, true);
+        see(other.id);
+        mesh.run(1_000);
+
+        assertThat(probe().unansweredProbes()).isZero();
+    }
+
     private void see(NodeId... dead) {
+        see(Set.of(), dead);
+    }
+
+    private void see(Set<NodeId> quiet, NodeId... dead) {
         mesh.see(
                 one,
                 new DataPath(
                         new TreeMap<>(Map.of(other.id, Endpoint.of(other.address))),
                         new TreeSet<>(),
-                        new TreeSet<>(),
+                        new TreeSet<>(quiet),
                         0,
                         Set.of(),
                         Set.of(dead)));

@@ -187,6 +187,9 @@ public final class Reachability {
                     .filter(peer -> !before.quiet().contains(peer))
                     .forEach(peer -> probes.atOnce(peer, clock.millis()));
             path.quiet().forEach(peer -> probes.soon(peer, clock.millis()));
+            before.quiet().stream()
+                    .filter(peer -> !path.quiet().contains(peer))
+                    .forEach(peer -> probes.answersAgain(peer, clock.millis()));
             reportProbeResults();
         }
     }

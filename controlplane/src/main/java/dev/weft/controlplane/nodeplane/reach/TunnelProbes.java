@@ -214,6 +214,15 @@ public final class TunnelProbes {
         }
     }
 
+    /** A dead member's WireGuard answers again. Its agent must not be blamed for the probes that the line has lost. */
+    void answersAgain(NodeId peer, long now) {
+        State state = states.get(peer);
+        if (state != null && state.isSinceDeath) {
+            state.nextAt = Math.min(state.nextAt, now);
+            plan(now);
+        }
+    }
+
     /** Probes peers that announce new endpoints, since their tunnel may still point to the old one. */
     void ledgerChanged(long now) {
         states.forEach((peer, state) -> {
