@@ -127,6 +127,7 @@ final class CauseJudge implements Judge {
                 .filter(finding ->
                         finding.needsAction() && finding.follows() == null && !NOT_OF_FAULTS.contains(finding.code()))
                 .filter(finding -> !finding.evidence().contains("withheld until an owner decides"))
+                .filter(finding -> !story.truth.isOfRemovedServer(finding.evidence()))
                 .filter(finding -> finding.id() == null
                         || story.members().stream().map(story.site::id).anyMatch(finding.id()::equals))
                 .toList();

@@ -183,6 +183,14 @@ public final class Chronicle {
         return !ever(spanMillis, untilMillis, fact.negate());
     }
 
+    /** Whether the text rightly says that a DNS server is no longer a member, which an episode can bring about. */
+    public boolean isOfRemovedServer(String text) {
+        return IntStream.rangeClosed(1, site.size())
+                .filter(node -> !now().watches(node))
+                .anyMatch(node ->
+                        text.matches(".*DNS server " + site.name(node) + "( \\(\\w+\\))? is no longer a member.*"));
+    }
+
     @Override
     public String toString() {
         return deeds.stream()

@@ -231,7 +231,8 @@ final class ScreenJudge {
             return;
         }
         // A domain is withheld for what owners have decided, which the judge of access knows.
-        if (finding.path("evidence").asText().contains("withheld until an owner decides")) {
+        if (finding.path("evidence").asText().contains("withheld until an owner decides")
+                || truth.isOfRemovedServer(finding.path("evidence").asText())) {
             return;
         }
         String code = finding.required("code").asText();
