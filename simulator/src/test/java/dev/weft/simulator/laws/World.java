@@ -48,6 +48,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Machines that sign and exchange entries in virtual time. Laws 1 and 2 are checked as they do. */
@@ -178,9 +180,10 @@ final class World {
                 + (step.prunings().isEmpty() ? "" : " and prunes"));
         written.forEach(entry -> count("entries: " + EntryKinds.word(entry.kind())));
         written.forEach(entry -> deeds.signed(machine.id, event(entry)));
+        boolean isRecovery = written.stream().anyMatch(entry -> !entry.author().equals(machine.id));
         // A recovery both voids what a thief has closed and revives what its heir has, unless that is an owner already.
         boolean isExcepted = (!start.owners().contains(machine.id) || hasBeatenCut(machine, held, start))
-                && written.stream().anyMatch(entry -> !entry.author().equals(machine.id))
+                && isRecovery
                 && Stream.concat(held.stream(), written.stream())
                         .anyMatch(entry -> entry.author().equals(machine.id) && needsRight(event(entry)));
         if (written.stream().anyMatch(entry -> event(entry) instanceof Checkpoint)) {
@@ -213,6 +216,8 @@ final class World {
             if (textsSoFar > 0 && textsSoFar < texts) {
                 count("entries between two versions of the rules, where law 2 ends");
                 between = between.withRules(end.rules());
+            } else if (textsSoFar > 0 && isRecovery) {
+                between = withOwnRulesToCome(between, start, end);
             }
             assertThat(isChore ? changes(machine, start, between) : between.moreOpenThan(start, end))
                     .as("law 2: what %s has in force after its entry %d", machine, entry.sequence())
@@ -224,6 +229,16 @@ final class World {
                     .isEmpty();
         }
         return written;
+    }
+
+    /** The heir's rules come before the cut, which alone can bring back the own rules of the lost machine. */
+    private static Outcome withOwnRulesToCome(Outcome between, Outcome start, Outcome end) {
+        Predicate<Outcome.Rules> areOwn = rules -> rules.text().startsWith("# own");
+        return start.rules().stream().filter(areOwn).allMatch(between.rules()::contains)
+                ? between.withRules(Stream.concat(
+                                between.rules().stream(), end.rules().stream().filter(areOwn))
+                        .collect(Collectors.toSet()))
+                : between;
     }
 
     /** Whether the machine has revoked a member in vain, so that the seniority of an heir may give that effect. */
