@@ -107,13 +107,21 @@ final class Pruner {
 
     /**
      * Whoever steals an owner's key can release its invites and rules by a checkpoint that seems old. A recovery that
-     * voids the checkpoint needs them, so they are held although they do not count. So is what stays in effect until a
-     * checkpoint is complete, with the earlier checkpoints, from which a replay works that out again.
+     * voids the checkpoint needs them, so they are held although they do not count. So are the rules and facts that
+     * stay in effect until a checkpoint is complete, and the earlier checkpoints, whole, from which a replay works that
+     * out again.
      */
     private Set<Long> keep(NodeId author, Checkpoint checkpoint) {
         Set<Long> keep = new HashSet<>(checkpoint.kept());
         if (feeds.isCatchingUp(author)) {
-            feeds.inEffect(author).forEach(entry -> keep.add(entry.sequence()));
+            for (Entry entry : feeds.inEffect(author)) {
+                if (entry.kind() == EventCodec.CHECKPOINT && EventCodec.decode(entry) instanceof Checkpoint earlier) {
+                    keep.add(entry.sequence());
+                    keep.addAll(earlier.kept());
+                } else if (KeptEntries.Rank.of(entry.kind()).compareTo(KeptEntries.Rank.FACT) <= 0) {
+                    keep.add(entry.sequence());
+                }
+            }
         }
         if (trust.recoveryKeys().exists() && trust.rights().wasOwner(author)) {
             Set<PublicKey32> used = trust.usedInviteKeys();
