@@ -145,7 +145,7 @@ final class Commands {
             describe(typed);
             decision.voidsABranch = printed.all().contains("a cut keeps only one branch");
             noteWhatWasAskedFor(typed, names, printed);
-            noteWhatItRepeats(decision, names);
+            noteWhatItRepeats(typed, names);
             noteWhatARemovedDeviceDecided(decision, printed.all());
             decision.taken.addAll(decision.losses);
             // What the signer had been told was gone already is not lost again.
@@ -257,7 +257,8 @@ final class Commands {
         }
     }
 
-    private void noteWhatItRepeats(Decision decision, Cast.Names names) {
+    private void noteWhatItRepeats(Typed typed, Cast.Names names) {
+        Decision decision = typed.decision();
         Matcher line = ALLOW.matcher(decision.step);
         if (line.find()) {
             Stream<String> places = line.group(1) == null
@@ -265,6 +266,16 @@ final class Commands {
                     : names.heldPlaces().filter(place -> walk.has(Access.tag(place, line.group(2))));
             places.map(place -> Access.port(place, line.group(3), Integer.parseInt(line.group(4))))
                     .filter(walk::has)
+                    .forEach(decision.repeats::add);
+        } else if (typed.is("tag set") || typed.is("guest set")) {
+            List<Access> tags = typed.tags().stream()
+                    .map(tag -> Access.tag(typed.place(), tag))
+                    .filter(walk::has)
+                    .toList();
+            decision.knew.stream()
+                    .filter(earlier -> tags.stream().anyMatch(earlier.granted::contains))
+                    .flatMap(earlier -> earlier.granted.stream())
+                    .filter(access -> access.isPort() && access.who().equals(typed.place()) && walk.has(access))
                     .forEach(decision.repeats::add);
         }
     }

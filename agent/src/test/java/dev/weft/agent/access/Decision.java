@@ -25,7 +25,7 @@ final class Decision {
 
     final Set<Access> losses = new HashSet<>();
 
-    /** What its new line allows in so many words, and was open already, so that its report is silent about it. */
+    /** What its new line or tag stands for, and was open already, so that its report is silent about it. */
     final Set<Access> repeats = new HashSet<>();
 
     List<Cast.Device> named = List.of();

@@ -52,6 +52,9 @@ class ShortWalksTest {
             a recovery keeps a line that a thief had forestalled | steal dora; \
             dora: rules apply --yes +allow tag:family to server port 7001; \
             anna: rules apply --yes +allow bob to server port 7001; carl: recover @dora --since THEFT --yes
+            a cut keeps a tag that a thief had forestalled | anna: tag set @tom family --yes; steal dora; \
+            dora: rules apply --yes +tag staff = tom; anna: tag set @tom staff --yes; \
+            anna: revoke @dora --since THEFT --yes
             a take-back keeps what an owner wrote on top of a phone | steal phone; anna: from phone invite --owner > m1; \
             anna: from phone rules apply --yes +allow bob to server port 7001; \
             carl: rules apply --yes +allow tom to server port 7001; carl: revoke @phone --yes; join m1 as m1; \
