@@ -132,7 +132,9 @@ final class AccountKeeper {
             returnsAt = NEVER;
         } else if (returnsAt == NEVER && mayBeBack && said.status() != MemberStatus.SUSPECT && !isToldLate) {
             // What this machine has missed arrives life by life, each announcement before the verdict that followed it.
-            returnsAt = at.millis() + CATCH_UP_MILLIS;
+            // After a start only a probe may tell, since a coordinator's verdicts are in no ledger.
+            boolean isStarting = isHearsay && at.wallMillis() < catchesUpUntil.toEpochMilli();
+            returnsAt = at.millis() + (isStarting ? LAG_MILLIS : CATCH_UP_MILLIS);
         } else if (returnsAt == NEVER && isListedBySelf && said.status() != MemberStatus.DEAD) {
             // No answer has ended the outage: this machine was restored, and its earlier run's entries have replaced
             // it.

@@ -153,6 +153,22 @@ class AccountsTest extends LedgerStory {
     }
 
     @Test
+    void aReturnWithAWrongDateWaitsForAProbeIfThisMachineWasOff() {
+        lose(anna, Evidence.SILENT);
+        Entry missed = anna.at(now + 240_000).announce("anna");
+        Instant ranUntil = Instant.ofEpochMilli(now);
+        now += 120_000;
+        accounts = new Accounts(shown.accounts(), ranUntil, new Moment(now, now));
+        pass(0);
+        isHeard = false;
+        arrive(missed);
+        pass(4_000);
+        lose(anna, Evidence.SILENT);
+
+        assertThat(alerts).containsExactly(Kind.DEAD);
+    }
+
+    @Test
     void theEndOfALifeThatWasMissedExplainsNoLaterAbsence() {
         lose(anna, Evidence.SILENT);
         long then = now;
