@@ -195,6 +195,8 @@ public final class ActivityJudge implements Judge {
         if (!truth.always(HOOK_MILLIS, now, then -> then.acts(node))) {
             return;
         }
+        // What was lost with the journal must not be matched with the page for a later row.
+        owed.removeIf(alert -> alert.self == node && truth.hasLostState(node, alert.fromMillis));
         for (Alert alert : List.copyOf(owed)) {
             if (alert.self == node && now - alert.untilMillis > HOOK_MILLIS + site.slackMillis()) {
                 Optional<Alert> page = paged.stream()
@@ -206,10 +208,7 @@ public final class ActivityJudge implements Judge {
                 page.ifPresent(paged::remove);
                 owed.remove(alert);
                 judge.about(alert.other, alert.fromMillis)
-                        .require(
-                                page.isPresent() || truth.hasLostState(node, alert.fromMillis),
-                                "the hook tells each failure and each return in Activity",
-                                alert);
+                        .require(page.isPresent(), "the hook tells each failure and each return in Activity", alert);
             }
         }
     }
