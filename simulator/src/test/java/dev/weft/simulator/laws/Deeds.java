@@ -112,10 +112,15 @@ final class Deeds {
         patrons.computeIfAbsent(node, any -> new HashSet<>()).add(patron);
     }
 
-    void heard(NodeId node, NodeId from, boolean isWhole) {
+    /** @param isRefused whether the node takes no such entry, because it lies beyond the cut of its author */
+    void heard(NodeId node, NodeId from, boolean isWhole, Predicate<Entry> isRefused) {
         of(node).possible().or(of(from).possible());
         if (isWhole) {
-            of(node).sure().or(of(from).sure());
+            of(from).sure().stream()
+                    .mapToObj(all::get)
+                    .filter(deed -> !(deed.wish instanceof Ousting)
+                            || deed.entries.stream().noneMatch(isRefused))
+                    .forEach(deed -> of(node).sure().set(deed.number));
         }
     }
 

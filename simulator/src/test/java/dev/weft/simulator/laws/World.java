@@ -477,9 +477,11 @@ final class World {
     }
 
     private boolean isAppointmentBeyondCut(Entry entry, Ledger ledger) {
-        return event(entry) instanceof RoleSet set
-                && set.role() == Role.OWNER
-                && ledger.trust().fate(entry.author()).isCut()
+        return event(entry) instanceof RoleSet set && set.role() == Role.OWNER && isBeyondCut(entry, ledger);
+    }
+
+    private static boolean isBeyondCut(Entry entry, Ledger ledger) {
+        return ledger.trust().fate(entry.author()).isCut()
                 && entry.sequence() > ledger.feeds().headSequence(entry.author());
     }
 
@@ -494,7 +496,7 @@ final class World {
     /** A sync that ends after so many entries. Returns whether it brought any. */
     boolean pull(Machine machine, Machine from, int most) {
         int taken = transfer(machine, from, most, random.nextBoolean());
-        deeds.heard(machine.id, from.id, taken < most);
+        deeds.heard(machine.id, from.id, taken < most, entry -> isBeyondCut(entry, machine.ledger));
         if (taken < most) {
             machine.synced();
         }
