@@ -91,6 +91,15 @@ class ShortWalksTest {
     }
 
     @Test
+    void restoredOwnersRulesHoldAlthoughItsEarlierRunHadSeenMoreVersions(
+            @TempDir(factory = InMemory.class) Path folder) {
+        walk("the restored run's text has the higher number and the lower version", """
+                carl: rules apply --yes +allow tom to server port 7001; carl: tag set @router staff --yes; \
+                dora: rules apply --yes +allow bob to server port 7001; cut dora; restore dora; wait; \
+                dora: rules apply --yes +deny bob to server; heal""", folder);
+    }
+
+    @Test
     void ownerIsToldOfAGuestThatItsTwoRunsHaveTaggedDifferently(@TempDir(factory = InMemory.class) Path folder) {
         try (Network network = new Network(new Machines(new WorldStage(folder, 1)))) {
             Walk walk = new Walk(network, Walk.Size.ONE);

@@ -2,6 +2,7 @@ package dev.weft.simulator.laws;
 
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Role;
+import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
@@ -82,9 +83,21 @@ record Outcome(
                 .forEach((shelf, stated) -> stated.forEach(fact -> facts.put(
                         new Slot(shelf.topic(), fact.key(), shelf.byOwners() ? null : fact.author()), fact.value())));
         Set<Rules> rules = view.rules().stream()
+                .filter(signed -> signed.isTrial() || isEnforced(signed, view))
                 .map(signed -> Rules.of(signed.author(), signed.text(), signed.trialMillis()))
                 .collect(Collectors.toSet());
         return new Outcome(standings, roles, view.owners().bySeniority(), rules, facts);
+    }
+
+    /** The packet filter leaves out a text unless each later one of its author lists it as concurrent. */
+    private static boolean isEnforced(SignedRules signed, View view) {
+        List<SignedRules> oldestFirst = view.rules().stream()
+                .filter(other -> other.author().equals(signed.author()))
+                .toList();
+        int position = oldestFirst.indexOf(signed);
+        return oldestFirst.stream()
+                .skip(position + 1L)
+                .allMatch(later -> later.isTrial() || later.concurrent().contains(position));
     }
 
     /** Without the nodes that are out, which may be forgotten, and without trials, which end by themselves. */

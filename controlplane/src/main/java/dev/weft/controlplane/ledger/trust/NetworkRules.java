@@ -69,7 +69,10 @@ final class NetworkRules {
             return names(text, earlier);
         }
         RulesSuccession own = Objects.requireNonNull(byOwner.get(signer));
-        return !own.concurrentWith(text).contains(own.standing().indexOf(earlier));
+        // On two branches of a fork, the text with the lower version can have the higher number.
+        int position = own.standing().indexOf(earlier);
+        return position < own.standing().indexOf(text)
+                && !own.concurrentWith(text).contains(position);
     }
 
     /** The edition of a text that this owner signs now. */
