@@ -10,6 +10,7 @@ import dev.weft.agent.testing.MadeUpMesh;
 import dev.weft.agent.testing.SampleFacts;
 import dev.weft.agent.testing.Samples;
 import dev.weft.chat.browser.Browser;
+import dev.weft.chat.web.Await;
 import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.GuestContact;
 import dev.weft.controlplane.LedgerCopy;
@@ -317,7 +318,8 @@ class AgentPageTest extends PageInBrowser {
         browser.open(browser.address());
         browser.awaitText("#detail-title", "build-2");
         browser.click("#detail .close");
-        assertThat(browser.address()).isEqualTo(url);
+        // A dialog tells of its closing in a later task.
+        Await.until("the address without the member", () -> browser.address().equals(url));
     }
 
     @Test
