@@ -451,6 +451,8 @@ class DnsLabTest {
         routing.offer(HUB, Offer.EXIT_KEY, true);
         routing.useExit(user, HUB);
         network.settle(MEMBERS);
+        // systemd-resolved repeats a query that is under way when its servers change.
+        resolved(user).awaitRegistration("~.");
     }
 
     private static void leaveExit(int user) {

@@ -1,5 +1,7 @@
 package dev.weft.lab;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.nio.file.Path;
 import java.util.List;
 
@@ -52,6 +54,14 @@ final class Resolved {
     List<String> domains() {
         return List.of(
                 sites.sh(node, "resolvectl domain wg0 | sed 's/.*://'").strip().split("\\s+", -1));
+    }
+
+    /** Waits until this domain leads to the mesh interface, and the agent has read all of its wish back. */
+    void awaitRegistration(String domain) {
+        Eventually.holds(() -> {
+            assertThat(domains()).contains(domain);
+            sites.sh(node, "test ! -e /run/weft/weft/resolver");
+        });
     }
 
     /** Sends the agent SIGTERM or SIGKILL, and then does what its unit does. */
