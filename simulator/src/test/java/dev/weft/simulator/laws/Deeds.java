@@ -218,8 +218,22 @@ final class Deeds {
             return false;
         }
         return removals(deed.signer)
-                .anyMatch(removal -> (!deed.knew(removal) || mayMissARecovery(deed) || isUndoneInVain(removal, deed))
+                .anyMatch(removal -> (!deed.knew(removal)
+                                || mayMissARecovery(deed)
+                                || isUndoneInVain(removal, deed)
+                                || isRevived(removal, deed))
                         && !keeps(removal, deed));
+    }
+
+    /** Whether the remover was made an owner again by somebody who had not heard of the removal. */
+    private boolean isRevived(Deed removal, Deed deed) {
+        return all.stream()
+                .anyMatch(other -> other.wish instanceof Setting promotion
+                        && promotion.role() == Role.OWNER
+                        && promotion.target().equals(removal.signer)
+                        && !other.knew(removal)
+                        && !removal.knew(other)
+                        && !deed.knew(other));
     }
 
     /** Whether the promotion that gave the signer its right back has been lost with the disks that held it. */

@@ -262,6 +262,21 @@ class SignedHistoriesTest {
     }
 
     @Test
+    void promotionGivesForceToAnUnheardDemotionAndIsRefusedOnceThatIsHeard() {
+        stage.setRole(boris, anna, Role.MEMBER);
+        stage.setRole(anna, boris, Role.MEMBER);
+        world.pull(founder, anna);
+        stage.setRole(founder, boris, Role.OWNER);
+        world.pull(anna, boris);
+        assertThat(Stage.roles(anna)).containsEntry(anna.id, Role.OWNER);
+        assertThatThrownBy(() -> stage.setRole(anna, boris, Role.OWNER)).hasMessageContaining("without the right");
+
+        stage.heal();
+
+        assertThat(Stage.roles(anna)).containsEntry(anna.id, Role.MEMBER).containsEntry(boris.id, Role.OWNER);
+    }
+
+    @Test
     void promotionByTheFounderKeepsBothVersionsOfTheRules() {
         stage.setRole(boris, anna, Role.ADMIN);
         stage.sign(anna, new TrustChange.SignRules("deny all to all port 22", 0, false));
