@@ -1,7 +1,7 @@
 ---
 namespace: weft
 name: weft
-version: 0.8.0
+version: 0.9.0
 readme: README.md
 authors: [Weft]
 description: Joins machines into one encrypted network that no server runs
