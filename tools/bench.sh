@@ -36,7 +36,7 @@ Usage: ./run bench NAME [OPTION…]
   matrix [--only weft|nebula] [--json FILE]
                   each kind of NAT against each: the path, the time to the first ping, and 10 MB; beside Nebula
   paths [--runs 5] [--earlier] [--json FILE]
-                  throughput on a direct path, through a nested and a readable relay, and over TCP; beside plain WireGuard and Nebula,
+                  throughput on a direct path, through a relay, and over TCP; beside plain WireGuard and Nebula,
                   and with --earlier beside the previous version
   page [--nodes 10] [--runs 3] [--json FILE]
                   what an agent spends while a browser shows its page, and while none does
@@ -100,9 +100,8 @@ bench() {
     [[ $class != *.reach.* ]] || command -v iperf3 >/dev/null || install_programs iperf3
     [[ $class != *.reach.* ]] || hash nebula fping 2>/dev/null || install_programs nebula fping
     [[ $class != *.StrainBench ]] || hash vde_switch wirefilter 2>/dev/null || install_programs vde-switch vde-wirefilter
-    [[ $class != *.PathsBench ]] || tool versions 0.2
     [[ $class != *.ResolverBench ]] || require_programs dnsmasq:dnsmasq-base
-    [[ " ${absolute[*]-} " != *" --"@(earlier|mixed)" "* ]] || tool versions --previous
+    [[ " ${absolute[*]-} " != *" --"@(earlier|mixed)" "* ]] || tool versions
     [[ " ${absolute[*]-} " != *" --serf-profile"[\ =]"matched "* ]] || require_matched_serf
     compile_tool bench
     folder=$(mktemp -d)

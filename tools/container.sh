@@ -24,7 +24,7 @@ container() { # nothing, or --from and a weft_….deb to upgrade from, or --join
         from=$(cd "$caller" && realpath -e -- "$2") || fail "there is no package $2"
         shift 2
     fi
-    (($# == 0)) || fail "container knows --from PACKAGE, --boot [PACKAGE], --evening and --joins [PACKAGE]" "for example: ./run container --from weft_0.1.0_all.deb"
+    (($# == 0)) || fail "container knows --from PACKAGE, --boot [PACKAGE], --evening and --joins [PACKAGE]" "for example: ./run container --from weft_0.8.0_all.deb"
     require_base
     command -v ssh >/dev/null || install_programs openssh-client
     package

@@ -28,14 +28,14 @@ release_usage() {
 make_former_release() {
     local work=$former_release.new
     as_root rm -rf "$work" && mkdir -p "$work/$systems" &&
-        unpack_version "$previous_version" "$work" &&
+        unpack_previous_version "$work" &&
         as_root cp -a "$systems"/image-{amd64,arm64}{,.done} "$work/$systems" &&
         env -u WEFT_SIGNING_KEY "$work/run" release && mv "$work/$downloads" "$former_release" && as_root rm -rf "$work"
 }
 
 require_former_release() {
     [[ ! -d $former_release ]] || return 0
-    has_version "$previous_version" ||
+    has_previous_version ||
         fail "the part \"upgrade\" needs version $previous_version, which is not in this clone's history" "'git fetch --unshallow' brings it"
     step "Making the release of version $previous_version (some minutes, once)" former-release "see the lines above" make_former_release
 }

@@ -20,7 +20,7 @@ main job. Where no lab can be made, it runs the others and says so.
 
   --quick          the short tests without the lab; they need no root
   --all            also the slow tests, with browsers, firewalls and the previous version;
-                   -Dlab.long=true adds the longest labs and the versions before that
+                   -Dlab.long=true adds the longest labs 
   --rest           what --all has beyond the short tests
   --long           only the classes that have a long form, in that form
   --pass NAME      one pass of --all: unit, simulator, lab or lab-timing; -Dtest narrows it
@@ -73,7 +73,7 @@ may_run() { # a regular expression
 }
 
 classes_with_long_forms() {
-    grep -rlE --include='*Test.java' '@LongForm|Repeats\.of|EarlierVersion\.(weft|chat|since)\(|"lab\.(long|large|routers|nginx)"' ./*/src/test |
+    grep -rlE --include='*Test.java' '@LongForm|Repeats\.of|"lab\.(long|large|routers|nginx)"' ./*/src/test |
         sed 's,.*/,,; s,\.java$,,' | paste -sd ,
 }
 
@@ -85,11 +85,7 @@ runs_https_lab() {
 }
 
 build_versions_for_tests() {
-    if runs_long_forms && may_run 'EarlierVersion\.(weft|chat)\('; then
-        tool versions
-    elif may_run EarlierVersion; then
-        tool versions --previous
-    fi
+    ! may_run EarlierVersion || tool versions
 }
 
 # The compiler keeps only one processor busy, so the other one does what need not wait for it.

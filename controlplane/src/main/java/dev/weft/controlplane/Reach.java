@@ -15,7 +15,7 @@ import java.util.TreeSet;
  * @param observed where others see this node's WireGuard; at most one address per family. Behind a NAT, these are not
  *     the node's own addresses
  * @param observedControl the same for its control plane
- * @param relays the relay for each relayed member; the other end has chosen the same relay
+ * @param relays the relay for each relayed member
  * @param silent members that have stopped responding inside their tunnel
  * @param ipv4Only members that respond inside their tunnel, but not over IPv6 because a firewall drops it
  * @param packetLimits members to which packets of full size do not get through, and the size in bytes that does

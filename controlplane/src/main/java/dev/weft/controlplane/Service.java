@@ -19,11 +19,6 @@ public record Service(String name, int port, Map<String, String> attributes) {
     /** A node that announces this service relays traffic between members that cannot reach each other. */
     public static final String RELAY = "weft-relay";
 
-    /**
-     * An attribute of {@link #RELAY}: the node relays by default, and so only for pairs whose tunnel it cannot read.
-     */
-    public static final String RELAY_BY_DEFAULT = "default";
-
     /** An attribute of {@link #RELAY}: the address families that the node forwards. */
     public static final String RELAY_PASSES = "passes";
 
@@ -47,12 +42,11 @@ public record Service(String name, int port, Map<String, String> attributes) {
 
     /**
      * An attribute of {@link #MESH}: {@link #RULES_ENFORCED} if access rules bind this node and it enforces them,
-     * {@link #RULES_ABLE} if none bind it but it could enforce them. Older agents do not support rules and omit the
-     * attribute.
+     * {@link #RULES_ABLE} if none bind it but it could enforce them.
      */
     public static final String MESH_RULES = "rules";
 
-    /** An attribute of {@link #MESH}: the agent's version, for display only. Older agents omit it. */
+    /** An attribute of {@link #MESH}: the agent's version, for display only. */
     public static final String MESH_VERSION = "version";
 
     public static final String RULES_ENFORCED = "enforced";
@@ -72,6 +66,12 @@ public record Service(String name, int port, Map<String, String> attributes) {
     public static final int MAX_VALUE_LENGTH = 128;
     private static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,30}[a-z0-9])?");
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}");
+    private static final Pattern VERSION = Pattern.compile("[0-9][0-9A-Za-z.~+-]{0,63}");
+
+    /** Whether a value of {@link #MESH_VERSION} is fit to be shown. A member may announce any text. */
+    public static boolean isVersion(String value) {
+        return VERSION.matcher(value).matches();
+    }
 
     /** Parses another node's attribute as a number of milliseconds; returns 0 if it is not a valid number. */
     public static long number(@Nullable String value) {

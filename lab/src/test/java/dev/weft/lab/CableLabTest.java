@@ -2,7 +2,6 @@ package dev.weft.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.controlplane.EarlierVersion;
 import dev.weft.controlplane.LongForm;
 import dev.weft.lab.process.Deadline;
 import dev.weft.lab.process.LabTool;
@@ -62,20 +61,6 @@ class CableLabTest {
         awaitOnly(MOBILE);
         assertConnected(SERVER);
         assertConnected(FAR);
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {SERVER, LAPTOP})
-    @LongForm
-    void oneEndSufficesBesideVersion04(int older) {
-        nat.use(older, EarlierVersion.weft("0.4"));
-        start();
-        connect(SERVER);
-
-        plug();
-        awaitOnly(CABLE);
-        assertThat(endpoint(LAPTOP, SERVER)).isEqualTo("192.168.1.2:51820");
-        assertConnected(SERVER);
     }
 
     @Test

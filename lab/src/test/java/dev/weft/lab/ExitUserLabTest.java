@@ -94,7 +94,7 @@ class ExitUserLabTest {
 
     @Test
     void foreignMarksPassTheExitAfterAnUpgradeThatLeaksNothing() throws IOException {
-        Launcher earlier = new Launcher(EarlierVersion.weft("0.7"));
+        Launcher earlier = new Launcher(EarlierVersion.previous());
         try (LivingNetwork network = new LivingNetwork("marks", POD, scratch, earlier);
                 Sites sites = new Sites(network)) {
             ExitLabTest.buildInternet(sites);
@@ -105,14 +105,13 @@ class ExitUserLabTest {
             routing.useExit(1, 2);
             sites.awaitPage(POD, SITE, "site sees 198.18.0.2");
             sites.sh(INTERNET, "nft reset counters");
-            assertThat(stranded(sites, SITE)).as("in version 0.7").hasSize(4);
 
             Reboot.withoutAgent(network, sites, 1);
             RunningPing ping = RunningPing.start(network.lab, POD, SITE, 20);
             assertThat(Reboot.isGuarded(sites, 1)).isTrue();
             sites.sh(1, "echo 1 | tee /proc/sys/net/ipv4/conf/*/forwarding");
             mark(sites, MARKS.get(MARKS.size() - 1));
-            ExitLabTest.assertNothingGetsOut(sites, "behind the guard of version 0.7");
+            ExitLabTest.assertNothingGetsOut(sites, "behind the guard of the previous version");
             network.runFromNowOn(Launcher.find());
             network.start(1);
             sites.awaitPage(POD, SITE, "site sees 198.18.0.2");

@@ -6,7 +6,6 @@ import dev.weft.agent.http.json.InviteJson;
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.RolesJson;
 import dev.weft.agent.http.json.StatusJson;
-import dev.weft.controlplane.EarlierVersion;
 import dev.weft.controlplane.LongForm;
 import dev.weft.controlplane.identity.RecoveryPhrase;
 import dev.weft.lab.process.LabTool;
@@ -242,55 +241,6 @@ class LostMachineLabTest {
             network.awaitOpen(5, 3);
             watch.finish();
             assertThat(network.log(3)).doesNotContain(phrase.reveal().substring(0, 11));
-        }
-    }
-
-    @Test
-    void aNetworkOfVersion02IsUpgradedAndThenLosesAllItsOwners() throws IOException {
-        try (LivingNetwork network = new LivingNetwork("heirs", 4, scratch, new Launcher(EarlierVersion.weft("0.2")))) {
-            network.install(2, 1, true);
-            network.install(3, 1, false);
-            network.install(4, 1, false);
-            network.weft(1, "rules", "apply", network.file(RULE));
-            network.awaitOpen(4, 3, ONLY_7001);
-            ClosedPortWatch watch = new ClosedPortWatch(network, 4, 3, scratch);
-            network.runFromNowOn(Launcher.find());
-            network.stop(1);
-            network.start(1);
-            assertThat(network.weft(1, "status")).contains("no recovery phrase");
-            assertThat(refused(network, 1, Documented.PROMOTE.line)).contains("too old", "node2, node3, node4");
-            shell(network, 1, Documented.NEW_PHRASE.line);
-            assertThat(network.status(1).advice())
-                    .singleElement()
-                    .asString()
-                    .contains("the recovery phrase is still in");
-            Path paper = scratch.resolve("phrase");
-            Files.move(network.folder(1).state().resolve("recovery-phrase"), paper);
-            assertThat(network.status(1).advice()).isEmpty();
-            network.settle(List.of(1, 2, 3, 4));
-
-            for (int node : List.of(2, 3, 4)) {
-                if (node == 4) {
-                    shell(network, 1, Documented.PROMOTE.line + " --force");
-                    network.await(
-                            1,
-                            "status names node4",
-                            () -> network.weft(1, "status").contains("upgrade Weft on node4"));
-                }
-                network.stop(node);
-                network.start(node);
-            }
-            awaitMesh(network, 1, 2, 3, 4);
-            assertThat(owners(network, 4)).containsExactly("node1", "node2");
-            network.powerOff(1);
-            network.powerOff(2);
-
-            shell(network, 4, Documented.RECOVER.line + " < '" + paper + "'");
-
-            awaitMesh(network, 3, 4);
-            assertThat(owners(network, 3)).containsExactly("node4");
-            network.awaitOpen(4, 3, ONLY_7001);
-            watch.finish();
         }
     }
 }

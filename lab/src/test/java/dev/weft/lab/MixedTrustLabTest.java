@@ -23,7 +23,10 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Revocations and registrations between today's version, on the founder's machine, and version 0.2 on all others. */
+/**
+ * Revocations and registrations between today's version, on the founder's machine, and the previous version on all
+ * others.
+ */
 @WithLab(nodes = 4, start = TestLab.Start.HOSTS)
 @Timeout(240)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -45,7 +48,7 @@ class MixedTrustLabTest {
 
     @BeforeAll
     static void up() {
-        before = new Lab(today.folder(), new Launcher(EarlierVersion.weft("0.2")));
+        before = new Lab(today.folder(), new Launcher(EarlierVersion.previous()));
         run(today, FOUNDER, "weft", "init", "--network", "lab");
         today.start(List.of(FOUNDER));
         join(BYSTANDER, run(today, FOUNDER, "weft", "invite"));

@@ -14,12 +14,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** The founder runs today's version and issues invites without end; node2, which enforces a rule, an earlier one. */
+/** The founder runs today's version and issues invites without end; node2, which enforces a rule, the previous one. */
 @Tag("lab")
 @Timeout(1_200)
 @LongForm
@@ -42,14 +41,9 @@ class MixedVersionsCheckpointLabTest {
 
     private static final List<Integer> ALL = List.of(1, 2, 3);
 
-    static List<String> versions() {
-        return EarlierVersion.since("0.4");
-    }
-
-    @ParameterizedTest
-    @MethodSource("versions")
-    void noDeniedPingIsAnsweredWhileCheckpointsAreWritten(String version, @TempDir Path scratch) throws IOException {
-        Launcher earlier = new Launcher(EarlierVersion.weft(version));
+    @Test
+    void noDeniedPingIsAnsweredWhileCheckpointsAreWritten(@TempDir Path scratch) throws IOException {
+        Launcher earlier = new Launcher(EarlierVersion.previous());
         try (LivingNetwork network = new LivingNetwork("checkpoints", 3, scratch)) {
             network.install(3, 1, false);
             network.runFromNowOn(earlier);

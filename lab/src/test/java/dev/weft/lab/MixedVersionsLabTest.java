@@ -13,13 +13,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Agents and chats of an earlier version and of today in one network: node2 keeps the earlier version, node1 is
+ * Agents and chats of the previous version and of today in one network: node2 keeps the earlier version, node1 is
  * upgraded, node3 never had it.
  */
 @Tag("lab")
@@ -37,14 +36,9 @@ class MixedVersionsLabTest {
     private Lab before;
     private ChatPosts posts;
 
-    static List<String> versions() {
-        return List.of("0.1", EarlierVersion.PREVIOUS);
-    }
-
-    @ParameterizedTest
-    @MethodSource("versions")
-    void chatsSurviveTheUpgradeTalkAndCatchUp(String version) throws IOException {
-        Launcher earlier = new Launcher(EarlierVersion.weft(version));
+    @Test
+    void chatsSurviveTheUpgradeTalkAndCatchUp() throws IOException {
+        Launcher earlier = new Launcher(EarlierVersion.previous());
         try (TestLab network = new TestLab("mixed", ALL.size(), TestLab.Start.HOSTS)) {
             today = network.lab;
             before = new Lab(today.folder(), earlier);

@@ -13,43 +13,26 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The owners node1 and node2 decide while they cannot hear each other. The phone's gateway, node3, runs an earlier
- * version.
+ * The owners node1 and node2 decide while they cannot hear each other. node1 and the phone's gateway, node3, run the
+ * previous version.
  */
 @Tag("lab")
 @Timeout(300)
 @LongForm
 class MixedVersionsOwnersApartLabTest {
-    static List<Arguments> mixtures() {
-        return List.of(
-                Arguments.of(EarlierVersion.PREVIOUS, OWNER),
-                Arguments.of("0.6", OWNER),
-                Arguments.of("0.5", OWNER),
-                Arguments.of("0.4", 0),
-                Arguments.of("0.4", OWNER),
-                Arguments.of("0.4", ROUTER));
-    }
-
-    /** @param oldOwner the owner that runs that version too; 0 for neither */
-    @ParameterizedTest
-    @MethodSource("mixtures")
-    void aRemovedPhoneAndADemotedAdminStayThatWayAfterTheHeal(String version, int oldOwner, @TempDir Path scratch)
-            throws IOException {
-        Launcher old = new Launcher(EarlierVersion.weft(version));
+    @Test
+    void aRemovedPhoneAndADemotedAdminStayThatWayAfterTheHeal(@TempDir Path scratch) throws IOException {
+        Launcher old = new Launcher(EarlierVersion.previous());
         try (Office office = new Office("apart", scratch, old)) {
-            if (oldOwner != 0) {
-                office.network.stop(oldOwner);
-                office.network.runFromNowOn(old);
-                office.network.start(oldOwner);
-                office.network.runFromNowOn(Launcher.find());
-            }
+            office.network.stop(OWNER);
+            office.network.runFromNowOn(old);
+            office.network.start(OWNER);
+            office.network.runFromNowOn(Launcher.find());
             office.type(OWNER, "weft role set node2 owner");
             office.type(OWNER, "weft role set node3 admin");
             office.connectDevice("weft guest add phone --via node3", SERVER);

@@ -136,6 +136,13 @@ class MixedVersionsTeamRulesLabTest {
     }
 
     @Test
+    void thePreviousVersionEnforcesALineForOneProtocol() {
+        sign(RULES + "deny node2 to node3 port 7002/udp");
+
+        office.network.awaitOpen(SECOND, SERVER, "7001/tcp", "7001/udp", "7002/tcp");
+    }
+
+    @Test
     void aBrokenExpectationIsAFindingAndTheLinesBesideItAreEnforced() {
         sign(RULES + "deny node2 to node3\nexpect node2 reaches node3");
 

@@ -20,13 +20,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Machines of an earlier version are upgraded in every role. node1 is a relay, a router and an exit. node2 is a
+ * Machines of the previous version are upgraded in every role. node1 is a relay, a router and an exit. node2 is a
  * gateway, and enforces an access rule. node3 uses the exit, and reaches node2 only through the relay.
  */
 @Tag("lab")
@@ -41,15 +40,10 @@ class MixedVersionsUpgradeLabTest {
 
     private record Traffic(String role, int from, String address) {}
 
-    static List<String> versions() {
-        return EarlierVersion.since("0.3");
-    }
-
-    @ParameterizedTest
-    @MethodSource("versions")
-    void upgradeLosesNoPingAndLeavesNothingBehind(String version, @TempDir Path scratch) throws IOException {
+    @Test
+    void upgradeLosesNoPingAndLeavesNothingBehind(@TempDir Path scratch) throws IOException {
         try (LivingNetwork network =
-                        new LivingNetwork("upgrade", PHONE, scratch, new Launcher(EarlierVersion.weft(version)));
+                        new LivingNetwork("upgrade", PHONE, scratch, new Launcher(EarlierVersion.previous()));
                 Sites sites = new Sites(network)) {
             takeDown(network, 1);
             buildSurroundings(sites);
@@ -73,8 +67,6 @@ class MixedVersionsUpgradeLabTest {
         sites.plug(1, NAS, "192.168.1.1/24");
         sites.address(INTERNET, "lo", SITE + "/32");
         MEMBERS.forEach(node -> sites.sh(node, "ip route replace default via 198.18.0.4"));
-        // Version 0.3 forwards no replies on a machine that checks their source.
-        MEMBERS.forEach(node -> sites.sh(node, "echo 0 | tee /proc/sys/net/ipv4/conf/*/rp_filter"));
         // The site answers only the exit.
         sites.sh(INTERNET, "ip route add blackhole 198.18.0.3");
         // Where a route exists, a relayed pair keeps trying the direct path, which may cost a packet at any time.

@@ -124,8 +124,12 @@ class NatLab extends TestLab {
 
     /** Founds the network on the open node and starts its agent. */
     void found(String settings) {
+        found(settings, Ipv4Range.DEFAULT);
+    }
+
+    void found(String settings, Ipv4Range range) {
         settings(OPEN, settings);
-        Enrolment.found(lab.folder().node("node" + OPEN).state(), "lab", Ipv4Range.DEFAULT);
+        Enrolment.found(lab.folder().node("node" + OPEN).state(), "lab", range);
         otherVersions.getOrDefault(OPEN, lab).start(List.of(OPEN));
     }
 

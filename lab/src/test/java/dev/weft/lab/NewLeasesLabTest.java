@@ -2,11 +2,9 @@ package dev.weft.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.controlplane.EarlierVersion;
 import dev.weft.controlplane.LongForm;
 import dev.weft.lab.process.Deadline;
 import dev.weft.lab.process.LabTool;
-import dev.weft.lab.process.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -86,14 +84,14 @@ class NewLeasesLabTest {
     @LongForm
     void membersThatAnswerNoBeaconAreLocatedByHand() throws IOException {
         try (TestLab lan = lan(THREE)) {
-            Files.writeString(lan.folder.node("node2").config().resolve("weft.toml"), "lanDiscovery = false\n");
+            for (String node : List.of("node2", "node3")) {
+                Files.writeString(lan.folder.node(node).config().resolve("weft.toml"), "lanDiscovery = false\n");
+            }
             renumber(lan, THREE, NewLeasesLabTest::newIpv4, "");
-            lan.lab.runBy(new Launcher(EarlierVersion.weft("0.4"))).start(List.of(3));
-            lan.lab.start(List.of(1, 2));
+            lan.lab.start(THREE);
             await(() -> weft(lan, 2, "status").output().contains("weft locate"));
             assertThat(weft(lan, 1, "status --json").output()).contains("sent.beacon");
             assertThat(weft(lan, 2, "status --json").output()).doesNotContain("sent.beacon");
-            assertThat(weft(lan, 3, "status --json").output()).contains("dropped.unknown-type");
 
             assertThat(weft(lan, 2, "ping node1").output()).contains("weft locate node1 HOST");
             assertFails(lan, "node1 198.18.7.3", "node1 did not answer at UDP 198.18.7.3:51821");

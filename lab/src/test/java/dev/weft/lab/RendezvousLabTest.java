@@ -7,7 +7,6 @@ import static dev.weft.lab.TwoHomes.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.rendezvous.RendezvousControl;
-import dev.weft.controlplane.EarlierVersion;
 import dev.weft.controlplane.LongForm;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.Crypto;
@@ -18,7 +17,6 @@ import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.nodeplane.Enrolment;
 import dev.weft.lab.network.Uplink;
 import dev.weft.lab.process.Deadline;
-import dev.weft.lab.process.Launcher;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -157,26 +155,6 @@ class RendezvousLabTest {
                                 .anyMatch(RendezvousControl.SearchJson::published));
                 Figures.report(homes.sh(SECOND, "weft status; weft rendezvous"));
             }
-        }
-    }
-
-    @Test
-    @LongForm
-    void earlierVersionIgnoresTheDecision() {
-        try (TwoHomes homes = new TwoHomes("earlier-home", Uplink.EASY)) {
-            homes.sh(ELSEWHERE, "weft init");
-            homes.lab.start(List.of(ELSEWHERE));
-            homes.sh(FIRST, "weft join " + homes.sh(ELSEWHERE, "weft invite"));
-            homes.lab.runBy(new Launcher(EarlierVersion.weft("0.4"))).start(List.of(FIRST));
-            homes.await(minute(), "a ping from version 0.4", () -> homes.pingsByName(FIRST, ELSEWHERE));
-
-            assertThat(homes.sh(ELSEWHERE, "weft rendezvous on --yes --bootstrap " + LabDht.BOOTSTRAP))
-                    .contains("too old to take part: node" + FIRST);
-            homes.await(
-                    minute(),
-                    "version 0.4 holds the decision",
-                    () -> homes.sh(FIRST, "weft ledger --json").contains("rendezvous"));
-            assertThat(homes.pingsByName(FIRST, ELSEWHERE)).isTrue();
         }
     }
 

@@ -2,10 +2,8 @@ package dev.weft.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.controlplane.EarlierVersion;
 import dev.weft.controlplane.LongForm;
 import dev.weft.controlplane.identity.PublicKey32;
-import dev.weft.lab.process.Launcher;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,11 +26,6 @@ class RestoredKeysLabTest {
     @TempDir
     private Path scratch;
 
-    private LivingNetwork network(boolean isOfVersion03) {
-        return new LivingNetwork(
-                "restored", PHONE, scratch, isOfVersion03 ? new Launcher(EarlierVersion.weft("0.3")) : Launcher.find());
-    }
-
     private static StateCopy joinAndBackUp(LivingNetwork network) {
         network.install(2, 1, false);
         network.stop(2);
@@ -50,7 +43,6 @@ class RestoredKeysLabTest {
         network.settle(MEMBERS);
         Reboot.withoutAgent(network, sites, 2);
         backup.restore();
-        network.runFromNowOn(Launcher.find());
     }
 
     /** Begins a new session, as a phone does by itself once its old one has been silent for a while. */
@@ -63,26 +55,14 @@ class RestoredKeysLabTest {
         return network.agent(1).text("/v1/ledger");
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void guestConnectsToItsRestoredGateway(boolean isOfVersion03) throws IOException {
-        try (LivingNetwork network = network(isOfVersion03);
+    @Test
+    void guestConnectsToItsRestoredGateway() throws IOException {
+        try (LivingNetwork network = new LivingNetwork("restored", PHONE, scratch);
                 Sites sites = new Sites(network)) {
             StateCopy backup = joinAndBackUp(network);
             sites.serve(1, "node1", 80);
-            if (isOfVersion03) {
-                // Version 0.3 forwards no replies on a machine that checks their source.
-                MEMBERS.forEach(node -> sites.sh(node, "echo 0 | tee /proc/sys/net/ipv4/conf/*/rp_filter"));
-            }
             String configuration = addPhone(sites);
             connect(network, sites, configuration);
-            if (isOfVersion03) {
-                network.stop(2);
-                network.runFromNowOn(Launcher.find());
-                network.start(2);
-                network.await(
-                        2, "node1 holds the sealed key", () -> ledger(network).contains("sealed-key"));
-            }
 
             restore(network, sites, backup);
             network.start(2);
@@ -93,27 +73,10 @@ class RestoredKeysLabTest {
         }
     }
 
-    @Test
-    void gatewayThatNeverSealedItsKeyNamesTheGuestsItHasLost() {
-        try (LivingNetwork network = network(true);
-                Sites sites = new Sites(network)) {
-            StateCopy backup = joinAndBackUp(network);
-            addPhone(sites);
-
-            restore(network, sites, backup);
-            network.start(2);
-
-            network.await(
-                    2,
-                    "the phone is stranded",
-                    () -> network.agent(2).text("/v1/guests").contains("\"stranded\""));
-        }
-    }
-
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void restoredMemberReplacesItsRetiredKey(boolean startsAlone) {
-        try (LivingNetwork network = network(false);
+        try (LivingNetwork network = new LivingNetwork("restored", PHONE, scratch);
                 Sites sites = new Sites(network)) {
             StateCopy backup = joinAndBackUp(network);
             PublicKey32 retired = network.mesh.key(2);

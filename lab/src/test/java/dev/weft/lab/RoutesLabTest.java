@@ -3,9 +3,6 @@ package dev.weft.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.weft.controlplane.EarlierVersion;
-import dev.weft.controlplane.LongForm;
-import dev.weft.lab.process.Launcher;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -87,37 +84,6 @@ class RoutesLabTest {
             network.weft(4, "down");
             assertThat(sites.settings(4)).isEqualTo(untouched);
             page.assertAllRun();
-        }
-    }
-
-    @Test
-    @LongForm
-    void version02AgentWorksAsBeforeAndIsReported() {
-        try (LivingNetwork network = new LivingNetwork("oldroutes", 2, scratch);
-                Sites sites = new Sites(network)) {
-            network.runFromNowOn(new Launcher(EarlierVersion.weft("0.2")));
-            network.install(2, 1, false);
-            network.runFromNowOn(Launcher.find());
-            network.awaitOpen(1, 2, "7001/tcp", "7001/udp", "7002/tcp", "7002/udp");
-            String show = "ip rule; ip -4 route show table all; wg show wg0 allowed-ips";
-            String before = sites.sh(2, show);
-
-            assertThat(List.of(
-                            network.weft(1, "route", "add", "192.168.1.0/24"),
-                            network.weft(1, "exit", "offer"),
-                            network.weft(1, "guest", "add", "phone")))
-                    .allMatch(answer -> answer.contains("too old to take part in routes, exits and guests: node2"));
-            assertThat(sites.refused(1, "weft guest add anna --via node2")).contains("node2 is too old");
-            network.weft(
-                    1,
-                    "rules",
-                    "apply",
-                    network.file(
-                            "allow phone to 192.168.1.20", "deny all to route:exit", "allow node1 to node2 port 7001"));
-
-            network.settle(List.of(1, 2));
-            network.awaitOpen(1, 2, "7001/tcp", "7001/udp");
-            assertThat(sites.sh(2, show)).isEqualTo(before);
         }
     }
 

@@ -31,25 +31,25 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Lets a released version live through a short history, and stores node1's folders with that version's own answers
+ * Lets the previous version live through a short history, and stores node1's folders with that version's own answers
  * about them for {@link StoredStatesTest}. It runs only on request: {@code ./run test -Dtest=StoreStateLabTest
- * -Dstored.version=0.5}. Give what a new version brings a step of its own.
+ * -Dstored.write=true}. Give what a new version brings a step of its own.
  */
 @Tag("lab")
 @Timeout(2_400)
-@EnabledIfSystemProperty(named = "stored.version", matches = "0\\.[0-9]+", disabledReason = "it writes to the sources")
+@EnabledIfSystemProperty(named = "stored.write", matches = "true", disabledReason = "it writes to the sources")
 class StoreStateLabTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String COORDINATOR = "198.18.0.1:51825";
 
-    private final String version = System.getProperty("stored.version", "");
+    private final String version = EarlierVersion.PREVIOUS;
     private final ObjectNode answers = JSON.createObjectNode();
     private final List<Integer> running = new ArrayList<>();
     private final AutoCloseableSoftAssertions softly = new AutoCloseableSoftAssertions();
     private final Path scratch;
     private final Path stored = StoredStates.folder(version);
-    private final Launcher released = new Launcher(EarlierVersion.weft(version));
+    private final Launcher released = new Launcher(EarlierVersion.previous());
     private final TestLab hosts = new TestLab("store", 6, TestLab.Start.HOSTS);
     private final Lab lab = hosts.lab.runBy(released);
 
@@ -64,40 +64,23 @@ class StoreStateLabTest {
             assertThat(stored).as("what a version wrote stays as it is").doesNotExist();
             membersAndRules();
             chat();
-            if (isAtLeast(3)) {
-                routesGuestsAndRecovery();
-            } else {
-                stop(4);
-                weft(2, "revoke node4 --yes");
-            }
+            routesGuestsAndRecovery();
             leave();
-            if (isAtLeast(4)) {
-                tagsAndReplacement();
-            }
-            if (isAtLeast(5)) {
-                namesAndExpectations();
-            }
-            if (isAtLeast(6)) {
-                banAndSession();
-            }
-            if (isAtLeast(7)) {
-                // The account of node2 gets a past.
-                stopNode2();
-                start(2);
-            }
+            tagsAndReplacement();
+            namesAndExpectations();
+            banAndSession();
+            // The account of node2 gets a past.
+            stopNode2();
+            start(2);
             stopNode2();
             ask();
-            if (isAtLeast(6)) {
-                Files.deleteIfExists(node(1).state().resolve("recovery-phrase"));
-                weft(1, "backup " + scratch.resolve("backup.tar.gz"));
-                Files.createDirectories(stored);
-                Files.write(stored.resolve("backup.tar.gz"), Files.readAllBytes(scratch.resolve("backup.tar.gz")));
-            }
+            Files.deleteIfExists(node(1).state().resolve("recovery-phrase"));
+            sh(1, "WEFT_CHAT_STATE=" + scratch.resolve("chat1") + " weft backup " + scratch.resolve("backup.tar.gz"));
+            Files.createDirectories(stored);
+            Files.write(stored.resolve("backup.tar.gz"), Files.readAllBytes(scratch.resolve("backup.tar.gz")));
             otherPlanes();
-            if (isAtLeast(7)) {
-                ObjectNode explanation = (ObjectNode) get(1, "/v1/members/node2/explain");
-                answers.set("stopped", explanation.retain("id", "reason", "history"));
-            }
+            ObjectNode explanation = (ObjectNode) get(1, "/v1/members/node2/explain");
+            answers.set("stopped", explanation.retain("id", "reason", "history"));
             stop(1);
             keep(node(1).state(), "weft");
             keep(scratch.resolve("chat1"), "weft-chat");
@@ -107,18 +90,12 @@ class StoreStateLabTest {
         }
     }
 
-    private boolean isAtLeast(int minor) {
-        return Integer.parseInt(version.substring("0.".length())) >= minor;
-    }
-
     private void membersAndRules() {
         weft(1, "init --network stored --no-start");
         start(1);
         join(2, 1, "--admin");
-        if (isAtLeast(3)) {
-            rules(1, "tag ci =", "tag phones =");
-        }
-        join(3, 1, isAtLeast(3) ? "--tag ci" : "");
+        rules(1, "tag ci =", "tag phones =");
+        join(3, 1, "--tag ci");
         join(4, 2, "");
         String unused = json(weft(1, "invite --uses 3 --json")).path("name").asText();
         weft(1, "invite withdraw " + unused);
@@ -127,16 +104,15 @@ class StoreStateLabTest {
     }
 
     private String[] networkRules(String... more) {
-        List<String> lines =
-                new ArrayList<>(List.of("allow tag:people to node1 port 22,8000-8100", "deny node3 to node2 port 80"));
-        if (isAtLeast(3)) {
-            lines.addAll(List.of(
-                    "tag ci =",
-                    "tag phones =",
-                    "allow tag:ci to node1 port 9000",
-                    "allow tag:phones to node1 port 443",
-                    "allow tag:people to 192.168.3.0/24 port 445"));
-        }
+        List<String> lines = new ArrayList<>(List.of(
+                "allow tag:people to node1 port 22,8000-8100",
+                "deny node3 to node2 port 80",
+                "deny node2 to node3 port 53/udp",
+                "tag ci =",
+                "tag phones =",
+                "allow tag:ci to node1 port 9000",
+                "allow tag:phones to node1 port 443",
+                "allow tag:people to 192.168.3.0/24 port 445"));
         lines.addAll(List.of(more));
         return lines.toArray(String[]::new);
     }
@@ -192,11 +168,9 @@ class StoreStateLabTest {
 
     private void leave() {
         join(5, 1, "");
-        if (isAtLeast(4)) {
-            weft(1, "role set node5 owner");
-            settle();
-            weft(5, "name add camera 192.168.3.22");
-        }
+        weft(1, "role set node5 owner");
+        settle();
+        weft(5, "name add camera 192.168.3.22");
         weft(5, "leave --yes");
         running.remove((Integer) 5);
         settle();
@@ -258,20 +232,20 @@ class StoreStateLabTest {
     }
 
     private void ask() {
-        List<String> routes = new ArrayList<>(List.of("members", "invites", "rules"));
-        List<String> senders = new ArrayList<>(List.of("node1", "node2", "node3"));
-        List<String> receivers = new ArrayList<>(senders);
-        if (isAtLeast(3)) {
-            routes.addAll(List.of("roles", "routes", "guests", "names"));
-            senders.add("phone");
-            receivers.addAll(List.of("phone", "192.168.3.20"));
-        }
-        if (isAtLeast(4)) {
-            routes.add("tags");
-        }
-        if (isAtLeast(5)) {
-            routes.addAll(List.of("domain", "dns", "rendezvous"));
-        }
+        List<String> routes = new ArrayList<>(List.of(
+                "members",
+                "invites",
+                "rules",
+                "roles",
+                "routes",
+                "guests",
+                "names",
+                "tags",
+                "domain",
+                "dns",
+                "rendezvous"));
+        List<String> senders = List.of("node1", "node2", "node3", "phone");
+        List<String> receivers = List.of("node1", "node2", "node3", "phone", "192.168.3.20");
         senders.forEach(from -> receivers.stream()
                 .filter(to -> !to.equals(from))
                 .forEach(to -> routes.add("access?from=" + from + "&to=" + to)));

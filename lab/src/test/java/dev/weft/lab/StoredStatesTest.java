@@ -25,7 +25,6 @@ import dev.weft.chat.terminal.DaemonClient;
 import dev.weft.chat.terminal.DaemonException;
 import dev.weft.chat.web.WebServer;
 import dev.weft.controlplane.Account;
-import dev.weft.controlplane.EarlierVersion;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.StopNotice;
@@ -68,6 +67,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -110,12 +110,13 @@ class StoredStatesTest {
         assertLedgerMeansTheSame(version, open(version));
     }
 
-    static List<String> withBackup() {
-        return EarlierVersion.since("0.6");
+    static List<String> withBackup() throws IOException {
+        return StoredStates.having("backup.tar.gz");
     }
 
-    static List<String> withAccounts() {
-        return EarlierVersion.since("0.7");
+    static Stream<String> withAccounts() throws IOException {
+        return Stream.concat(
+                StoredStates.having("weft/accounts").stream(), StoredStates.having("weft/journal").stream());
     }
 
     @ParameterizedTest

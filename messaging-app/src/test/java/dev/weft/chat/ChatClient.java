@@ -84,7 +84,7 @@ record ChatClient(DaemonClient daemon) {
     /** Starts the real daemon of an earlier version, with the state folder that {@link TestDaemon} would use. */
     static Process launch(String version, FakeMesh.Machine machine, Path folder) throws IOException {
         return new ProcessBuilder(
-                        EarlierVersion.chat(version).toString(),
+                        EarlierVersion.previous().resolveSibling("weft-chat").toString(),
                         "run",
                         "--state",
                         folder.resolve("state-" + machine.number).toString(),

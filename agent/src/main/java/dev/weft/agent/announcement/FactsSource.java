@@ -6,7 +6,6 @@ import dev.weft.agent.diagnosis.CloneWatch;
 import dev.weft.agent.portmap.PortMapping;
 import dev.weft.agent.routing.Inbound;
 import dev.weft.controlplane.Endpoint;
-import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Metered;
@@ -37,7 +36,6 @@ public final class FactsSource {
 
     /** Attributes that must never displace a user's service, or make an announcement too large; the last goes first. */
     private static final List<String> OPTIONAL = List.of(
-            FeatureLevel.ATTRIBUTE,
             Service.MESH_RULES,
             CloneWatch.ATTRIBUTE,
             Service.MESH_APPLIED,
@@ -176,10 +174,7 @@ public final class FactsSource {
         }
         if (isRelay()) {
             String passes = passesIpv6 ? Service.IPV4_AND_IPV6 : Service.IPV4_ONLY;
-            Map<String, String> attributes = config.relay()
-                    ? Map.of(Service.RELAY_PASSES, passes)
-                    : Map.of(Service.RELAY_PASSES, passes, Service.RELAY_BY_DEFAULT, "yes");
-            services.add(new Service(Service.RELAY, config.listenPort(), attributes));
+            services.add(new Service(Service.RELAY, config.listenPort(), Map.of(Service.RELAY_PASSES, passes)));
         }
         if (config.tcp() != null) {
             services.add(config.tcp().url().service());

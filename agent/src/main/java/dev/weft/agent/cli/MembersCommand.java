@@ -32,7 +32,6 @@ import picocli.CommandLine.Command;
             "round-trip time inside it. Membership and tunnel are two different facts; 'weft status' says what may be",
             "wrong with a tunnel that is down. A forked member's state was used twice; 'weft status' says what to do.",
             "After a planned stop, STATUS is stopped or restarting; --json has dead, with that reason.",
-            "A relay is marked readable if it can read the traffic, because it or one end runs version 0.2 or older.",
             "A terminal gets the columns that fit; --wide, a pipe and a file get all of them.",
             "",
             "Examples:",
@@ -107,12 +106,11 @@ final class MembersCommand extends PageCommand<MembersJson> {
                 Table.Cell.of(member.tags().isEmpty() ? "-" : String.join(",", member.tags())));
     }
 
-    /** Agents before 0.3 announce none. The text is the member's own, so it may be anything. */
     private static String version(MemberJson member) {
         return member.services().stream()
                 .filter(service -> service.name().equals(Service.MESH))
                 .flatMap(service -> Stream.ofNullable(service.attributes().get(Service.MESH_VERSION)))
-                .filter(version -> version.matches("[0-9][0-9A-Za-z.~+-]{0,63}"))
+                .filter(Service::isVersion)
                 .findFirst()
                 .orElse("-");
     }
@@ -122,11 +120,10 @@ final class MembersCommand extends PageCommand<MembersJson> {
             return "-";
         }
         NamedNodeJson relay = tunnel.relay();
-        String readable = Boolean.TRUE.equals(tunnel.relayCanRead()) ? ", readable" : "";
         if (relay == null) {
             return tunnel.state() + (tunnel.overTcp() ? " (over TCP)" : "");
         }
-        return tunnel.state() + " (" + relay.name() + readable + (tunnel.overTcp() ? ", over TCP)" : ")");
+        return tunnel.state() + " (" + relay.name() + (tunnel.overTcp() ? ", over TCP)" : ")");
     }
 
     private static String roundTrip(@Nullable TunnelJson tunnel) {

@@ -205,8 +205,7 @@ final class PingCommand extends WeftCommand {
         TunnelJson tunnel = result.tunnel();
         NamedNodeJson relay = tunnel.relay();
         if (relay != null) {
-            return "relayed by " + relay.name() + ", which "
-                    + (Boolean.FALSE.equals(tunnel.relayCanRead()) ? "cannot" : "can") + " read the traffic"
+            return "relayed by " + relay.name() + ", which cannot read the traffic"
                     + (tunnel.overTcp() ? " and is reached over TCP" : "");
         }
         boolean works = tunnel.state().equals(TunnelJson.UP)

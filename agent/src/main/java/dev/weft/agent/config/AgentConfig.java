@@ -33,7 +33,6 @@ import org.jspecify.annotations.Nullable;
  * @param strictDns whether queries fail while the network's DNS servers do not answer
  * @param sshHostKey the public key to publish; null for none
  * @param relay whether this machine carries the traffic of members that cannot reach each other
- * @param readableRelays whether its own traffic may pass a relay that can read it; null leaves that to the network
  * @param metered whether its traffic is paid for by the byte
  * @param nat what the agent does about NATs by itself
  * @param tcp what it offers to members whose UDP is blocked; null if nothing
@@ -64,7 +63,6 @@ public record AgentConfig(
         boolean strictDns,
         @Nullable Path sshHostKey,
         boolean relay,
-        @Nullable Boolean readableRelays,
         boolean metered,
         NatSettings nat,
         @Nullable TcpSettings tcp,

@@ -119,7 +119,6 @@ public final class AgentConfigReader {
                 toml.flag(ConfigKey.STRICT_DNS, false),
                 toml.fileOrOff(ConfigKey.SSH_HOST_KEY, Surroundings.current().file(AgentConfig.DEFAULT_SSH_HOST_KEY)),
                 relay,
-                toml.has(ConfigKey.READABLE_RELAYS) ? toml.flag(ConfigKey.READABLE_RELAYS, false) : null,
                 metered,
                 new NatSettings(
                         !metered && !toml.has(ConfigKey.RELAY),

@@ -61,10 +61,6 @@ public enum ConfigKey {
             "relay",
             "whether this machine carries the traffic of members that cannot reach each other: true or false (default:"
                     + " if they reach it directly)"),
-    READABLE_RELAYS(
-            "readableRelays",
-            "whether its traffic may pass a relay that can read it, as version 0.2 needs: true or false (default:"
-                    + " if the network was founded before version 0.6)"),
     METERED(
             "metered",
             "whether this machine saves traffic, at the price that its failure is noticed later: true or false"),

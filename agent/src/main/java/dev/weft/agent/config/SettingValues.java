@@ -68,7 +68,6 @@ public final class SettingValues {
             case LAN_DISCOVERY -> config.nat().lanDiscovery();
             case PORT_MAPPING -> config.nat().portMapping();
             case RELAY -> config.nat().relayByDefault() ? AUTO : config.relay();
-            case READABLE_RELAYS -> Objects.requireNonNullElse(config.readableRelays(), AUTO);
             case METERED -> config.metered();
             case TCP_URL -> tcp == null ? OFF : tcp.url().toString();
             case TCP_LISTEN -> tcp == null ? AUTO : Objects.toString(tcp.listen(), AUTO);
@@ -115,12 +114,11 @@ public final class SettingValues {
         String text = String.join(" ", words).strip().replaceFirst("^([\"'])(.*)\\1$", "$2");
         String word = TomlTable.word(text);
         Boolean flag = TomlTable.FLAGS.get(word);
-        if (word.equals(AUTO)
-                && (key == ConfigKey.RELAY || key == ConfigKey.READABLE_RELAYS || key == ConfigKey.KEEPALIVE_SECONDS)) {
+        if (word.equals(AUTO) && (key == ConfigKey.RELAY || key == ConfigKey.KEEPALIVE_SECONDS)) {
             return null;
         }
         return switch (key) {
-            case ANNOUNCE_LOCAL_ADDRESSES, STRICT_DNS, LAN_DISCOVERY, PORT_MAPPING, RELAY, READABLE_RELAYS, METERED ->
+            case ANNOUNCE_LOCAL_ADDRESSES, STRICT_DNS, LAN_DISCOVERY, PORT_MAPPING, RELAY, METERED ->
                 flag == null ? text : flag;
             case LISTEN_PORT, CONTROL_PORT, GUEST_PORT, MTU, KEEPALIVE_SECONDS, METRICS_PORT ->
                 TomlTable.NUMBER.matcher(word).matches() ? Integer.valueOf(word) : text;

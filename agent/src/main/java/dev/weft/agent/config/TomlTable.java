@@ -56,7 +56,8 @@ final class TomlTable {
     void rejectUnknown(List<String> known) {
         for (Iterator<String> names = toml.root().fieldNames(); names.hasNext(); ) {
             String name = names.next();
-            if (!known.contains(name)) {
+            // Files from version 0.8 may have it. No relay can read any more, whatever it says.
+            if (!known.contains(name) && !name.equals("readableRelays")) {
                 String cause = "unknown key '" + SettingsFault.shortened(name, SettingsFault.MAX_SHOWN)
                         + "'; known keys are " + String.join(", ", known);
                 faults.add(new SettingsFault(

@@ -459,8 +459,7 @@ public final class AgentLauncher {
                 config.mtu(),
                 plane.wireguardPublicKey(),
                 config.keepaliveSeconds(),
-                config.relay(),
-                config.readableRelays());
+                config.relay());
     }
 
     /** A revoked node, by contrast, may run: it removes its peers and reports why. */

@@ -10,7 +10,6 @@ import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.plan.DomainPlan;
-import dev.weft.controlplane.ledger.plan.OldMembers;
 import dev.weft.controlplane.ledger.plan.RequestException;
 import dev.weft.controlplane.naming.DnsServers;
 import dev.weft.controlplane.naming.DomainName;
@@ -18,7 +17,6 @@ import dev.weft.controlplane.naming.OwnDomain;
 import dev.weft.controlplane.rules.Rulebook;
 import dev.weft.program.http.Problem;
 import java.net.InetAddress;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -36,7 +34,7 @@ public record DomainControl(Signer agent) {
 
     public Decision setDomain(@Nullable String typed) {
         DomainName domain = domain(typed);
-        return Decision.of(plan().own(domain), this::showDomain).noting(preview -> notes(List.of(domain)));
+        return Decision.of(plan().own(domain), this::showDomain).noting(preview -> consentNote(List.of(domain)));
     }
 
     public Decision removeDomain() {
@@ -76,7 +74,7 @@ public record DomainControl(Signer agent) {
                         domain.text(),
                         agent.consent().accepts(domain),
                         acceptedBy(domain, view),
-                        notes(List.of(domain)),
+                        consentNote(List.of(domain)),
                         consentNote(List.of(domain))))
                 .orElse(new DomainJson(
                         null,
@@ -134,18 +132,11 @@ public record DomainControl(Signer agent) {
                         all.stream()
                                 .flatMap(stated -> plan().obstacles(stated, rulebook))
                                 .distinct(),
-                        notes(all.stream().map(DnsServers::domain).toList()).stream())
+                        consentNote(all.stream().map(DnsServers::domain).toList()).stream())
                 .toList();
     }
 
-    /** Who does not follow a decision about these domains. */
-    private List<String> notes(List<DomainName> domains) {
-        List<String> notes = new ArrayList<>(consentNote(domains));
-        OldMembers.namingNote(plan().view(), "this").ifPresent(notes::add);
-        return notes;
-    }
-
     private List<String> consentNote(List<DomainName> domains) {
-        return DomainConsent.howToAgree(domains, plan().view()).stream().toList();
+        return DomainConsent.howToAgree(domains).stream().toList();
     }
 }

@@ -20,7 +20,6 @@ import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.ledger.plan.GuestPlan;
-import dev.weft.controlplane.ledger.plan.OldMembers;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.GuestState;
 import dev.weft.controlplane.routing.Ranges;
@@ -63,11 +62,7 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine, Ru
                 Ranges.guests(view).stream().map(Ranges::text).toList(),
                 guests.isEmpty()
                         ? List.of()
-                        : Stream.of(
-                                        remedies,
-                                        faults(view, true),
-                                        OldMembers.routingNote(view).stream(),
-                                        remarks.stream())
+                        : Stream.of(remedies, faults(view, true), remarks.stream())
                                 .flatMap(notes -> notes)
                                 .toList(),
                 remarks);

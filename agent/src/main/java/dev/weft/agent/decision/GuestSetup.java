@@ -5,7 +5,6 @@ import dev.weft.agent.routing.GuestConfiguration;
 import dev.weft.agent.routing.GuestEndpoint;
 import dev.weft.agent.routing.GuestMapping;
 import dev.weft.agent.routing.Inbound;
-import dev.weft.agent.rules.Disagreements;
 import dev.weft.agent.rules.EnforcementJson;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;
@@ -14,7 +13,6 @@ import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.ledger.inquiry.ExpectationGuard;
 import dev.weft.controlplane.ledger.plan.GuestPlan;
-import dev.weft.controlplane.ledger.plan.OldMembers;
 import dev.weft.controlplane.routing.DialledAddress;
 import dev.weft.controlplane.routing.Gateway;
 import dev.weft.controlplane.routing.Guest;
@@ -93,13 +91,7 @@ public record GuestSetup(
         notes.addAll(endpoint.notes(gateway.name(), receiving.port()));
         GuestConfiguration configuration = new GuestConfiguration(guest, gateway, endpoint.host(), dns, view);
         notes.addAll(configuration.notes());
-        if (!receiving.receives(guest)) {
-            notes.add(gateway.name() + " runs a version that cannot confirm its port for guests, so " + receiving.port()
-                    + " may be out of date: check 'weft status' there, and upgrade it");
-        }
         GuestPlan.idleTags(guest, view).ifPresent(notes::add);
-        OldMembers.routingNote(view).ifPresent(notes::add);
-        Disagreements.note(view, member -> true).ifPresent(notes::add);
         return new Result(
                 configuration.text(receiving, endpoint.text(receiving.port())),
                 notes,
@@ -144,7 +136,7 @@ public record GuestSetup(
         CompletableFuture<Optional<Gateway>> found = new CompletableFuture<>();
         ControlPlane.Subscription subscription =
                 controlPlane.subscribe((snapshot, events) -> Gateway.of(guest.gateway(), snapshot.view())
-                        .filter(gateway -> gateway.received() == null || gateway.receives(guest))
+                        .filter(gateway -> gateway.receives(guest))
                         .filter(gateway -> isUpToDate(snapshot.view()))
                         .ifPresent(gateway -> found.complete(Optional.of(gateway))));
         try {

@@ -22,7 +22,6 @@ import dev.weft.controlplane.invite.Rendezvous;
 import dev.weft.controlplane.ledger.inquiry.Invites;
 import dev.weft.controlplane.ledger.inquiry.Succession;
 import dev.weft.controlplane.ledger.plan.InvitePlan;
-import dev.weft.controlplane.ledger.plan.OldMembers;
 import dev.weft.controlplane.ledger.plan.RequestException;
 import dev.weft.controlplane.ledger.plan.Revoking;
 import dev.weft.controlplane.rules.Tags;
@@ -43,7 +42,6 @@ public record InviteDecisions(Signer agent) {
     public Decision issue(InviteRequestJson body) {
         View view = agent.controlPlane().snapshot().view();
         InvitePlan plan = new InvitePlan(request(body, view), orElse(body.owner(), false), body.replace() != null);
-        plan.requireUpgraded(view, body.force());
         if (plan.replaces()) {
             return replace(body, plan, view);
         } else if (body.cut() != null || body.since() != null || body.restore() != null) {
@@ -71,7 +69,6 @@ public record InviteDecisions(Signer agent) {
             // The recovery has made the cut.
             old = Revoking.of(agent.member(node), OptionalLong.empty(), Readmissions.NONE, List.of());
         }
-        OldMembers.requireNone(view, old.target().id(), body.force());
         vacating.add(new TrustChange.Replace(old.change()));
         TakeBack back = new Removals(agent).after(vacating, body.since());
         return new Decision(

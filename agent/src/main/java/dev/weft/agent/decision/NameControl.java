@@ -6,7 +6,6 @@ import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.NamesJson;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.View;
-import dev.weft.controlplane.ledger.plan.OldMembers;
 import dev.weft.controlplane.ledger.plan.RequestException;
 import dev.weft.controlplane.naming.Alias;
 import dev.weft.program.http.Problem;
@@ -33,7 +32,7 @@ public record NameControl(Signer agent) {
             if (!texts.isEmpty()) {
                 throw new Problem(400, "a name stands either for addresses or for a member");
             }
-            return Decision.of(plan.alias(name, member), NameControl::list).noting(preview -> aliasNotes(plan.view()));
+            return Decision.of(plan.alias(name, member), NameControl::list);
         }
         List<InetAddress> addresses = RequestException.checked("addresses", () -> GivenNames.addresses(texts));
         return Decision.of(plan.give(name, addresses), NameControl::list);
@@ -46,10 +45,6 @@ public record NameControl(Signer agent) {
                 .map(change -> Decision.of(change, NameControl::list))
                 .orElseThrow(() -> new Problem(
                         404, "no owner has given the name '" + name + "'; 'weft name' lists those that were given"));
-    }
-
-    private static List<String> aliasNotes(View view) {
-        return OldMembers.namingNote(view, "aliases").stream().toList();
     }
 
     public static NamesJson list(View view) {
@@ -69,8 +64,8 @@ public record NameControl(Signer agent) {
                 Stream.concat(hosts, aliases)
                         .sorted(Comparator.comparing(NamesJson.NameJson::name))
                         .toList(),
-                OldMembers.among(view, member -> true).orElse(null),
-                Alias.in(view).isEmpty() ? List.of() : aliasNotes(view));
+                null,
+                List.of());
     }
 
     private static NamesJson.NameJson json(

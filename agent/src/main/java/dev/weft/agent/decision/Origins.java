@@ -102,9 +102,7 @@ public final class Origins {
         List<Device> found = called(typed);
         if (found.isEmpty()) {
             throw new NameException(
-                    "nothing was decided from '" + typed
-                            + "' in a console, as far as the ledger says; an owner that runs version 0.7 keeps that to itself",
-                    false);
+                    "nothing was decided from '" + typed + "' in a console, as far as the ledger says", false);
         } else if (found.size() > 1) {
             throw new NameException(
                     "several devices have had the name '" + typed

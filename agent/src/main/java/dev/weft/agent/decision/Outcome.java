@@ -2,7 +2,6 @@ package dev.weft.agent.decision;
 
 import dev.weft.agent.http.json.PreviewJson;
 import dev.weft.agent.http.json.ReadmissionsJson;
-import dev.weft.agent.rules.Disagreements;
 import dev.weft.agent.rules.RulesCheckJson;
 import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.Readmissions;
@@ -86,16 +85,12 @@ record Outcome(Decision decision, Governance.Preview preview, Instant now, Depen
                 .forEach(revoking -> notes.addAll(revoking.notes(preview)));
 
         takeBack().ifPresent(back -> notes.addAll(back.notes()));
-        succession().ifPresent(succession -> {
-            notes.add(succession.note());
-            Disagreements.ofReplacement(succession.after()).ifPresent(notes::add);
-        });
+        succession().ifPresent(succession -> notes.add(succession.note()));
         notes.addAll(decision.notes.apply(preview));
         if (addsEntries()) {
             notes.addAll(Aftermath.lostBranches(preview.before(), preview.after()));
             notes.addAll(Reversal.notes(preview));
             Aftermath.noOwner(preview.before().view(), preview.after().view()).ifPresent(notes::add);
-            Disagreements.note(preview.after().view(), member -> true).ifPresent(notes::add);
         }
         return new PreviewJson(
                 changes.stream().map(PreviewJson.ChangeJson::of).toList(),

@@ -18,7 +18,6 @@ import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.identity.RecoveryPhrase;
 import dev.weft.controlplane.ledger.event.AcceptedForks;
-import dev.weft.controlplane.ledger.plan.OldMembers;
 import dev.weft.controlplane.ledger.plan.RequestException;
 import dev.weft.controlplane.ledger.plan.Revoking;
 import dev.weft.program.http.Problem;
@@ -39,7 +38,6 @@ public record OwnerDecisions(Signer agent) {
         String word = RequestException.required("role", request.role());
         Role role = Role.of(word.toLowerCase(Locale.ROOT))
                 .orElseThrow(() -> Problem.ofField("role", "'" + word + "' is not a role: use owner, admin or member"));
-        OldMembers.requireNone(snapshot().view(), null, request.force());
         return Decision.of(new TrustChange.SetRole(target.id(), role), RolesJson::of)
                 .despiteExpectations();
     }
@@ -59,11 +57,9 @@ public record OwnerDecisions(Signer agent) {
         View after = Statements.await(agent.controlPlane().governance().preview(recovery(request).changes))
                 .after()
                 .view();
-        OldMembers.requireNone(after, snapshot().self(), request.force());
         return new Decision(List.of(), signed -> RecoveryJson.of(signed.before(), after));
     }
 
-    /** Who has to follow a recovery is known only from its outcome. */
     public Decision recovery(RecoveryRequestJson request) {
         List<TrustChange> recovery = List.of(change(request));
         TakeBack back = new Removals(agent).after(recovery, request.since());
@@ -71,7 +67,6 @@ public record OwnerDecisions(Signer agent) {
                         back == null ? recovery : back.changes(),
                         signed -> RecoveryJson.of(signed.before(), signed.after()))
                 .takingBack(back)
-                .requiring(after -> OldMembers.requireNone(after, snapshot().self(), request.force()))
                 .despiteExpectations();
     }
 

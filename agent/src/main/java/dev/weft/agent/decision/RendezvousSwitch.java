@@ -52,7 +52,7 @@ public record RendezvousSwitch(Signer agent) {
                         && view.members().stream()
                                 .filter(MemberNames::isCurrent)
                                 .noneMatch(RendezvousSwitch::isPublic),
-                plan().tooOld().orElse(null),
+                null,
                 agent.rendezvous().map(RendezvousControl::searches).orElse(List.of()));
     }
 

@@ -17,7 +17,6 @@ import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.ledger.plan.OldMembers;
 import dev.weft.controlplane.ledger.plan.RoutePlan;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.OfferedRoute;
@@ -56,7 +55,6 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
                 .filter(route -> route.isApproved() && !route.router().equals(snapshot.self()))
                 .forEach(route -> faultOf(route, view).ifPresent((isCarried(route, view) ? remarks : notes)::add));
         if (!routes.isEmpty()) {
-            OldMembers.routingNote(view).ifPresent(notes::add);
             notes.addAll(bypasses(view));
         }
         RouteChoices choices = machine.choices();

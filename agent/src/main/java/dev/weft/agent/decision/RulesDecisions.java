@@ -29,7 +29,7 @@ public record RulesDecisions(Signer agent) {
                 "text",
                 () -> request.edit(agent.rules()
                         .versions(agent.controlPlane(), agent.controlPlane().snapshot(), request.own())));
-        if (!edit.needsSigning()) {
+        if (!edit.changesAnything()) {
             return decision(List.of(), request, List.of());
         }
         boolean ifNobodyGains = Boolean.TRUE.equals(request.ifNobodyGains());

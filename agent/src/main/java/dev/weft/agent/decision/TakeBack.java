@@ -4,7 +4,6 @@ import dev.weft.agent.http.json.ReadmissionsJson;
 import dev.weft.agent.routing.Statements;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Fact;
-import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.TrustChange;
@@ -325,14 +324,6 @@ final class TakeBack {
                 .forEach(member -> notes.add(member.name()
                         + " has joined since then with an earlier invite from there, and stays; if you do not know it: weft revoke "
                         + member.id() + " --cut 1"));
-        log.ledger.view().owners().bySeniority().stream()
-                .filter(owner -> !owner.equals(log.ledger.self()))
-                .flatMap(owner -> log.current(owner).stream())
-                .filter(owner -> FeatureLevel.of(owner) >= FeatureLevel.DEVICE_SESSIONS
-                        && FeatureLevel.of(owner) < FeatureLevel.ORIGINS)
-                .forEach(owner -> notes.add(owner.name()
-                        + " runs an earlier version, which keeps to itself what was decided in its console; if the device had a session there, upgrade "
-                        + owner.name() + " and run this again"));
     }
 
     /** The name may have passed to a successor since the theft. */

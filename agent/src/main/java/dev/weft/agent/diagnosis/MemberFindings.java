@@ -4,8 +4,10 @@ import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.finding.Remedies;
 import dev.weft.agent.hosts.HostNames;
+import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
@@ -44,9 +46,7 @@ final class MemberFindings {
                         Code.MEMBER_RESTARTING.found(member, "the agent of " + member.name() + " keeps restarting")));
         skipped.forEach(reason ->
                 findings.add(Code.PEER_SKIPPED.found("no tunnel to " + reason + "; everybody else is served")));
-        snapshot.reach()
-                .relays()
-                .forEach((member, relay) -> onlyIpv4(snapshot, member, relay).ifPresent(findings::add));
+        outdated(snapshot).ifPresent(findings::add);
         withoutIpv6(snapshot).ifPresent(findings::add);
         return findings;
     }
@@ -107,21 +107,26 @@ final class MemberFindings {
                         + " here or there, may drop IPv6"));
     }
 
-    private static Optional<Finding> onlyIpv4(Snapshot snapshot, NodeId id, NodeId relayId) {
-        Optional<Member> relay =
-                snapshot.view().member(relayId).filter(by -> HostNames.isRelayedForIpv4Only(id, snapshot));
-        return snapshot.view()
-                .member(id)
-                .flatMap(member -> relay.map(by -> Code.RELAY_IPV4_ONLY.found(
-                        member,
-                        member.name() + " is reached by the relay " + by.name()
-                                + ", which passes on IPv4 only: use its IPv4"
-                                + " address"
-                                + (member.meshIp4() == null
-                                        ? ""
-                                        : " (" + member.meshIp4().getHostAddress() + ")")
-                                + ", or set net.ipv6.conf.all.forwarding=1 on " + by.name()
-                                + ", after accept_ra=2 if it relies on router advertisements")));
+    /** The ledger has this machine's former version until its agent has announced itself. */
+    private static Optional<Finding> outdated(Snapshot snapshot) {
+        MemberNames names = new MemberNames(snapshot.view());
+        List<String> members = snapshot.view().members().stream()
+                .filter(member -> MemberNames.isCurrent(member) && !member.id().equals(snapshot.self()))
+                .filter(FeatureLevel::isOutdated)
+                .map(member -> names.label(member.id()) + " ("
+                        + Service.meshAttribute(member.services(), Service.MESH_VERSION)
+                                .filter(Service::isVersion)
+                                .map(version -> "version " + version)
+                                .orElse("no version announced")
+                        + ")")
+                .sorted()
+                .toList();
+        return members.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        Code.MEMBERS_TOO_OLD.found(
+                                "upgrade Weft on " + Names.some(members)
+                                        + ": a version before 0.8 ignores some decisions, so its machine may be more open than the rules say"));
     }
 
     private static List<Finding> ofReservedNames(Snapshot snapshot) {

@@ -2,40 +2,19 @@ package dev.weft.agent.diagnosis;
 
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
-import dev.weft.agent.rules.Disagreements;
 import dev.weft.controlplane.Owners;
 import dev.weft.controlplane.Snapshot;
-import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.ledger.plan.OldMembers;
 import dev.weft.program.command.Remedy;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /** What a user should know about how the network is governed. */
 final class OwnerFindings {
     private OwnerFindings() {}
 
-    static List<Finding> of(Snapshot snapshot) {
-        Stream<Finding> tooOld = Stream.of(
-                        oldMembers(snapshot.view()), Disagreements.note(snapshot.view(), member -> true))
-                .flatMap(Optional::stream)
-                .map(Code.MEMBERS_TOO_OLD::found);
-        return Stream.concat(tooOld, advice(snapshot).stream()).toList();
-    }
-
-    /** A newcomer has no level until it has announced itself, which its incarnation shows. */
-    private static Optional<String> oldMembers(View view) {
-        return OldMembers.among(view, member -> view.owners().needsLevel() && member.incarnation() > 1)
-                .map(names -> "these members are too old to follow roles, replacements and recoveries, so they may keep"
-                        + " talking to revoked machines, miss tagged and ephemeral ones, and enforce other rules; upgrade Weft on "
-                        + names);
-    }
-
     /** The precautions that the network lacks. */
-    private static List<Finding> advice(Snapshot snapshot) {
+    static List<Finding> of(Snapshot snapshot) {
         List<Finding> advice = new ArrayList<>();
         Owners owners = snapshot.view().owners();
         NodeId founder = owners.founder();

@@ -257,11 +257,6 @@ public enum Code {
             Severity.WARNING,
             "The tunnel goes through a relay, and nothing comes back.",
             "On the relay, allow forwarding from the mesh interface to itself."),
-    RELAY_IPV4_ONLY(
-            Symptom.TUNNELS,
-            Severity.WARNING,
-            "The relay between the two machines does not forward IPv6.",
-            "Use the member's IPv4 address, or set net.ipv6.conf.all.forwarding=1 on the relay, after accept_ra=2 if it relies on router advertisements."),
     IPV6_BLOCKED(
             Symptom.TUNNELS,
             Severity.WARNING,
@@ -539,8 +534,8 @@ public enum Code {
     MEMBERS_TOO_OLD(
             Symptom.RULES,
             Severity.WARNING,
-            "These members run a version that ignores some of the owners' decisions, or reads them differently.",
-            "Upgrade Weft on the members that are named."),
+            "These members run a version before 0.8. They may ignore some of the owners' decisions, and be more open than the rules say.",
+            "Upgrade Weft on them; 'weft members --wide' shows every member's version."),
 
     PHRASE_ON_DISK(
             Symptom.OWNERS,
@@ -677,7 +672,6 @@ public enum Code {
                     CLONED,
                     MEMBER_CLONED,
                     TUNNEL_UNANSWERED,
-                    RELAY_IPV4_ONLY,
                     ROUTE_UNUSABLE,
                     MEMBER_NEEDED,
                     MACHINE_OFFLINE,

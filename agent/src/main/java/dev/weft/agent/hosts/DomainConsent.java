@@ -2,12 +2,10 @@ package dev.weft.agent.hosts;
 
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
-import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.naming.DnsServers;
 import dev.weft.controlplane.naming.DomainName;
 import dev.weft.controlplane.naming.OwnDomain;
-import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.program.command.Remedy;
 import java.util.List;
 import java.util.Optional;
@@ -75,17 +73,13 @@ public record DomainConsent(Set<DomainName> listed, Set<DomainName> declined) {
     }
 
     /** Says how members come to use these domains; empty if none needs consent. */
-    public static Optional<String> howToAgree(List<DomainName> domains, View view) {
+    public static Optional<String> howToAgree(List<DomainName> domains) {
         List<DomainName> open =
                 domains.stream().filter(domain -> !domain.isPrivate()).toList();
-        String older = new MemberNames(view)
-                .list(member -> FeatureLevel.of(member) == FeatureLevel.NAMING)
-                .map(names -> " (version 0.5, on " + names + ", takes the setting acceptDomains instead)")
-                .orElse("");
         return open.isEmpty()
                 ? Optional.empty()
-                : Optional.of("a member uses this once its root has agreed, with '" + command("accept", open) + "'"
-                        + older + "; guests need nothing");
+                : Optional.of("a member uses this once its root has agreed, with '" + command("accept", open)
+                        + "'; guests need nothing");
     }
 
     public static String describe(List<DomainName> domains) {

@@ -1,6 +1,5 @@
 package dev.weft.agent.hosts;
 
-import dev.weft.agent.wireguard.RelayPorts;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Service;
@@ -20,7 +19,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -120,9 +118,9 @@ public record HostNames(
     }
 
     /**
-     * The members' names for this node's machine. Omits an IPv6 address if either end lacks IPv6, or if a firewall or
-     * relay on the path drops it, because programs would try that address first. Omits an IPv4 address that either end
-     * has lost to another network.
+     * The members' names for this node's machine. Omits an IPv6 address if either end lacks IPv6, or if a firewall on
+     * the path drops it, because programs would try that address first. Omits an IPv4 address that either end has lost
+     * to another network.
      */
     public static HostNames of(Snapshot snapshot) {
         View view = snapshot.view();
@@ -140,24 +138,7 @@ public record HostNames(
                         .map(self -> Service.carriesIpv6(self.services()))
                         .orElse(true)
                 && Service.carriesIpv6(member.services())
-                && !snapshot.reach().ipv4Only().contains(member.id())
-                && !isRelayedForIpv4Only(member.id(), snapshot);
-    }
-
-    /** Whether the member's relay drops IPv6. A nested tunnel carries both families through any relay. */
-    public static boolean isRelayedForIpv4Only(NodeId member, Snapshot snapshot) {
-        return Optional.ofNullable(snapshot.reach().relays().get(member))
-                .filter(relay -> !RelayPorts.canNest(snapshot.view(), snapshot.self(), member, relay))
-                .flatMap(snapshot.view()::member)
-                .filter(HostNames::passesOnlyIpv4)
-                .isPresent();
-    }
-
-    /** Whether the relay announces that it forwards only IPv4. */
-    private static boolean passesOnlyIpv4(Member relay) {
-        return relay.services().stream()
-                .anyMatch(service -> service.name().equals(Service.RELAY)
-                        && Service.IPV4_ONLY.equals(service.attributes().get(Service.RELAY_PASSES)));
+                && !snapshot.reach().ipv4Only().contains(member.id());
     }
 
     /** The names of the members in a view. */

@@ -16,25 +16,22 @@ import java.util.TreeSet;
  *
  * @param addresses its addresses with the prefix length of the range, so that one connected route covers the mesh
  * @param peers by key
- * @param relays maps each peer that is relayed readably to its relay, which takes over that peer's addresses
  * @param skipped human-readable reasons why members with invalid records were left out
  */
 public record DesiredInterface(
         InterfaceConfig config,
         SortedSet<IpPrefix> addresses,
         SortedMap<PublicKey32, DesiredPeer> peers,
-        SortedMap<PublicKey32, PublicKey32> relays,
         List<String> skipped) {
     public DesiredInterface {
         addresses = Collections.unmodifiableSortedSet(new TreeSet<>(addresses));
         peers = Collections.unmodifiableSortedMap(new TreeMap<>(peers));
-        relays = Collections.unmodifiableSortedMap(new TreeMap<>(relays));
         skipped = List.copyOf(skipped);
     }
 
     /** An interface with these peers and no address. */
     public static DesiredInterface of(InterfaceConfig config, SortedMap<PublicKey32, DesiredPeer> peers) {
-        return new DesiredInterface(config, new TreeSet<>(), peers, new TreeMap<>(), List.of());
+        return new DesiredInterface(config, new TreeSet<>(), peers, List.of());
     }
 
     /** With the ranges that lie behind some peers. */
@@ -44,13 +41,13 @@ public record DesiredInterface(
         }
         SortedMap<PublicKey32, DesiredPeer> carrying = new TreeMap<>(peers);
         ranges.forEach((key, routed) -> carrying.computeIfPresent(key, (same, peer) -> peer.carrying(routed)));
-        return new DesiredInterface(config, addresses, carrying, relays, skipped);
+        return new DesiredInterface(config, addresses, carrying, skipped);
     }
 
     /** The same without IPv6 addresses, for a machine that lacks IPv6. */
     public DesiredInterface withoutIpv6() {
         SortedSet<IpPrefix> ipv4 = new TreeSet<>(addresses);
         ipv4.removeIf(address -> !address.isIpv4());
-        return new DesiredInterface(config, ipv4, peers, relays, skipped);
+        return new DesiredInterface(config, ipv4, peers, skipped);
     }
 }

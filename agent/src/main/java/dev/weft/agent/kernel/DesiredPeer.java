@@ -17,8 +17,7 @@ import java.util.stream.Stream;
  *
  * @param key its WireGuard key
  * @param label its display name
- * @param allowedIps its mesh addresses, and those of the members that it relays readably; none when it is relayed in
- *     that way itself
+ * @param allowedIps its mesh addresses, and what lies behind it
  * @param endpoints hints on where to reach it, best first; the first is a relay's port if its tunnel should be nested
  * @param keepaliveSeconds 0 = off
  * @param routed those of the allowed IPs that lie behind it: networks, guests, the internet

@@ -1,9 +1,7 @@
 package dev.weft.agent.kernel;
 
-import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The local settings of this machine's WireGuard interface.
@@ -15,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * @param ownKey the public half of that key
  * @param keepaliveSeconds the keepalive interval of an idle tunnel; 0 = never, or {@link #KEEPALIVE_WHERE_NEEDED}
  * @param relay whether it relays traffic between members
- * @param readableRelays whether its own traffic may pass a relay that can read it; null leaves that to the network
  */
 public record InterfaceConfig(
         String name,
@@ -24,8 +21,7 @@ public record InterfaceConfig(
         int mtu,
         PublicKey32 ownKey,
         int keepaliveSeconds,
-        boolean relay,
-        @Nullable Boolean readableRelays) {
+        boolean relay) {
     public static final int MTU_OF_UNDERLAY = 0;
     public static final String DEFAULT_NAME = "wg0";
     public static final int DEFAULT_LISTEN_PORT = 51820;
@@ -34,34 +30,15 @@ public record InterfaceConfig(
 
     public static final int NEEDED_KEEPALIVE_SECONDS = 25;
 
-    /** Leaves readable relays to the network, as the default settings do. */
-    public InterfaceConfig(
-            String name,
-            int listenPort,
-            Path privateKeyFile,
-            int mtu,
-            PublicKey32 ownKey,
-            int keepaliveSeconds,
-            boolean relay) {
-        this(name, listenPort, privateKeyFile, mtu, ownKey, keepaliveSeconds, relay, null);
-    }
-
-    public boolean acceptsReadableRelays(View view) {
-        return readableRelays == null ? !view.owners().refusesReadableRelays() : readableRelays;
-    }
-
     public InterfaceConfig withOwnKey(PublicKey32 newKey) {
-        return new InterfaceConfig(
-                name, listenPort, privateKeyFile, mtu, newKey, keepaliveSeconds, relay, readableRelays);
+        return new InterfaceConfig(name, listenPort, privateKeyFile, mtu, newKey, keepaliveSeconds, relay);
     }
 
     public InterfaceConfig withRelay(boolean newRelay) {
-        return new InterfaceConfig(
-                name, listenPort, privateKeyFile, mtu, ownKey, keepaliveSeconds, newRelay, readableRelays);
+        return new InterfaceConfig(name, listenPort, privateKeyFile, mtu, ownKey, keepaliveSeconds, newRelay);
     }
 
     public InterfaceConfig withMtu(int newMtu) {
-        return new InterfaceConfig(
-                name, listenPort, privateKeyFile, newMtu, ownKey, keepaliveSeconds, relay, readableRelays);
+        return new InterfaceConfig(name, listenPort, privateKeyFile, newMtu, ownKey, keepaliveSeconds, relay);
     }
 }

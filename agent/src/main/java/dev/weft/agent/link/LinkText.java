@@ -1,10 +1,8 @@
 package dev.weft.agent.link;
 
-import dev.weft.agent.wireguard.RelayPorts;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
-import dev.weft.controlplane.identity.NodeId;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -75,13 +73,10 @@ final class LinkText {
 
     private static String relayAdvice(Member peer, Links links) {
         Snapshot snapshot = links.snapshot();
-        NodeId relay = snapshot.reach().relays().get(peer.id());
-        if (relay != null && !RelayPorts.canNest(snapshot.view(), snapshot.self(), peer.id(), relay)) {
-            return "; their relay could read the traffic, which both ends must allow with 'readableRelays = true'"
-                    + (snapshot.view().owners().refusesReadableRelays()
-                            ? " (it is off by default in this network)"
-                            : "")
-                    + ": upgrade Weft on the relay and on both ends";
+        if (peer.meshIp4() == null
+                || snapshot.view().member(snapshot.self()).map(Member::meshIp4).isEmpty()) {
+            return "; one of the two has no IPv4 address in the mesh, so they need a relay that forwards IPv6"
+                    + " ('weft config set relay true' and net.ipv6.conf.all.forwarding=1 on a member that both reach)";
         }
         boolean hasRelay = snapshot.view().members().stream()
                 .anyMatch(member -> member.status().isPresent() && Relays.isRelay(member));

@@ -67,8 +67,7 @@ final class Verdict {
         }
         return switch (path.status()) {
             case UP -> State.UP;
-            // Through a readable relay there is no session with the member itself that could answer.
-            case RELAYED -> isDead && !path.isNested() && !agentAnswers() ? State.UNKNOWN : State.RELAYED;
+            case RELAYED -> State.RELAYED;
             case DOWN -> State.DOWN;
             case IDLE -> State.IDLE;
             case UNCONFIRMED -> State.UNKNOWN;

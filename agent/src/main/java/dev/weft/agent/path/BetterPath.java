@@ -24,7 +24,7 @@ public final class BetterPath {
      */
     private static final List<Long> RETRY_MILLIS = List.of(3_000L, 30_000L, 300_000L);
 
-    /** The end whose network has changed goes first. The other follows in case that one is too old to try. */
+    /** The end whose network has changed goes first. The other follows in case that one does not try. */
     private static final long SECOND_END_MILLIS = 2_500;
 
     /** A tunnel that has stayed in a LAN for this long gets all its trials again. */

@@ -1,7 +1,6 @@
 package dev.weft.agent.path;
 
 import dev.weft.agent.routing.Topology;
-import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.MeshSize;
@@ -27,7 +26,7 @@ import java.util.stream.Collectors;
  * might fail to begin it, or its state decides something:
  *
  * <ul>
- *   <li>either end has stated a {@link StandingWish} for it, or is too old to know of them;
+ *   <li>either end has stated a {@link StandingWish} for it;
  *   <li>this machine has no route to the other's first endpoint, so that WireGuard would not even count its attempts;
  *   <li>the other is a router, an exit or a gateway, offers TCP, or may be needed as a relay.
  * </ul>
@@ -111,7 +110,7 @@ public final class StandingTunnels {
                 .filter(member -> !own.covers(member.id()))
                 .filter(member ->
                         !wishes.getOrDefault(member.id(), StandingWish.NONE).covers(self))
-                .filter(member -> !isTooOld(member) && !offers(member, TcpUrl.SERVICE))
+                .filter(member -> !offers(member, TcpUrl.SERVICE))
                 .filter(member -> !member.endpoints().isEmpty()
                         && site.isRoutable.test(member.endpoints().get(0).address()))
                 .map(Member::id)
@@ -134,7 +133,6 @@ public final class StandingTunnels {
                 doubtedAt.put(member.id(), nowMillis);
             } else if (failed.contains(member.id())
                     && hasNoRecentDoubt(member)
-                    && !isTooOld(member)
                     && !triesToo.test(member.id())
                     && !wish.withAll()) {
                 unreachable.add(member.id());
@@ -147,10 +145,6 @@ public final class StandingTunnels {
 
     private boolean hasNoRecentDoubt(Member member) {
         return !doubtedAt.containsKey(member.id());
-    }
-
-    private static boolean isTooOld(Member member) {
-        return FeatureLevel.of(member) <= FeatureLevel.UNANNOUNCED;
     }
 
     static boolean offers(Member member, String service) {

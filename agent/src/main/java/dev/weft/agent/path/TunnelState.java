@@ -66,15 +66,11 @@ public record TunnelState(
                 .isPresent();
         Status status = path.map(known -> known.shown(bySession, isDead)).orElse(bySession);
         Optional<Endpoint> endpoint = path.map(known -> known.endpoint(peer)).orElse(peer.endpoint());
-        Optional<PeerState> readable = Optional.ofNullable(now.wanted().relays().get(peer.key()))
-                .map(key -> now.wireguard().peers().get(key));
-        boolean isNested = readable.isEmpty() && endpoint.filter(now::isNested).isPresent();
-        Optional<PublicKey32> relay = (isNested
-                        ? endpoint.flatMap(now::relayAt)
-                        : readable.filter(any -> bySession != Status.UP))
+        Optional<Endpoint> port = endpoint.filter(now::isNested);
+        Optional<PublicKey32> relay = port.flatMap(now::relayAt)
                 .filter(by -> by.hasSession(now.seconds()))
                 .map(PeerState::key);
-        if (isNested ? status == Status.UP : relay.isPresent()) {
+        if (port.isPresent() && status == Status.UP) {
             status = relay.isPresent() ? Status.RELAYED : Status.DOWN;
         }
         return new TunnelState(
@@ -84,7 +80,7 @@ public record TunnelState(
                         : Optional.empty(),
                 endpoint,
                 status == Status.UNKNOWN || status == Status.IDLE ? Optional.empty() : relay,
-                isNested,
+                port.isPresent(),
                 peer.receivedBytes(),
                 peer.sentBytes(),
                 status == Status.UP && endpoint.filter(now::isDetour).isEmpty()

@@ -1,7 +1,6 @@
 package dev.weft.agent.rendezvous;
 
 import dev.weft.agent.endpoint.Search;
-import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Metered;
@@ -45,7 +44,6 @@ sealed interface Partner {
                 .filter(member -> !savesData
                         && search.silent().contains(member.id())
                         && rendezvous.covers(snapshot.self(), member.id())
-                        && FeatureLevel.of(member) >= FeatureLevel.RENDEZVOUS
                         // These two know each other's endpoints, and still have no direct path.
                         && !(member.status() == MemberStatus.ALIVE
                                 && snapshot.reach().relays().containsKey(member.id())))

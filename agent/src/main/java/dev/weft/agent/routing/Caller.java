@@ -109,8 +109,7 @@ public record Caller(NodeId id, String name, @Nullable NodeId gateway) {
         }
         return peer.get().equals(expected)
                 ? ""
-                : "its packets arrive under another key, such as that of a readable relay, which could forge them;"
-                        + " see 'weft members'";
+                : "its packets arrive under the key of another machine, which could forge them; see 'weft members'";
     }
 
     private static String stranger(InetAddress address, View view) {

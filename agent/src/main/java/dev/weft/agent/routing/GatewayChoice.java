@@ -3,7 +3,6 @@ package dev.weft.agent.routing;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.ledger.plan.OldMembers;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.rules.MemberNames;
 import java.util.Comparator;
@@ -30,7 +29,6 @@ public final class GatewayChoice {
         return view.members().stream()
                 .filter(member ->
                         MemberNames.isCurrent(member) && !member.terms().isEphemeral())
-                .filter(member -> member.id().equals(self) || !OldMembers.isTooOld(member))
                 .sorted(Comparator.comparing(this::rank)
                         .thenComparing(view.owners()::roleOf, Comparator.reverseOrder())
                         .thenComparing(member -> Inbound.of(member, view))

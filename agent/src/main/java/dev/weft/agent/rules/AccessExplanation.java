@@ -169,7 +169,6 @@ final class AccessExplanation {
                     .ifPresent(reason -> caveats.add("packets may meet other rules than these at "
                             + new EnforcementJson.WaitingJson("", name, reason).text()));
         }
-        Disagreements.note(snapshot.view(), member::equals).ifPresent(caveats::add);
         for (AuthorRules ruleSet : incoming.ruleSets()) {
             rulebook.namesakes(ruleSet).forEach((namesake, others) -> {
                 if (namesake.equals(sender) || namesake.equals(receiver)) {

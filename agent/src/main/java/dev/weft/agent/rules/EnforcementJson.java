@@ -27,7 +27,7 @@ public record EnforcementJson(int machines, int inForce, List<WaitingJson> waiti
     public static final String OFFLINE = "offline";
     /** Its agent reports that it cannot apply them. */
     public static final String FAILING = "failing";
-    /** Its agent does not report what it has applied. */
+    /** Its agent does not report what it has applied, or is so old that it may read the decisions differently. */
     public static final String UNREPORTED = "unreported";
 
     /**
@@ -51,25 +51,18 @@ public record EnforcementJson(int machines, int inForce, List<WaitingJson> waiti
         }
     }
 
-    /**
-     * Compares what each member has announced with the view. An agent of version 0.3 passes on its rules and
-     * revocations.
-     */
+    /** Compares what each member has announced with the view. */
     public static EnforcementJson of(View view) {
         return of(view, reasons(view));
     }
 
     /**
-     * The same after a change of guests, routes or roles, which an agent of version 0.3 cannot confirm. Neither can a
-     * dead member: taking something back restores an earlier digest, which may be the last that was heard of it.
+     * The same after a change of guests, routes or roles, which a dead member cannot confirm: taking something back
+     * restores an earlier digest, which may be the last that was heard of it.
      */
     public static EnforcementJson ofAll(View view) {
         Function<Member, Optional<String>> reasons = reasons(view);
-        return of(
-                view,
-                member -> confirmsFacts(member) && member.status() != MemberStatus.DEAD
-                        ? reasons.apply(member)
-                        : Optional.of(silence(member, UNREPORTED)));
+        return of(view, member -> member.status() == MemberStatus.DEAD ? Optional.of(OFFLINE) : reasons.apply(member));
     }
 
     /** @param aware the members that have confirmed that this machine has left */
@@ -94,23 +87,17 @@ public record EnforcementJson(int machines, int inForce, List<WaitingJson> waiti
     public static Function<Member, Optional<String>> reasons(View view) {
         String digest = Applied.digest(view);
         String facts = Applied.factsDigest(view);
-        boolean untags = Disagreements.untags(view);
         return member -> {
             Applied applied = Applied.by(member).orElse(null);
-            if (applied == null || (untags && FeatureLevel.of(member) < FeatureLevel.TEAM_RULES)) {
+            if (applied == null || FeatureLevel.isOutdated(member)) {
                 return Optional.of(silence(member, UNREPORTED));
             } else if (applied.isFailing()) {
                 return Optional.of(FAILING);
             }
-            return applied.decisions().equals(digest)
-                            && (!confirmsFacts(member) || applied.facts().equals(facts))
+            return applied.decisions().equals(digest) && applied.facts().equals(facts)
                     ? Optional.empty()
                     : Optional.of(silence(member, PENDING));
         };
-    }
-
-    private static boolean confirmsFacts(Member member) {
-        return FeatureLevel.of(member) >= FeatureLevel.LASTING_DECISIONS;
     }
 
     private static String silence(Member member, String whileRunning) {

@@ -1,9 +1,7 @@
 package dev.weft.agent.rules;
 
 import dev.weft.agent.reconcile.AccessControl;
-import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.Member;
-import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
@@ -20,7 +18,6 @@ import dev.weft.controlplane.rules.Party;
 import dev.weft.controlplane.rules.RoutedMembers;
 import dev.weft.controlplane.rules.Rule;
 import dev.weft.controlplane.rules.Rulebook;
-import dev.weft.controlplane.rules.SignedText;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -143,17 +140,6 @@ final class RuleNotes {
                 .flatMap(line -> Stream.ofNullable(line.name()))
                 .filter(name -> rulebook.isMember(name.member()))
                 .forEach(name -> notes.add(name.name() + " is now called " + names.label(name.member())));
-        Disagreements.ofUntagging(view, member -> !draft.file().untags().isEmpty())
-                .ifPresent(notes::add);
-        if (!draft.file().expectations().isEmpty()) {
-            names.list(member -> view.owners().roleOf(member) != Role.MEMBER
-                            && FeatureLevel.of(member) < FeatureLevel.TEAM_RULES)
-                    .ifPresent(
-                            older -> notes.add(
-                                    "upgrade Weft on " + older
-                                            + ": older agents do not check their changes against expect lines, and drop these when they sign the rules"));
-        }
-        Disagreements.note(view, draft.file()).ifPresent(notes::add);
         for (Rule rule : draft.file().rules()) {
             if (rule.allows() && rule.to() instanceof Party.Offering service && !rule.isPinned()) {
                 notes.add("line " + rule.line() + " opens whichever port a member announces for the service '"
@@ -172,13 +158,6 @@ final class RuleNotes {
                 .filter(member -> MemberNames.isCurrent(member)
                         && rulebook.into(member.id()).ruleSets().contains(draft))
                 .toList();
-        if (draft.file().rules().stream().anyMatch(SignedText::needsNewAgent)) {
-            which(bound, member -> Applied.by(member).isEmpty())
-                    .ifPresent(
-                            older -> notes.add(
-                                    "the agent of " + older + " may be too old for lines with a protocol or"
-                                            + " a pinned service; it then takes them to grant nothing, and to deny both protocols"));
-        }
         which(bound, member -> Applied.by(member).isPresent() && !Service.couldEnforceRules(member.services()))
                 .ifPresent(unable -> notes.add(unable + " cannot filter packets (install nftables there), and would"
                         + " cut off every member that the rules restrict"));

@@ -105,11 +105,6 @@ public final class SignedRulesControl implements RulesControl {
                                 && isFailing(member))
                 .ifPresent(failing -> warnings.add("these members cannot apply revocations or access rules: " + failing
                         + ". 'weft status' there says why"));
-        List<String> open = bound(rulebook, snapshot, member -> ignoresRules(member, snapshot));
-        if (!open.isEmpty()) {
-            warnings.add("these members do not enforce the access rules that bind them: " + String.join(", ", open)
-                    + ". Their agent is older: upgrade it");
-        }
         warnings.addAll(notes.warningsFor(snapshot.self()));
         return warnings;
     }
@@ -174,13 +169,6 @@ public final class SignedRulesControl implements RulesControl {
                                 .orElse(true);
     }
 
-    /** Whether the member's agent neither enforces rules nor closes instead, as those of earlier versions may. */
-    private static boolean ignoresRules(Member member, Snapshot snapshot) {
-        return !member.id().equals(snapshot.self())
-                && Applied.by(member).isEmpty()
-                && !Service.couldEnforceRules(member.services());
-    }
-
     /** The names of the matching members that answer and that rules bind. */
     private static List<String> bound(Rulebook rulebook, Snapshot snapshot, Predicate<Member> matches) {
         MemberNames names = new MemberNames(snapshot.view());
@@ -211,7 +199,7 @@ public final class SignedRulesControl implements RulesControl {
                         .map(row -> new RulesCheckJson.RowJson(
                                 row.to(), row.from(), row.others(), row.ports(), row.before()))
                         .toList(),
-                bound(then, snapshot, member -> ignoresRules(member, snapshot)),
+                List.of(),
                 access.connections(view).stream()
                         .filter(Connection::isIncoming)
                         .flatMap(connection -> view.members().stream()

@@ -1,13 +1,13 @@
 package dev.weft.agent.wireguard;
 
 import dev.weft.controlplane.Endpoint;
-import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import java.net.Inet4Address;
+import java.net.Inet6Address;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The ports on a relay's mesh address that stand for the members. Every agent derives them from its view, so they are
@@ -32,34 +33,43 @@ public record RelayPorts(Map<NodeId, Port> ports) {
 
     static final int COUNT = 65_536 - FIRST;
 
-    /** The first {@link FeatureLevel} that nests tunnels. */
-    private static final int LEVEL = 3;
-
     /**
      * One member's port.
      *
-     * @param wireguard where the member's WireGuard listens inside the mesh
+     * @param ipv4 where the member's WireGuard listens inside the mesh; null if the range had no address left for it
+     * @param ipv6 the same by IPv6
      */
-    public record Port(int number, Endpoint wireguard) {}
+    public record Port(int number, @Nullable Endpoint ipv4, Endpoint ipv6) {}
 
     public RelayPorts {
         ports = Collections.unmodifiableSortedMap(new TreeMap<>(ports));
     }
 
-    /** A member's port follows from its id; if a member with a lower id has that one, it gets the next free one. */
+    /**
+     * A member's port follows from its id; if a member with a lower id has that one, it gets the next free one. Those
+     * without an IPv4 address come last, since version 0.8 gives them none.
+     */
     public static RelayPorts of(View view) {
         Map<NodeId, Port> ports = new HashMap<>();
         BitSet taken = new BitSet(COUNT);
         List<Member> members = view.members().stream()
                 .filter(RelayPorts::canNest)
-                .sorted(Comparator.comparing(Member::id))
+                .sorted(Comparator.comparing((Member member) -> member.meshIp4() == null)
+                        .thenComparing(Member::id))
                 .limit(COUNT)
                 .toList();
         for (Member member : members) {
             int free = taken.nextClearBit(Math.floorMod(member.id().low(), COUNT));
             int index = free < COUNT ? free : taken.nextClearBit(0);
             taken.set(index);
-            ports.put(member.id(), new Port(FIRST + index, wireguardOf(member).orElseThrow()));
+            int port = meshOf(member).orElseThrow().port();
+            Inet4Address ipv4 = member.meshIp4();
+            ports.put(
+                    member.id(),
+                    new Port(
+                            FIRST + index,
+                            ipv4 == null ? null : new Endpoint(ipv4, port),
+                            new Endpoint(member.meshIp6(), port)));
         }
         return new RelayPorts(ports);
     }
@@ -72,24 +82,28 @@ public record RelayPorts(Map<NodeId, Port> ports) {
 
     private static boolean canNest(Member member) {
         return (member.status().isPresent() || member.status() == MemberStatus.DEAD)
-                && FeatureLevel.of(member) >= LEVEL
-                && wireguardOf(member).isPresent();
+                && meshOf(member).isPresent();
     }
 
-    private static Optional<Endpoint> wireguardOf(Member member) {
+    private static Optional<Service> meshOf(Member member) {
         return member.services().stream()
                 .filter(service -> service.name().equals(Service.MESH))
-                .findFirst()
-                .flatMap(mesh -> Optional.ofNullable(member.meshIp4()).map(ipv4 -> new Endpoint(ipv4, mesh.port())));
+                .findFirst();
     }
 
-    /** The endpoint at which a relay passes packets on to a member; empty if one of them has no port. */
-    public Optional<Endpoint> endpoint(NodeId relay, NodeId member) {
+    /**
+     * The endpoint at which a relay passes one member's packets on to another; empty if one of the three has no port. A
+     * relay does not translate between the families, so it is one of IPv6 unless all have IPv4.
+     */
+    public Optional<Endpoint> endpoint(NodeId relay, NodeId from, NodeId to) {
         Port ofRelay = ports.get(relay);
-        Port ofMember = ports.get(member);
-        return ofRelay == null || ofMember == null
-                ? Optional.empty()
-                : Optional.of(new Endpoint(ofRelay.wireguard().address(), ofMember.number()));
+        Port ofSender = ports.get(from);
+        Port ofReceiver = ports.get(to);
+        if (ofRelay == null || ofSender == null || ofReceiver == null) {
+            return Optional.empty();
+        }
+        Endpoint ipv4 = ofSender.ipv4() == null || ofReceiver.ipv4() == null ? null : ofRelay.ipv4();
+        return Optional.of(new Endpoint((ipv4 == null ? ofRelay.ipv6() : ipv4).address(), ofReceiver.number()));
     }
 
     /** Whether packets to the peer go to a relay's port, and so through another tunnel. */
@@ -100,6 +114,7 @@ public record RelayPorts(Map<NodeId, Port> ports) {
     /** Whether it is an address at which only a relay's port can be. */
     public static boolean isInMesh(Endpoint endpoint, View view) {
         return endpoint.address() instanceof Inet4Address ipv4
-                && view.ipv4Range().contains(ipv4);
+                ? view.ipv4Range().contains(ipv4)
+                : view.ipv6Range().contains((Inet6Address) endpoint.address());
     }
 }

@@ -90,11 +90,13 @@ class FactsSourceTest {
                 .singleElement()
                 .satisfies(service -> assertThat(service.attributes()).containsEntry("standstillMillis", "4000"));
         uptimeMillis.addAndGet(SlowStart.WARM_UP_MILLIS);
-        assertThat(source.facts(LOCAL, Reach.NONE, List.of()).services()).isEmpty();
+        assertThat(source.facts(LOCAL, Reach.NONE, List.of()).services())
+                .singleElement()
+                .satisfies(service -> assertThat(service.attributes()).doesNotContainKey("standstillMillis"));
     }
 
     @Test
-    void meshAttributesNeverDisplaceAService() throws IOException {
+    void theLevelIsAnnouncedBesideAsManyServicesAsFit() throws IOException {
         Files.writeString(file, "");
         FactsSource source = new FactsSource(AgentConfigReader.read(file, "node1"), Samples.key(1))
                 .with(() -> Map.of(
@@ -107,8 +109,7 @@ class FactsSourceTest {
         List<Service> own = IntStream.rangeClosed(1, LocalFacts.MAX_SERVICES)
                 .mapToObj(number -> new Service("x" + number, number, Map.of()))
                 .toList();
-        assertThat(source.maxServices()).isEqualTo(LocalFacts.MAX_SERVICES);
-        assertThat(source.facts(LOCAL, Reach.NONE, own).services()).isEqualTo(own);
+        assertThat(source.maxServices()).isEqualTo(LocalFacts.MAX_SERVICES - 1);
         assertThat(source.facts(LOCAL, Reach.NONE, own.subList(1, own.size())).services())
                 .hasSize(LocalFacts.MAX_SERVICES)
                 .anyMatch(service -> service.name().equals(Service.MESH));

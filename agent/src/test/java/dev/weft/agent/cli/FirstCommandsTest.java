@@ -36,7 +36,7 @@ class FirstCommandsTest {
 
     @Test
     void aHealthyMachineSaysToWhomItIsConnectedAndNoMore() {
-        agent.tunnels = Map.of(Samples.key(2), SamplePaths.relayed(Samples.key(3), true));
+        agent.tunnels = Map.of(Samples.key(2), SamplePaths.relayed(Samples.key(3)));
         agent.findings = List.of(Code.BEHIND_NAT.found("this machine is behind an easy NAT"));
 
         assertThat(client.text("/v1/text/status?summary=true"))
@@ -52,7 +52,7 @@ class FirstCommandsTest {
                 Samples.member(1, "node1", MemberStatus.ALIVE),
                 Samples.member(2, "node2", MemberStatus.DEAD),
                 Samples.member(3, "node3", MemberStatus.ALIVE));
-        agent.tunnels = Map.of(Samples.key(2), SamplePaths.relayed(Samples.key(3), true));
+        agent.tunnels = Map.of(Samples.key(2), SamplePaths.relayed(Samples.key(3)));
 
         assertThat(client.text("/v1/text/status?summary=true"))
                 .contains("agent down node2 (through node3)\n")

@@ -45,7 +45,7 @@ class NamingCommandsTest {
     NamingCommandsTest(@TempDir Path folder) {
         this.folder = folder;
         mesh.run(FeatureLevel.CURRENT, 1, nas);
-        mesh.run(FeatureLevel.RENDEZVOUS, old);
+        mesh.run(FeatureLevel.OUTAGES, old);
         mesh.add(new Guest("phone", Samples.key(9), 7, mesh.id(1), null, List.of(), false));
         server = AgentServer.start(agent, folder.resolve("run/weft.sock"));
     }
@@ -92,9 +92,9 @@ class NamingCommandsTest {
                 List.of("dns add . photos,192.0.2.53", "DNS servers for everything", "nas, then 192.0.2.53"))) {
             String line = each.get(0);
             assertThat(refusal(nas, line + " --dry-run")).contains("only an owner");
-            assertThat(print(line + " --dry-run")).contains(each.get(1) + ": none -> " + each.get(2), ": old.");
+            assertThat(print(line + " --dry-run")).contains(each.get(1) + ": none -> " + each.get(2));
             assertThat(print("ledger")).doesNotContain(each.get(1));
-            assertThat(print(line)).contains("too old", ": old.");
+            print(line);
             assertThat(print(line + " --dry-run")).contains("Nothing in the network changes");
             assertThat(print("ledger --topic names")).contains(each.get(1) + " to " + each.get(2));
         }

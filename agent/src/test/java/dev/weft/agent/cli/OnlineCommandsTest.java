@@ -112,7 +112,7 @@ class OnlineCommandsTest {
 
     @Test
     void relayedMemberIsShownWithItsRelay() {
-        agent.tunnels = Map.of(Samples.key(2), SamplePaths.relayed(Samples.key(3), true));
+        agent.tunnels = Map.of(Samples.key(2), SamplePaths.relayed(Samples.key(3)));
 
         assertThat(succeeds("members").out()).contains("node2  alive   relayed (node3)  3 ms  ");
     }

@@ -23,7 +23,6 @@ class RendezvousCommandsTest {
     private final FakeAgentNode agent = new FakeAgentNode();
     private final MadeUpMesh mesh = new MadeUpMesh("lab", "node1", SampleLedger.START);
     private final int second = mesh.join("node2");
-    private final int old = mesh.join("old");
     private final Path folder;
 
     @AutoClose
@@ -32,7 +31,6 @@ class RendezvousCommandsTest {
     RendezvousCommandsTest(@TempDir Path folder) {
         this.folder = folder;
         mesh.run(FeatureLevel.CURRENT, 1, second);
-        mesh.run(FeatureLevel.TEAM_RULES, old);
         server = AgentServer.start(agent, folder.resolve("run/weft.sock"));
     }
 
@@ -52,10 +50,7 @@ class RendezvousCommandsTest {
     @Test
     void previewSaysWhatStrangersSeeAndSignsNothing() {
         assertThat(print("rendezvous", "on", "--dry-run"))
-                .contains(
-                        "rendezvous: off -> in the public DHT, anchored at node1",
-                        "public addresses",
-                        "take part: old");
+                .contains("rendezvous: off -> in the public DHT, anchored at node1", "public addresses");
         assertThat(Rendezvous.in(mesh.view())).isEmpty();
     }
 
@@ -74,7 +69,6 @@ class RendezvousCommandsTest {
     @Test
     void onlyAnOwnerDecidesAndAnAnchorMustUnderstandIt() {
         assertThat(refusal(second, "rendezvous", "on")).contains("only an owner");
-        assertThat(refusal(1, "rendezvous", "on", "old")).contains("too old");
     }
 
     @Test

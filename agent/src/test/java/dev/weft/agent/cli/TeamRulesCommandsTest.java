@@ -219,15 +219,13 @@ class TeamRulesCommandsTest {
     }
 
     @Test
-    void aMachineLosesTheTagOfItsInviteAndAnOlderAgentIsNamed() {
+    void aMachineLosesTheTagOfItsInvite() {
         int laptop = mesh.join("laptop", new JoinTerms(List.of("staff"), 0));
         mesh.run(FeatureLevel.CURRENT, laptop);
-        mesh.run(FeatureLevel.TEAM_RULES - 1, third);
         assertThat(reaches(laptop, third)).isTrue();
 
-        CommandRun run = run(1, "tag set laptop", "");
+        type(1, "tag set laptop");
 
-        assertThat(run.err() + run.out()).contains("upgrade Weft on node3");
         assertThat(reaches(laptop, third)).isFalse();
     }
 

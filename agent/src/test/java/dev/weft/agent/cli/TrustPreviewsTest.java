@@ -81,11 +81,11 @@ class TrustPreviewsTest {
     }
 
     @Test
-    void guestIsNotTakenForAnAgentThatIsTooOld() {
-        mesh.add(phone(second));
+    void noDecisionWaitsForAnOldAgent() {
         mesh.run(FeatureLevel.UNANNOUNCED, third);
 
-        assertThat(runOn(1, "role", "set", "node2", "owner").err()).contains("who is a member: node3. ");
+        assertThat(print("role", "set", "node2", "owner", "--yes")).contains("node2");
+        assertThat(mesh.view().owners().contains(mesh.id(second))).isTrue();
     }
 
     @Test

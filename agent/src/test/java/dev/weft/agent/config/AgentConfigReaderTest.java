@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,7 +102,6 @@ class AgentConfigReaderTest {
                         hostsFile = "/etc/hosts.mesh"
                         sshHostKey = "/etc/ssh/ssh_host_ed25519_key.pub"
                         relay = true
-                        readableRelays = true
                         plane = "static"
                         coordinator = "hub.example.org"
                         coordinatorKey = "%s"
@@ -114,7 +112,6 @@ class AgentConfigReaderTest {
                         logLevel = "debug"
                         """.formatted(KEY)))
                 .isEqualTo(everySetting(
-                        true,
                         new PlaneSettings(
                                 PlaneKind.STATIC,
                                 CoordinatorAddress.parse("hub.example.org", KEY),
@@ -143,8 +140,8 @@ class AgentConfigReaderTest {
     }
 
     @Test
-    void readableRelaysCanBeForbidden() throws IOException {
-        assertThat(read("readableRelays = false").readableRelays()).isFalse();
+    void theFormerSettingForReadableRelaysChangesNothing() throws IOException {
+        assertThat(read("readableRelays = true")).isEqualTo(read(""));
     }
 
     @Test
@@ -154,7 +151,7 @@ class AgentConfigReaderTest {
         assertThatThrownBy(() -> read("metered = true\nrelay = true")).hasMessageContaining("is no relay");
     }
 
-    private static AgentConfig everySetting(@Nullable Boolean readableRelays, PlaneSettings plane, HookSettings hook) {
+    private static AgentConfig everySetting(PlaneSettings plane, HookSettings hook) {
         return new AgentConfig(
                 "gate",
                 "mesh7",
@@ -176,7 +173,6 @@ class AgentConfigReaderTest {
                 false,
                 AgentConfig.DEFAULT_SSH_HOST_KEY,
                 true,
-                readableRelays,
                 false,
                 new NatSettings(false, true, true),
                 null,
@@ -207,7 +203,7 @@ class AgentConfigReaderTest {
                 .as("its 'relay = false' stays a refusal")
                 .isEqualTo(new NatSettings(false, true, true));
         assertThat(AgentConfigReader.read(OfferOfVersion01.file("every-setting.toml"), "myhost"))
-                .isEqualTo(everySetting(null, PlaneSettings.usual(), HookSettings.NONE));
+                .isEqualTo(everySetting(PlaneSettings.usual(), HookSettings.NONE));
     }
 
     @Test

@@ -51,7 +51,6 @@ class TunnelFindingsTest {
             ALIVE    | NONE        | UNKNOWN  | unreached            | DOWN    | NO_HANDSHAKE     | TUNNEL_UNANSWERED
             ALIVE    | NONE        | RELAYED  | unreached silent     | DOWN    | RELAY_SILENT     | RELAY_SILENT
             DEAD     | REFUSED     | RELAYED  | unreached answered   | RELAYED | AGENT_DOWN       | AGENT_DOWN
-            DEAD     | SILENT      | RELAYED  | unreached readable   | UNKNOWN | UNTESTED         | MEMBERS_DEAD
             DEAD     | SILENT      | DOWN     | unreached            | DOWN    | OFFLINE          | MEMBERS_DEAD
             DEAD     | REFUSED     | UNCONFIRMED | -                 | UNKNOWN | AGENT_DOWN       | AGENT_DOWN
             DEAD     | STOPPED     | UNCONFIRMED | missed            | UNKNOWN | STAYS_STOPPED    | AGENT_DOWN
@@ -139,9 +138,8 @@ class TunnelFindingsTest {
                 isSilent ? lost : 0,
                 OptionalInt.empty(),
                 evidence.contains("since"));
-        TunnelState tunnel = path == TunnelState.Status.RELAYED
-                ? SamplePaths.relayed(Samples.key(3), !evidence.contains("readable"))
-                : SamplePaths.direct(path);
+        TunnelState tunnel =
+                path == TunnelState.Status.RELAYED ? SamplePaths.relayed(Samples.key(3)) : SamplePaths.direct(path);
         return new Links(
                 SamplePaths.seeing(status, reason, evidence.contains("missed")),
                 !evidence.contains("stale"),

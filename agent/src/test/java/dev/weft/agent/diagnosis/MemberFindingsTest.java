@@ -6,13 +6,15 @@ import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.finding.Health;
 import dev.weft.agent.testing.FakeControlPlane;
+import dev.weft.agent.testing.MadeUpMesh;
 import dev.weft.agent.testing.SampleFacts;
+import dev.weft.agent.testing.SampleLedger;
 import dev.weft.agent.testing.Samples;
-import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -78,13 +80,25 @@ class MemberFindingsTest {
     }
 
     @Test
-    void ipv4OnlyRelayIsReportedToItsUsersWithTheRemedy() {
-        assertThat(relayed(Service.IPV4_AND_IPV6)).isEmpty();
-        assertThat(relayed(Service.IPV4_ONLY)).singleElement().satisfies(warning -> {
-            assertThat(warning.name()).isEqualTo("node2");
-            assertThat(warning.evidence())
-                    .contains("relay node3", "IPv4 only", "10.86.0.18", "net.ipv6.conf.all.forwarding=1");
-        });
+    void agentsBeforeVersion08AreNamedInOneFinding() {
+        MadeUpMesh mesh = new MadeUpMesh("office", "node1", Instant.EPOCH);
+        Map.of(
+                        "current", Map.of("level", "10", "version", "0.8.0"),
+                        "laptop", Map.of("level", "9", "version", "0.7.0"),
+                        "liar", Map.of("level", "3", "version", "see example.org"),
+                        "pi", Map.<String, String>of())
+                .forEach((name, said) ->
+                        mesh.announce(mesh.join(name), name, List.of(new Service(Service.MESH, 51_820, said))));
+
+        assertThat(MemberFindings.of(SampleLedger.snapshot(mesh.copy()), List.of(), List.of()))
+                .singleElement()
+                .satisfies(finding -> {
+                    assertThat(finding.code()).isEqualTo(Code.MEMBERS_TOO_OLD);
+                    assertThat(finding.evidence())
+                            .contains(
+                                    "upgrade Weft on laptop (version 0.7.0), liar (no version announced), pi (no version announced):",
+                                    "more open than the rules");
+                });
     }
 
     @Test
@@ -120,19 +134,5 @@ class MemberFindingsTest {
         Health health = new Health();
         health.register((snapshot, status) -> diagnosis.findings());
         return health.report(Samples.snapshot(), new FakeControlPlane().status());
-    }
-
-    private static List<Finding> relayed(String passes) {
-        Member relay = Samples.with(
-                Samples.member(3, "node3", MemberStatus.ALIVE),
-                new Service(Service.RELAY, 51820, Map.of(Service.RELAY_PASSES, passes)));
-        Snapshot before = Samples.snapshot(
-                Samples.member(1, "node1", MemberStatus.ALIVE), Samples.member(2, "node2", MemberStatus.ALIVE), relay);
-        Reach reach = new Reach(
-                List.of(), List.of(), new TreeMap<>(Map.of(Samples.node(2), Samples.node(3))), new TreeSet<>());
-        return MemberFindings.of(
-                new Snapshot(before.version(), before.self(), before.standing(), before.view(), reach),
-                List.of(),
-                List.of());
     }
 }

@@ -7,11 +7,9 @@ import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Reach;
-import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -113,18 +111,6 @@ class HostNamesTest {
     }
 
     @Test
-    void ipv6AddressBehindAnIpv4OnlyRelayGetsNoName() {
-        Member relay = relay(Service.IPV4_ONLY);
-        Member far = Samples.member(3, "far", MemberStatus.ALIVE);
-        assertThat(relayed(far, relay))
-                .contains(" node2.weft")
-                .contains(String.valueOf(far.meshIp4()).replaceAll(".*/", "") + " far.weft")
-                .doesNotContain(far.meshIp6().getHostAddress());
-        assertThat(relayed(far, relay(Service.IPV4_AND_IPV6)))
-                .contains(far.meshIp6().getHostAddress());
-    }
-
-    @Test
     void ipv6AddressBlockedByAFirewallGetsNoName() {
         Member near = Samples.member(2, "near", MemberStatus.ALIVE);
         Member far = Samples.member(3, "far", MemberStatus.ALIVE);
@@ -138,20 +124,5 @@ class HostNamesTest {
                 .contains(near.meshIp6().getHostAddress())
                 .contains(" far.weft")
                 .doesNotContain(far.meshIp6().getHostAddress());
-    }
-
-    private static String relayed(Member far, Member relay) {
-        Snapshot snapshot = Samples.snapshot(relay, far);
-        Reach reach = new Reach(List.of(), List.of(), new TreeMap<>(Map.of(far.id(), relay.id())), new TreeSet<>());
-        return String.join(
-                "\n",
-                HostNames.of(new Snapshot(1, snapshot.self(), snapshot.standing(), snapshot.view(), reach))
-                        .lines());
-    }
-
-    private static Member relay(String passes) {
-        return Samples.with(
-                Samples.member(2, "node2", MemberStatus.ALIVE),
-                new Service(Service.RELAY, 51820, Map.of(Service.RELAY_PASSES, passes)));
     }
 }

@@ -5,25 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.AgentConfigReader;
 import dev.weft.agent.os.Clock;
-import dev.weft.agent.testing.MadeUpMesh;
 import dev.weft.agent.testing.SampleFacts;
 import dev.weft.agent.testing.Samples;
-import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.MemberStatus;
-import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.naming.Alias;
 import dev.weft.controlplane.naming.DnsServers;
-import dev.weft.controlplane.naming.DomainName;
 import dev.weft.controlplane.naming.OwnDomain;
 import dev.weft.program.command.Remedy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.List;
 import java.util.Map;
-import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -89,24 +82,5 @@ class OwnDomainNamesTest {
                         members, Alias.TOPIC, Samples.node(1), "photos", new Alias("photos", Samples.node(2))));
 
         assertThat(hosts).content().contains(" photos-").doesNotContain("photos.weft");
-    }
-
-    @Test
-    void anEarlierVersionIsMentionedOnlyWhileAMemberRunsIt() {
-        MadeUpMesh mesh = new MadeUpMesh("office", "gate", Instant.EPOCH);
-        int pi = mesh.join("pi");
-        IntFunction<String> noteAtLevel = level -> {
-            mesh.announce(
-                    pi, "pi", List.of(new Service(Service.MESH, 51820, Map.of(FeatureLevel.ATTRIBUTE, "" + level))));
-            return DomainConsent.howToAgree(
-                            List.of(DomainName.parse("example.org")),
-                            mesh.copy().view())
-                    .orElseThrow();
-        };
-
-        assertThat(noteAtLevel.apply(FeatureLevel.NAMING)).contains("version 0.5, on pi");
-        assertThat(noteAtLevel.apply(FeatureLevel.CURRENT))
-                .contains("weft dns accept example.org")
-                .doesNotContain("version");
     }
 }

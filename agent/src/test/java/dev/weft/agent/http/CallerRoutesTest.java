@@ -202,7 +202,7 @@ class CallerRoutesTest {
     @Test
     void repliesMustGoToTheHoldersKey() throws IOException {
         agent.routing.peer = Samples.key(3);
-        assertRefused(ipv4, "readable relay");
+        assertRefused(ipv4, "the key of another machine");
         agent.routing.peer = null;
         assertRefused(ipv4, "no tunnel");
     }

@@ -28,9 +28,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -138,13 +135,6 @@ class DeviceConsoleTest {
 
     private void addPhone(int key, int gateway, @Nullable Instant expires) {
         mesh.add(new Guest("phone", Samples.key(key), 7, mesh.id(gateway), expires, List.of(), false, Samples.key(9)));
-    }
-
-    private void relayReadablyThrough(int relay) {
-        reach = new Reach(
-                List.of(), List.of(), new TreeMap<>(Map.of(mesh.id(laptop), mesh.id(relay))), new TreeSet<>());
-        agent.routing.peer = mesh.wireguardKey(relay);
-        publish();
     }
 
     @Test
@@ -327,18 +317,6 @@ class DeviceConsoleTest {
         mesh.setRole(mesh.id(other), Role.ADMIN);
 
         assertThat(sessions()).isEmpty();
-    }
-
-    @Test
-    void readableRelayEndsTheSessionUnlessItIsTrusted() throws IOException {
-        String unused = open(link("node2"));
-
-        relayReadablyThrough(other);
-
-        assertThat(sessions()).isEmpty();
-        assertThat(page("--admin --for node2").err()).contains("node3 is no owner, but as a readable relay");
-        assertThat(ask(laptop, STATUS, open(link("node2", "node3")), "").status())
-                .isEqualTo(200);
     }
 
     @Test

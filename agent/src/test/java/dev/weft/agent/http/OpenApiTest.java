@@ -303,7 +303,7 @@ class OpenApiTest {
         NamedNodeJson relay = new NamedNodeJson(Samples.node(3).toString(), "node3");
         agent.tunnels = Map.of(
                 Samples.key(2),
-                SamplePaths.relayed(Samples.key(3), true),
+                SamplePaths.relayed(Samples.key(3)),
                 Samples.key(3),
                 SamplePaths.direct(TunnelState.Status.UP));
         agent.findings = List.of(

@@ -58,7 +58,7 @@ public final class Worlds {
                 key,
                 List.of(endpoint),
                 List.of(),
-                List.of(),
+                List.of(Samples.AGENT),
                 false);
     }
 

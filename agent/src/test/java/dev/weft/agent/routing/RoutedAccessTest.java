@@ -171,9 +171,8 @@ class RoutedAccessTest {
     }
 
     @Test
-    void aLineAboutARangeIsACommentToOlderAgentsAndClosesNoMember() {
+    void aLineAboutARangeClosesNoMember() {
         String rules = "allow node3 to FD00:1::/64 port 445/tcp\ndeny node3 to route:exit";
-        assertThat(signed(rules).lines()).allMatch(line -> line.startsWith("#weft: "));
         assertThat(rulebook(rules).into(ROUTER).isFree()).isTrue();
         assertThat(new MemberNames(snapshot.view()).write(RuleFile.parseSigned(signed(rules))))
                 .isEqualTo(rules.toLowerCase(Locale.ROOT) + "\n");

@@ -92,18 +92,17 @@ class ConfirmationsTest {
     }
 
     @Test
-    void agentOfVersion03ConfirmsRulesButNoGuests() {
-        mesh.add(phone);
-        mesh.applyRules("allow phone to node2");
-        mesh.confirm(FeatureLevel.CURRENT, 1);
-        mesh.confirm(FeatureLevel.OWNERS, second);
+    void anAgentBeforeVersion08IsNeitherBelievedNorWaitedFor() {
+        mesh.applyRules("deny node1 to node2");
 
-        assertThat(EnforcementJson.of(mesh.view()).waiting()).isEmpty();
-        assertThat(waiting(EnforcementJson.ofAll(mesh.view()))).containsExactly("node2 " + EnforcementJson.UNREPORTED);
+        mesh.confirm(FeatureLevel.CURRENT, 1);
+        mesh.confirm(9, second);
+
+        assertThat(waiting(EnforcementJson.of(mesh.view()))).containsExactly("node2 " + EnforcementJson.UNREPORTED);
     }
 
     @Test
-    void secondDigestLeavesTheWordsThatVersion03Reads() {
+    void theAnnouncedWordsAreThoseThatThePreviousVersionReads() {
         Applied applied = new Applied("0123456789ab", "ba9876543210", true, true);
         mesh.announce(
                 second,

@@ -223,10 +223,9 @@ public final class MadeUpMesh {
         }
     }
 
-    /** The members announce an agent of this level, which has applied all that it can confirm. */
+    /** The members announce an agent of this level, which has applied everything. */
     public void confirm(int level, int... nodes) {
-        String facts = level < FeatureLevel.LASTING_DECISIONS ? "" : Applied.factsDigest(view());
-        String applied = new Applied(Applied.digest(view()), facts, false, false).text();
+        String applied = new Applied(Applied.digest(view()), Applied.factsDigest(view()), false, false).text();
         for (int node : nodes) {
             announceAgent(node, Map.of(FeatureLevel.ATTRIBUTE, String.valueOf(level), Service.MESH_APPLIED, applied));
         }

@@ -46,13 +46,13 @@ public final class SamplePaths {
                 List.of());
     }
 
-    public static TunnelState relayed(PublicKey32 relay, boolean isNested) {
+    public static TunnelState relayed(PublicKey32 relay) {
         return new TunnelState(
                 TunnelState.Status.RELAYED,
                 HANDSHAKE,
                 Optional.empty(),
                 Optional.of(relay),
-                isNested,
+                true,
                 10,
                 20,
                 List.of("198.18.0.2:51820 has not answered."));

@@ -1,6 +1,7 @@
 package dev.weft.agent.testing;
 
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Service;
@@ -23,6 +24,10 @@ import org.jspecify.annotations.Nullable;
 public final class Samples {
     public static final NetworkId NETWORK = new NetworkId(7, 7);
     public static final NodeId SELF = node(1);
+
+    /** What every agent announces. */
+    public static final Service AGENT =
+            new Service(Service.MESH, 51820, Map.of(FeatureLevel.ATTRIBUTE, String.valueOf(FeatureLevel.CURRENT)));
 
     private Samples() {}
 
@@ -50,7 +55,7 @@ public final class Samples {
                 key(number),
                 List.of(Endpoint.parse("198.18.0." + number + ":51820")),
                 List.of(Endpoint.parse("198.18.0." + number + ":51821")),
-                List.of(new Service("chat", 51900, Map.of("key", "value"))),
+                List.of(new Service("chat", 51900, Map.of("key", "value")), AGENT),
                 false);
     }
 

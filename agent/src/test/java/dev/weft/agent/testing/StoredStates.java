@@ -21,8 +21,13 @@ public final class StoredStates {
 
     /** The versions whose own answers about their folders are stored too. */
     public static List<String> withAnswers() throws IOException {
+        return having("answers.json");
+    }
+
+    /** The versions that left such a file. */
+    public static List<String> having(String file) throws IOException {
         try (Stream<Path> folders = Files.list(RESOURCES)) {
-            return folders.filter(folder -> Files.exists(folder.resolve("answers.json")))
+            return folders.filter(folder -> Files.exists(folder.resolve(file)))
                     .map(folder -> RESOURCES.relativize(folder).toString().substring(PREFIX.length()))
                     .sorted()
                     .toList();

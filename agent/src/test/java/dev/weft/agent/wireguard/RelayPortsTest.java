@@ -28,16 +28,33 @@ class RelayPortsTest {
         RelayPorts ports = RelayPorts.of(Worlds.view(third, old, second, first));
 
         assertThat(Stream.of(first, second, third)
-                        .map(member -> ports.endpoint(first.id(), member.id()).orElseThrow()))
+                        .map(member -> ports.endpoint(first.id(), first.id(), member.id())
+                                .orElseThrow()))
                 .containsExactly(port(first, 65_535), port(first, 61_000), port(first, 61_001));
-        assertThat(ports.endpoint(first.id(), old.id())).isEmpty();
-        assertThat(ports.endpoint(old.id(), first.id())).isEmpty();
+        assertThat(ports.endpoint(first.id(), second.id(), old.id())).isEmpty();
+        assertThat(ports.endpoint(old.id(), second.id(), first.id())).isEmpty();
+    }
+
+    @Test
+    void aMemberWithoutIpv4TakesNobodysPortAndIsRelayedByIpv6() {
+        Member without = member(0, new NodeId(1, 0), NEW);
+        Member relay = member(2, new NodeId(2, 0), NEW);
+        Member other = member(3, new NodeId(3, 7), NEW);
+
+        RelayPorts ports = RelayPorts.of(Worlds.view(without, relay, other));
+
+        assertThat(ports.endpoint(other.id(), other.id(), relay.id())).contains(port(other, 61_000));
+        assertThat(ports.endpoint(relay.id(), other.id(), without.id()))
+                .contains(new Endpoint(relay.meshIp6(), 61_001));
+        assertThat(ports.endpoint(relay.id(), without.id(), other.id()))
+                .contains(new Endpoint(relay.meshIp6(), 61_007));
     }
 
     private static Endpoint port(Member relay, int port) {
         return new Endpoint(Objects.requireNonNull(relay.meshIp4()), port);
     }
 
+    /** Number 0 has no IPv4 address. */
     private static Member member(int number, NodeId id, Service... services) {
         Member plain = Worlds.member(number, MemberStatus.ALIVE);
         return new Member(
@@ -48,7 +65,7 @@ class RelayPortsTest {
                 plain.since(),
                 plain.cause(),
                 false,
-                plain.meshIp4(),
+                number == 0 ? null : plain.meshIp4(),
                 plain.meshIp6(),
                 plain.wireguardKey(),
                 plain.endpoints(),

@@ -88,10 +88,10 @@ final class Tables {
         String table = kernel.table("weft_wg0.relay");
         return find(
                         table,
-                        "map port_of .* "
+                        "map port_of4 .* "
                                 + Pattern.quote(datagram.from().address().getHostAddress()) + " : (\\d+)")
                 .flatMap(port -> find(
-                                table, "map address_behind .* " + datagram.to().port() + " : ([0-9.]+)")
+                                table, "map address_behind4 .* " + datagram.to().port() + " : ([0-9.]+)")
                         .map(address -> datagram.between(
                                 new Endpoint(datagram.to().address(), Integer.parseInt(port)),
                                 new Endpoint(Endpoint.parseAddress(address), Kernel.WIREGUARD_PORT))));

@@ -37,13 +37,11 @@ final class PathsBench extends BenchCommand {
     private static final int NEBULA_PORT = 4_242;
     private static final int MAX_RUNS = 100;
     private static final int SECONDS = 5;
-    private static final EarlierVersion READS_RELAYED = new EarlierVersion("0.2");
 
     /** A client's place, and how the server's {@code weft members} must describe the tunnel. */
     private enum TunnelPath {
         DIRECT("direct", Uplink.PUBLIC, " up "),
         NESTED("nested relay", Uplink.SYMMETRIC, "relayed (node1)"),
-        READABLE("readable relay, to version 0.2", Uplink.SYMMETRIC, "relayed (node1, readable)"),
         TCP("nested relay, over TCP", Uplink.NO_UDP, "relayed (node1)");
 
         private final String words;
@@ -80,7 +78,6 @@ final class PathsBench extends BenchCommand {
     @Override
     public Integer call() throws IOException {
         require(runs >= 1 && runs <= MAX_RUNS, "--runs takes 1 to " + MAX_RUNS);
-        require(READS_RELAYED.isBuilt(), "the readable relay needs version 0.2, which a shallow clone lacks");
         EarlierVersion previous = EarlierVersion.previous();
         require(!earlier || previous.isBuilt(), "--earlier needs the previous version, which a shallow clone lacks");
         List<TunnelPath> paths = List.of(TunnelPath.values());
@@ -176,20 +173,10 @@ final class PathsBench extends BenchCommand {
     private static String connect(Hosts hosts, List<TunnelPath> paths, int server) {
         Lab lab = hosts.lab();
         WeftOverlay weft = new WeftOverlay(hosts);
-        List<Integer> old = paths.contains(TunnelPath.READABLE)
-                ? List.of(Hosts.node(paths.indexOf(TunnelPath.READABLE)))
-                : List.of();
-        // Version 0.2 cannot store a token that offers TCP.
-        weft.foundWithoutTcp();
-        old.forEach(weft::enrol);
-        weft.offerTcp();
-        lab.runBy(READS_RELAYED.launcher()).start(old);
-        hosts.write(server, "weft.toml", "readableRelays = true\n");
+        weft.found();
         for (int node = Hosts.node(0); node <= server; node++) {
-            if (!old.contains(node)) {
-                weft.enrol(node);
-                weft.start(node);
-            }
+            weft.enrol(node);
+            weft.start(node);
         }
         hosts.serve(server);
         String address = weft.address(server);

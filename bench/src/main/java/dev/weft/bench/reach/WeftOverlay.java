@@ -9,26 +9,15 @@ import java.util.List;
 
 /** Weft with its default settings, and a hub that relays and offers TCP. */
 record WeftOverlay(Hosts hosts) implements Overlay {
+    /** Without a recovery phrase, so that no other public member relays by default. */
     @Override
     public void found() {
-        foundWithoutTcp();
-        offerTcp();
-    }
-
-    /** Without a recovery phrase, so that no other public member relays by default. */
-    void foundWithoutTcp() {
-        hosts.write(Hosts.HUB, "weft.toml", "relay = true\n");
-        Enrolment.found(state(Hosts.HUB), "bench", Ipv4Range.DEFAULT);
-        start(Hosts.HUB);
-    }
-
-    void offerTcp() {
-        hosts.lab().end(List.of(Hosts.HUB), false);
         hosts.write(
                 Hosts.HUB,
                 "weft.toml",
                 "relay = true\ntcpUrl = \"wss://%s\"\n"
                         .formatted(hosts.lab().node(Hosts.HUB).address()));
+        Enrolment.found(state(Hosts.HUB), "bench", Ipv4Range.DEFAULT);
         start(Hosts.HUB);
     }
 

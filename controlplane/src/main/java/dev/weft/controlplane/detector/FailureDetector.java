@@ -193,10 +193,7 @@ public final class FailureDetector {
             isolation.rested(now);
             probes.begin(node, now);
         }
-        contacts.due(now).ifPresent(attempt -> {
-            actions.contact(attempt.member(), attempt.isThorough());
-            pronounceForOldAgents();
-        });
+        contacts.due(now).ifPresent(attempt -> actions.contact(attempt.member(), attempt.isThorough()));
     }
 
     private void declareOutage(List<NodeId> silent, long now) {
@@ -207,14 +204,6 @@ public final class FailureDetector {
         actions.declareOutage(silent);
         // The feed may have had no room for all of them.
         silent.forEach(node -> review(node, now));
-    }
-
-    /** An agent that does not know outages sees only the suspicion, and waits for the verdict of the accusers. */
-    private void pronounceForOldAgents() {
-        KnownOutages outages = members.outages();
-        if (!outages.areUnderstood()) {
-            outages.dead().stream().filter(queries::isAccuser).toList().forEach(actions::declareDead);
-        }
     }
 
     /** Silence while this node was stalled is not evidence against any member. */

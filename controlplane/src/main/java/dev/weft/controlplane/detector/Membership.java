@@ -51,6 +51,11 @@ public interface Membership {
         return true;
     }
 
+    /** Whether an outage that lists the node counts. One that embeds the library needs a verdict. */
+    default boolean followsOutages(NodeId node) {
+        return false;
+    }
+
     /** How long the node has announced that it may stall; 0 for almost all nodes. */
     default long standstillMillis(NodeId node) {
         return 0;

@@ -118,7 +118,7 @@ final class RollCall {
 
     private boolean isMassFailure() {
         return suspicions.count() >= MeshSize.SUSPECTS_OF_A_SPLIT
-                && members.outages().areDeclared()
+                && members.followsOutages(self)
                 && suspicions.silent().size() >= MeshSize.SUSPECTS_OF_A_SPLIT;
     }
 
@@ -161,9 +161,8 @@ final class RollCall {
             enter(Phase.PAUSE, Math.max(now, secondPassAt(now)));
             return List.of();
         }
-        List<NodeId> listed = silent.keySet().stream()
-                .filter(node -> members.outages().areUnderstood() && mayList(node, now))
-                .toList();
+        List<NodeId> listed =
+                silent.keySet().stream().filter(node -> mayList(node, now)).toList();
         enter(Phase.RESTING, now + TURNS_OF_REST * turnMillis(now));
         // A few may merely be slow, and get the full time of a suspicion.
         return listed.size() < MeshSize.SUSPECTS_OF_A_SPLIT ? List.of() : listed;
@@ -259,7 +258,7 @@ final class RollCall {
 
     /** Members that are owed more time than others are left to a suspicion. */
     private boolean mayList(NodeId node, long now) {
-        return members.hasAnnounced(node)
+        return members.followsOutages(node)
                 && members.standstillMillis(node) == 0
                 && grace.mayAccuse(node, Evidence.SILENT, now);
     }

@@ -132,11 +132,6 @@ public final class NodeRecord {
         return level >= FeatureLevel.OUTAGES;
     }
 
-    /** The {@link FeatureLevel} that it last announced. */
-    public int level() {
-        return level;
-    }
-
     /** Whether an outage counts against the node. */
     boolean isListed() {
         return outage != null;

@@ -90,7 +90,7 @@ public final class Enrolment {
                 salt = RecoveryKeys.salt(
                         crypto.signingPublicKey(keys.signing()), crypto.signingPublicKey(recovery.key()));
             }
-            // The counter marks a network that refuses readable relays, in a way that every version accepts.
+            // Members on version 0.8 refuse relays that could read their traffic only if the counter is not 0.
             long time = HybridTime.of(SystemTime.now().wallMillis()) + 1;
             Entry genesis = FirstEntry.genesisAt(crypto, keys, name, range, salt, time);
             NetworkId network = NetworkId.of(genesis.wire());

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Where a member receives its guests. They have a key and a port of their own, which outlast a rotation of its key.
  *
- * @param received has a bit set for the number of each guest whose peer is in place; null from an agent that does not
- *     say, and that also never withdraws this fact
+ * @param received has a bit set for the number of each guest whose peer is in place; null in the facts of early
+ *     versions
  */
 public record Gateway(PublicKey32 key, int port, @Nullable BigInteger received) {
     public static final String KEY = "guests";

@@ -33,7 +33,7 @@ public record Applied(String decisions, String facts, boolean hasOwnRules, boole
     private static final String OWN_RULES = "own";
     private static final String FAILING = "failing";
 
-    /** Begins a word that version 0.3 skips. */
+    /** Begins the word with the second digest. */
     private static final String FACTS = "+";
 
     /** Identifies the revocations and the signed rules of a view. */
@@ -70,7 +70,7 @@ public record Applied(String decisions, String facts, boolean hasOwnRules, boole
         return HexFormat.of().formatHex(Hashes.sha256(text.getBytes(StandardCharsets.UTF_8)), 0, DIGEST_BYTES);
     }
 
-    /** What the member has announced; empty for an older agent, and for one whose announcement has no room for it. */
+    /** What the member has announced; empty if its announcement has no room for it. */
     public static Optional<Applied> by(Member member) {
         return Service.meshAttribute(member.services(), Service.MESH_APPLIED).map(value -> {
             List<String> words = List.of(value.split(",", -1));

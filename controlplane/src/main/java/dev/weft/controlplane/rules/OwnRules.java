@@ -29,7 +29,7 @@ public record OwnRules(List<String> allow, List<String> deny) {
     public static final int MAX_LINES = 100;
 
     /** Stands for the sender in a parsed line, until its name is resolved. */
-    private static final Party NAMED = new Party.One(SignedText.NOBODY);
+    private static final Party NAMED = new Party.One(NodeId.NOBODY);
 
     public OwnRules {
         allow = List.copyOf(allow);
@@ -137,7 +137,7 @@ public record OwnRules(List<String> allow, List<String> deny) {
         List<String> names = new ArrayList<>();
         Rule rule = new LineParser(word -> {
                     names.add(NodeName.check(MemberFinder.withoutDomain(word)));
-                    return SignedText.NOBODY;
+                    return NodeId.NOBODY;
                 })
                 .parse(text, 0)
                 .rule();

@@ -260,7 +260,7 @@ public record RuleFile(List<Line> lines) {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** The same with those of its other lines, which must not count for {@link Namesakes}: older agents skip these. */
+    /** The same with those of its other lines, which grant nothing and so do not count for {@link Namesakes}. */
     SortedSet<NodeId> allMembers() {
         SortedSet<NodeId> all = members();
         expectations()

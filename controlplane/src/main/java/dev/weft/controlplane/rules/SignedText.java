@@ -10,22 +10,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The form in which rules are signed: with ids instead of names, and readable by every version that knows rules.
+ * The form in which rules are signed: with ids instead of names.
  *
- * <p>Version 0.2 ignores a whole file if it cannot parse one line. So a line with newer syntax is signed as the nearest
- * line of 0.2 that is at least as strict, followed by the real line in an annotation, which 0.2 takes for a comment:
+ * <p>In texts that versions up to 0.8 have signed, some lines stand in an annotation, alone or behind a stricter line:
  *
  * <pre>
  *   deny A to B port 53 #weft: deny A to B port 53/udp
  * </pre>
  *
- * An annotation that this version does not understand leaves the stricter line in force in the same way.
+ * An annotation that this version does not understand leaves the stricter line in force.
  */
 public final class SignedText {
     private static final String ANNOTATION = "#weft: ";
-
-    /** Stands in an allow line that closes its receiver and grants nothing. */
-    static final NodeId NOBODY = new NodeId(0, 0);
 
     private SignedText() {}
 
@@ -44,37 +40,7 @@ public final class SignedText {
 
     private static String write(Line line) {
         // A user's comment must never pass for an annotation.
-        String text = line.text(NodeId::toString).replace(ANNOTATION, "# weft: ");
-        RuleFile.Tag tag = line.tag();
-        if (tag != null && tag.members().isEmpty()) {
-            return "tag " + tag.name() + " = " + NOBODY + " " + ANNOTATION + text;
-        }
-        Rule rule = line.rule();
-        if (line.name() != null
-                || line.expectation() != null
-                || line.untag() != null
-                || (rule != null && (rule.isPinned() || rule.to() instanceof Party.Routed))) {
-            return ANNOTATION + text;
-        }
-        return rule != null && needsNewAgent(rule)
-                ? stricter(rule).text(NodeId::toString) + " " + ANNOTATION + text
-                : text;
-    }
-
-    /** Whether version 0.2 enforces a stricter rule in place of this one. */
-    public static boolean needsNewAgent(Rule rule) {
-        return rule.isPinned()
-                || (!(rule.to() instanceof Party.Routed)
-                        && !rule.ports().tcp().equals(rule.ports().udp()));
-    }
-
-    private static Rule stricter(Rule rule) {
-        PortSet ports = rule.allows()
-                ? rule.ports().narrowedToBothProtocols()
-                : rule.ports().widenedToBothProtocols();
-        return ports.isEmpty()
-                ? new Rule(rule.line(), true, new Party.One(NOBODY), rule.to(), PortSet.ALL)
-                : new Rule(rule.line(), rule.allows(), rule.from(), rule.to(), ports);
+        return line.text(NodeId::toString).replace(ANNOTATION, "# weft: ");
     }
 
     /** Parses a signed line, or the annotation that it carries. */

@@ -2,6 +2,7 @@ package dev.weft.controlplane.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.controlplane.identity.NodeId;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -18,7 +19,7 @@ class PortAfterColonTest {
             expect phone never reaches home:22  | expect phone never reaches home port 22
             """)
     void aColonStandsForTheKeyword(String typed, String spelt) {
-        LineParser parser = new LineParser(word -> SignedText.NOBODY);
+        LineParser parser = new LineParser(word -> NodeId.NOBODY);
 
         assertThat(parser.parse(typed, 1)).isEqualTo(parser.parse(spelt, 1));
     }
@@ -26,7 +27,7 @@ class PortAfterColonTest {
     @ParameterizedTest
     @CsvSource({"tag:443", "service:80", "fd00::5", "fd00:1::22"})
     void aNumberInANameOrAnAddressIsNoPort(String receiver) {
-        assertThat(new LineParser(word -> SignedText.NOBODY)
+        assertThat(new LineParser(word -> NodeId.NOBODY)
                         .parse("allow all to " + receiver, 1)
                         .rule()
                         .ports()

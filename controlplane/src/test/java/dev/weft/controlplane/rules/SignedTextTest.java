@@ -11,7 +11,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Rules mean the same after they are signed, printed and signed again, and no more to an older agent. */
+/** Rules mean the same after they are signed, printed and signed again. */
 class SignedTextTest {
     private static final int WORLDS = 300;
     private static final List<String> MEMBERS = List.of("n0", "n1", "n2", "n3", "n4", "n5");
@@ -49,28 +49,17 @@ class SignedTextTest {
         }
     }
 
+    /** As version 0.8 signed them. */
     @Test
-    void anOlderAgentReadsEveryLineAndLetsInNoMore() {
-        int stricter = 0;
-        for (long seed = 1; seed <= WORLDS; seed++) {
-            Tree tree = world(new Random(seed));
-            String withoutComments =
-                    SignedText.write(tree.ruleSets.get(0).file(), tree.view()).replaceAll("#.*", "");
-            assertThat(withoutComments)
-                    .as("seed %s", seed)
-                    .doesNotContain("/", "renamed")
-                    .doesNotContainPattern("service:\\w+ port");
+    void storedAnnotationsTakeThePlaceOfTheirLines() {
+        String stored = """
+                deny all to all port 53 #weft: deny all to all port 53/udp
+                tag ci = %s #weft: tag ci =
+                #weft: allow all to 192.168.1.0/24
+                """.formatted(NodeId.NOBODY);
 
-            List<PortSet> older = matrix(tree, with(tree, withoutComments));
-            List<PortSet> exact = matrix(tree, tree.rulebook());
-            for (int pair = 0; pair < exact.size(); pair++) {
-                assertThat(older.get(pair).minus(exact.get(pair)))
-                        .as("seed %s", seed)
-                        .isEqualTo(PortSet.NONE);
-            }
-            stricter += older.equals(exact) ? 0 : 1;
-        }
-        assertThat(stricter).isPositive();
+        assertThat(RuleFile.parseSigned(stored).write(NodeId::toString))
+                .isEqualTo("deny all to all port 53/udp\ntag ci =\nallow all to 192.168.1.0/24\n");
     }
 
     @Test

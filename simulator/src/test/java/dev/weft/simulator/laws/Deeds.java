@@ -64,8 +64,6 @@ final class Deeds {
         boolean isLost;
         /** Whether a change of role has stated its fact again, which ends the report of a conflict. */
         boolean isRestated;
-        /** Whether its signer's agent has replaced it by the outcome of a conflict, and so may release it. */
-        boolean isMerged;
         /** The others that have signed its outcome again, after which its signer may release it. */
         final Set<NodeId> copiers = new HashSet<>();
 
@@ -143,12 +141,6 @@ final class Deeds {
             excuse(deed -> deed.signer.equals(node) && deed.entries.stream().anyMatch(isReleased));
         }
         excuse(isUnheard);
-    }
-
-    /** The node's agent has signed this by itself, in place of the node's own statements about the same. */
-    void merged(NodeId node, Event event) {
-        all.forEach(
-                deed -> deed.isMerged |= deed.signer.equals(node) && event instanceof Stated && isAbout(deed, event));
     }
 
     /** The node's checkpoints may have had no place to spare. */

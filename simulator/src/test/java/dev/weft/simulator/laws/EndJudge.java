@@ -94,7 +94,6 @@ final class EndJudge {
                         world.restored.contains(copier) || !end.owners().contains(copier)));
         deeds.excuse(
                 deed -> world.restored.contains(deed.signer) && !end.roles().containsKey(deed.signer));
-        deeds.excuse(deed -> deed.isMerged && !end.owners().contains(deed.signer));
         deeds.excuse(deed -> deed.wish instanceof Deeds.Ruling && hasHiddenFork(witness, deed.signer));
         // Signers stop short of this limit, so only those who could not hear each other get there.
         Rights rights = witness.ledger.rights();

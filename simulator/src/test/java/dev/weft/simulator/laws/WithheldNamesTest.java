@@ -9,7 +9,6 @@ import dev.weft.controlplane.ledger.event.Event.Stated;
 import dev.weft.controlplane.ledger.event.Event.Superseding;
 import dev.weft.controlplane.ledger.inquiry.Conflicts;
 import dev.weft.controlplane.ledger.plan.Plan;
-import dev.weft.controlplane.ledger.trust.FactHistory;
 import dev.weft.controlplane.ledger.trust.PublishedFacts.Slot;
 import dev.weft.controlplane.naming.Alias;
 import dev.weft.controlplane.naming.DnsServers;
@@ -57,15 +56,6 @@ class WithheldNamesTest {
                 .satisfies(servers -> assertThat(servers.addresses(view)).isEmpty());
     }
 
-    private void assertOlderAgentsAgree() {
-        for (Slot slot : SLOTS) {
-            FactHistory history = founder.ledger.facts().history(slot);
-            assertThat(history.heads())
-                    .as("they follow the heads, or the highest version")
-                    .allMatch(head -> head.stated().fields().equals(history.fields()));
-        }
-    }
-
     @Test
     void conflictingMovesLeaveNobodyUntilAnOwnerDecides() {
         point(anna, anna);
@@ -75,7 +65,6 @@ class WithheldNamesTest {
         stage.heal();
 
         assertWithheld();
-        assertOlderAgentsAgree();
         assertThat(String.join("\n", Conflicts.of(founder.ledger, stage.world.now())))
                 .contains("weft name add photos", "weft dns add office.internal");
 
@@ -94,7 +83,6 @@ class WithheldNamesTest {
         stage.heal();
 
         assertWithheld();
-        assertOlderAgentsAgree();
     }
 
     @Test
@@ -172,6 +160,5 @@ class WithheldNamesTest {
         stage.heal();
 
         assertWithheld();
-        assertOlderAgentsAgree();
     }
 }

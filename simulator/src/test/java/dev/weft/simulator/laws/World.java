@@ -145,7 +145,6 @@ final class World {
     /** Lets the machine sign what it does without being asked, which includes revoking a second claimant of a place. */
     void upkeep(Machine machine) {
         for (Entry entry : write(machine, machine::upkeep)) {
-            deeds.merged(machine.id, event(entry));
             if (event(entry) instanceof Revoked revoked) {
                 deeds.add(machine.id, new Deeds.Ousting(revoked.target(), false, false), List.of(entry)).isExcused =
                         true;

@@ -321,12 +321,6 @@ class PlantedBugsTest extends PlantedBugs {
                         "return now < Long.MIN_VALUE",
                         MassFailureTest.class),
                 bug(
-                        "an old agent gets no verdict after an outage",
-                        "detector/FailureDetector.java",
-                        "if (!outages.areUnderstood()) {",
-                        "if (outages.dead().isEmpty()) {",
-                        MassFailureTest.class),
-                bug(
                         "the older of two entries about an outage stands",
                         "ledger/Outages.java",
                         "NEWEST.compare(one.entry, other.entry) >= 0",

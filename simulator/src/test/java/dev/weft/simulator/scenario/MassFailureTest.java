@@ -2,12 +2,10 @@ package dev.weft.simulator.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.LongForm;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
-import dev.weft.controlplane.Service;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.inquiry.Explanation;
@@ -17,7 +15,6 @@ import dev.weft.simulator.mesh.SimulatedNode;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
@@ -52,7 +49,6 @@ public class MassFailureTest {
             for (long seed = firstSeed; seed < firstSeed + Math.min(seeds, 2); seed++) {
                 with(seed).halvesPartAndReuniteWithoutARefutationOfEach();
                 with(seed).theListedRefuteIfTheAuthorIsGone();
-                with(seed).anOldAgentThatComesBackDuringASplitSeesTheSame();
                 with(seed).aOneWaySplitComesToRest();
                 with(seed).aMemberThatStallsWhileASplitHealsIsNotShownAsDeadByItsOwnSide();
             }
@@ -110,19 +106,6 @@ public class MassFailureTest {
         start(8);
         mesh.nodes.subList(0, 4).forEach(node -> mesh.suspend(node, 2_000));
         heal("four stalls", 5_000);
-        assertThat(mesh.counted("outages.written")).as("seed %d", seed).isZero();
-    }
-
-    @Test
-    void aSmallMeshWithAnAgentOfVersion05WritesVerdicts() {
-        start(8);
-        SimulatedNode old = mesh.nodes.get(0);
-        old.announcesLevel = false;
-        old.services = List.of(new Service(Service.MESH, 51_820, Map.of(FeatureLevel.ATTRIBUTE, "8")));
-        mesh.announce(old, old.facts());
-        run(5_000);
-        mesh.nodes.subList(5, 8).forEach(mesh::losePower);
-        await("three of eight, off", () -> allShow(5, 3), 3_500);
         assertThat(mesh.counted("outages.written")).as("seed %d", seed).isZero();
     }
 
@@ -347,33 +330,12 @@ public class MassFailureTest {
     }
 
     @Test
-    void oldAgentsAmongTheMembersGetAVerdictForEach() {
+    void membersThatAnnounceNoLevelGetVerdictsBesideTheOutages() {
         start(SIZE, index -> index % 5 == 0);
         split(0, HALF, SIZE);
-        await("old agents, split", () -> allShow(HALF, HALF), 20_000);
-        assertThat(mesh.counted("outages.written")).isZero();
-        heal("old agents", 15_000);
-    }
-
-    @Test
-    void anOldAgentThatComesBackDuringASplitSeesTheSame() {
-        start(SIZE, index -> index == 3);
-        SimulatedNode old = mesh.nodes.get(3);
-        mesh.losePower(old);
-        run(15_000);
-        split(0, HALF, SIZE);
-        run(15_000);
-        assertThat(mesh.counted("outages.written")).isPositive();
-
-        mesh.boot(old);
-        run(15_000);
-        // The simulated old agent reads outages, so this looks at what a real one would wait for.
-        assertThat(old.core().ledger().records())
-                .as("seed %d", seed)
-                .filteredOn(record -> !record.accusers().isEmpty())
-                .isNotEmpty()
-                .noneMatch(record -> record.isDeadByOutage());
-        heal("an old agent returns", 15_000);
+        await("some without a level, split", () -> allShow(HALF, HALF), 20_000);
+        assertThat(mesh.counted("outages.written")).as("seed %d", seed).isPositive();
+        heal("some without a level", 15_000);
     }
 
     @Test
@@ -407,9 +369,9 @@ public class MassFailureTest {
         start(size, index -> false);
     }
 
-    private void start(int size, IntPredicate isOld) {
+    private void start(int size, IntPredicate lacksLevel) {
         mesh = new VirtualMesh(seed, size, 0);
-        mesh.nodes.forEach(node -> node.announcesLevel = !isOld.test(node.index));
+        mesh.nodes.forEach(node -> node.announcesLevel = !lacksLevel.test(node.index));
         mesh.bootAll();
         // Until then, members that have not been heard from may be starting too.
         mesh.run(10_000 + 1_000L * size);

@@ -114,19 +114,6 @@ class MeteredTest {
         assertThat(mesh.allShow(author, MemberStatus.LEFT)).isTrue();
     }
 
-    @Test
-    void staysInTheScheduleWhileAnOlderAgentRuns() {
-        VirtualMesh mesh = started(1, 4, 1);
-        SimulatedNode old = mesh.nodes.get(3);
-        old.services = services(FeatureLevel.OUTAGES, false);
-        mesh.announce(old, old.facts());
-        mesh.run(5_000);
-        long before = countedByFirst(mesh, "probes.sent");
-        mesh.run(10_000);
-        assertThat(countedByFirst(mesh, "probes.sent") - before).isGreaterThanOrEqualTo(19);
-        assertThat(millisUntilDead(mesh, 0, true)).isLessThan(3_500);
-    }
-
     private static double meanMillisUntilDead(int size, int metered, boolean losesPower) {
         return IntStream.range(0, SEEDS)
                 .mapToLong(seed -> millisUntilDead(started(seed, size, metered), size - 1, losesPower))

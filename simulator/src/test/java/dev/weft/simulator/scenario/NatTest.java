@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Endpoint;
-import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Service;
@@ -135,33 +134,6 @@ class NatTest {
         direct.put(two.id, Endpoint.of(outsideOfTwo));
         mesh.see(one, sessions(direct));
         assertThat(relay(one, two)).isNull();
-    }
-
-    @Test
-    void defaultRelayCarriesNothingThatItCouldRead() {
-        Service level = new Service(
-                Service.MESH, 51820, Map.of(FeatureLevel.ATTRIBUTE, Integer.toString(FeatureLevel.CURRENT)));
-        SimulatedNode old = mesh.nodes.get(1);
-        open.services = List.of(level, new Service(Service.RELAY, 51820, Map.of(Service.RELAY_BY_DEFAULT, "yes")));
-        one.services = List.of(level);
-        two.services = List.of(level);
-        joinBehindNats();
-        mesh.see(
-                open,
-                sessions(Map.of(
-                        one.id, Endpoint.of(outsideOfOne),
-                        two.id, Endpoint.of(outsideOfTwo),
-                        old.id, Endpoint.of(old.address))));
-        mesh.see(
-                one,
-                new DataPath(
-                        new TreeMap<>(Map.of(open.id, Endpoint.of(open.address))),
-                        new TreeSet<>(List.of(two.id, old.id)),
-                        new TreeSet<>()));
-        mesh.run(5_000);
-
-        assertThat(relay(one, two)).isEqualTo(open.id);
-        assertThat(relay(one, old)).isNull();
     }
 
     @Test

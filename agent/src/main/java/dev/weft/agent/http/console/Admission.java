@@ -5,7 +5,6 @@ import dev.weft.agent.routing.Caller;
 import dev.weft.agent.routing.RoutingMachine;
 import dev.weft.agent.rules.RulesControl;
 import dev.weft.controlplane.Snapshot;
-import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.program.http.Problem;
 import dev.weft.program.http.TokenAccess;
 import io.javalin.http.Context;
@@ -90,13 +89,12 @@ record Admission(Doorkeeper keeper, RoutingMachine machine, Supplier<RulesContro
     }
 
     private void prove(Pass pass, DevicePath path) {
-        Optional<PublicKey32> peer = machine.peerFor(path.address());
-        if (pass.terms().isAdmin() && !path.strangers(peer).isEmpty()) {
-            keeper.end(pass, path.strangers(peer).get(0).name() + " could take it over");
+        if (pass.terms().isAdmin() && path.hasUntrustedGateway()) {
+            keeper.end(pass, path.hop().name() + " could take it over");
             throw new Problem(401, ENDED);
         }
         try {
-            path.prove(peer, machine.epochSeconds());
+            path.prove(machine.peerFor(path.address()), machine.epochSeconds());
         } catch (Caller.UnprovenException e) {
             throw new Problem(403, String.valueOf(e.getMessage()));
         }

@@ -14,7 +14,7 @@ public final class ConsoleJson {
      * @param sessionSeconds how long the session lasts once the link is opened; when left out an hour, and for a device
      *     seven days
      * @param device the member or guest that opens it through the mesh; left out for a browser on this machine
-     * @param trust the gateway and the readable relay that may be able to take the session over
+     * @param trust the gateway that may be able to take the session over
      */
     @JsonInclude(JsonInclude.Include.NON_NULL) // An older agent may still be running and not know every field.
     public record LinkRequest(

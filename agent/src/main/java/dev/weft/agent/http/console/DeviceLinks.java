@@ -6,7 +6,6 @@ import dev.weft.agent.routing.RoutingMachine;
 import dev.weft.agent.rules.AccessJson;
 import dev.weft.agent.rules.RulesControl;
 import dev.weft.controlplane.Endpoint;
-import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
@@ -20,7 +19,6 @@ import java.net.Inet4Address;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
 
 /** Makes a link for another device, unless it could not work or somebody else would gain by it. */
 record DeviceLinks(Doorkeeper keeper, RoutingMachine machine, RulesControl rules) {
@@ -67,7 +65,7 @@ record DeviceLinks(Doorkeeper keeper, RoutingMachine machine, RulesControl rules
         throw Problem.ofField("device", "'" + typed + "' is this machine, whose own browsers need no --for");
     }
 
-    /** Only a machine that the refusal would name can be accepted, so that nobody is trusted unseen. */
+    /** Only the machine that the refusal would name can be accepted, so that nobody is trusted unseen. */
     private List<NodeId> accepted(DevicePath path, List<String> trust) {
         Snapshot now = path.snapshot();
         KnownNames known = KnownNames.in(now.view());
@@ -75,26 +73,21 @@ record DeviceLinks(Doorkeeper keeper, RoutingMachine machine, RulesControl rules
                 .map(name -> known.currentMember(RequestException.required("trust", name))
                         .id())
                 .toList();
-        List<Member> strangers = path.strangers(machine.peerFor(path.address()));
-        List<NodeId> ids = strangers.stream().map(Member::id).toList();
-        if (named.containsAll(ids)) {
-            return ids;
+        NodeId gateway = path.hop().id();
+        if (!path.hasUntrustedGateway()) {
+            return List.of();
+        } else if (named.contains(gateway)) {
+            return List.of(gateway);
         }
         MemberNames names = new MemberNames(now.view());
         String device = path.device().name();
         throw new Problem(
                 409,
-                strangers.stream()
-                                .map(stranger -> names.label(stranger.id()) + " is no owner, but as "
-                                        + (stranger.equals(path.hop()) ? "the gateway of " : "a readable relay to ")
-                                        + device + " it could take the session over and act as one. ")
-                                .collect(Collectors.joining())
-                        + (strangers.contains(path.hop())
-                                ? "Move " + device + " to a gateway that is an owner, or leave out --admin. "
-                                : "Upgrade Weft on the relay and on both ends, or leave out --admin. ")
-                        + "To accept that, run here: sudo weft page --admin --for "
-                        + names.of(path.device().id())
-                        + " --trust " + ids.stream().map(names::of).collect(Collectors.joining(",")));
+                names.label(gateway) + " is no owner, but as the gateway of " + device
+                        + " it could take the session over and act as one. Move " + device
+                        + " to a gateway that is an owner, or leave out --admin. To accept that, run here:"
+                        + " sudo weft page --admin --for "
+                        + names.of(path.device().id()) + " --trust " + names.of(gateway));
     }
 
     private void requireOpenRules(DevicePath path, int port) {

@@ -1,11 +1,9 @@
 package dev.weft.agent.http.console;
 
 import dev.weft.agent.routing.Caller;
-import dev.weft.agent.routing.ReadableRelay;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
-import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.GuestState;
@@ -15,9 +13,7 @@ import dev.weft.controlplane.rules.Protocol;
 import dev.weft.controlplane.rules.Rulebook;
 import java.net.Inet4Address;
 import java.net.InetAddress;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * How a device's packets reach this machine at one moment, and who else could send them.
@@ -66,37 +62,18 @@ record DevicePath(Snapshot snapshot, Device device, Member hop, InetAddress own,
     }
 
     /**
-     * The machines that could take the session over and would gain by it, unless the owner has accepted them. HTTP is
-     * plain inside the tunnels, so a gateway and a readable relay see the secret, and can send from the address.
-     *
-     * @param peer the key that gets this machine's packets for the device, if that was looked up
+     * Whether the device's gateway could take the session over and would gain by it, and the owner has not accepted it.
+     * HTTP is plain inside the tunnels, so a gateway sees the secret, and can send from the address.
      */
-    List<Member> strangers(Optional<PublicKey32> peer) {
-        View view = snapshot.view();
-        Stream<Member> gateway = Stream.of(hop).filter(member -> device.asGuest() != null);
-        return Stream.of(gateway, ReadableRelay.to(hop.id(), snapshot).stream(), relayWith(peer).stream())
-                .flatMap(members -> members)
-                .filter(member -> !view.owners().contains(member.id()))
-                .filter(member -> !device.trusted().contains(member.id()))
-                .distinct()
-                .toList();
+    boolean hasUntrustedGateway() {
+        return device.asGuest() != null
+                && !snapshot.view().owners().contains(hop.id())
+                && !device.trusted().contains(hop.id());
     }
 
-    /** Any member can announce another one's key, so the key alone must not make a relay pass for an owner. */
-    private Optional<Member> relayWith(Optional<PublicKey32> peer) {
-        NodeId relay = snapshot.reach().relays().get(hop.id());
-        return Optional.ofNullable(relay)
-                .flatMap(snapshot.view()::member)
-                .filter(member -> peer.filter(member.wireguardKey()::equals).isPresent());
-    }
-
-    /**
-     * Returns if only the device can have completed a TCP handshake from its address, or a machine that carries it and
-     * that the caller has judged by {@link #strangers}.
-     */
+    /** Returns if only the device can have completed a TCP handshake from its address, or its gateway. */
     void prove(Optional<PublicKey32> peer, long epochSeconds) throws Caller.UnprovenException {
-        Optional<PublicKey32> end = relayWith(peer).isPresent() ? Optional.of(hop.wireguardKey()) : peer;
-        if (!Caller.at(address, end, snapshot, epochSeconds).id().equals(device.id())) {
+        if (!Caller.at(address, peer, snapshot, epochSeconds).id().equals(device.id())) {
             throw new IllegalStateException(address + " has two holders");
         }
     }

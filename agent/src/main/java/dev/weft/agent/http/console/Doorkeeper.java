@@ -97,10 +97,8 @@ public final class Doorkeeper {
         if (path.isEmpty()) {
             return Optional.of("its device is gone, has expired or has a new configuration");
         }
-        return path.get().strangers(Optional.empty()).stream()
-                .filter(stranger -> pass.terms().isAdmin())
-                .findFirst()
-                .map(stranger -> stranger.name() + " could take it over");
+        return path.filter(found -> pass.terms().isAdmin() && found.hasUntrustedGateway())
+                .map(found -> found.hop().name() + " could take it over");
     }
 
     Optional<DevicePath> pathOf(Pass pass, Snapshot now) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param state {@code up}, {@code down}, {@code relayed}, {@code idle}, {@code unknown} or {@code none}
  * @param relay the member that relays its traffic; null when it is not relayed
- * @param relayCanRead whether the relay can read and change the traffic; null when it is not relayed
+ * @param relayCanRead false, since no relay can; null when it is not relayed
  * @param roundTripMillis of the last probe inside the tunnel that was answered; null when none was
  * @param endpoint where WireGuard sends its packets, which is a port on the relay if the tunnel is nested; null if
  *     nowhere
@@ -75,7 +75,7 @@ public record TunnelJson(
         return new TunnelJson(
                 link.state().word(),
                 relay == null ? null : NamedNodeJson.of(relay),
-                relay == null ? null : !path.isNested(),
+                relay == null ? null : Boolean.FALSE,
                 path.endpoint().map(Endpoint::toString).orElse(null),
                 link.packetBytes().isPresent() ? link.packetBytes().getAsInt() : null,
                 path.latestHandshake().map(Instant::toString).orElse(null),

@@ -103,7 +103,6 @@ public record Collision(IpPrefix range, List<Route> rivals, SortedSet<IpPrefix> 
                 mesh.config(),
                 withoutLost(mesh.addresses().stream().map(own -> own.isIpv4() ? IpPrefix.host(own.address()) : own)),
                 peers,
-                mesh.relays(),
                 mesh.skipped());
     }
 

@@ -46,9 +46,7 @@ final class HostRoutes {
                 continue;
             }
             // The kernel's WireGuard rejects packets for an address that no peer has, so that connections fail at once.
-            if (tunnels.dropsInSilence()
-                    && peer.allowedIps().isEmpty()
-                    && !mesh.relays().containsKey(peer.key())) {
+            if (tunnels.dropsInSilence() && peer.allowedIps().isEmpty()) {
                 inMesh(
                                 Stream.of(member.meshIp4(), member.meshIp6())
                                         .filter(Objects::nonNull)

@@ -18,7 +18,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -47,7 +46,6 @@ public final class MeshInterface {
     private final Set<IpPrefix> taken = new HashSet<>();
     private final List<String> skipped = new ArrayList<>();
     private final Map<NodeId, PublicKey32> keys = new HashMap<>();
-    private final SortedMap<PublicKey32, PublicKey32> relays = new TreeMap<>();
 
     private MeshInterface(View view, NodeId self, InterfaceConfig config, Set<NodeId> silent, Paths paths) {
         this.view = view;
@@ -87,36 +85,16 @@ public final class MeshInterface {
         }
         paths.reach().relays().forEach(this::relay);
         silent.forEach(this::silence);
-        return new DesiredInterface(config, addresses, peers, relays, skipped);
+        return new DesiredInterface(config, addresses, peers, skipped);
     }
 
     private void relay(NodeId member, NodeId relay) {
         PublicKey32 key = keys.get(member);
-        PublicKey32 relayKey = keys.get(relay);
-        if (key == null || relayKey == null || key.equals(relayKey) || relays.containsKey(relayKey)) {
-            return;
-        }
-        if (RelayPorts.canNest(view, self, member, relay)) {
+        if (key != null && keys.containsKey(relay) && !relay.equals(member)) {
             paths.ports()
-                    .endpoint(relay, member)
+                    .endpoint(relay, self, member)
                     .ifPresent(port -> peers.computeIfPresent(key, (same, peer) -> peer.withFirstEndpoint(port)));
-        } else if (config.acceptsReadableRelays(view)) {
-            relayReadably(key, relayKey);
         }
-    }
-
-    /**
-     * Moves the addresses of a member without a direct path to its relay. The member's own peer stays, without
-     * addresses, so its endpoints are still tried without disturbing relayed traffic.
-     */
-    private void relayReadably(PublicKey32 key, PublicKey32 relayKey) {
-        peers.computeIfPresent(relayKey, (same, peer) -> {
-            SortedSet<IpPrefix> addresses = new TreeSet<>(peer.allowedIps());
-            addresses.addAll(Objects.requireNonNull(peers.get(key)).allowedIps());
-            return peer.withAllowedIps(addresses);
-        });
-        peers.computeIfPresent(key, (same, peer) -> peer.withAllowedIps(new TreeSet<>()));
-        relays.put(key, relayKey);
     }
 
     /**
@@ -126,7 +104,7 @@ public final class MeshInterface {
      */
     private void silence(NodeId member) {
         PublicKey32 key = keys.get(member);
-        if (key != null && !relays.containsKey(key)) {
+        if (key != null) {
             boolean isMetered = view.member(self)
                     .filter(own -> Metered.isAnnounced(own.services()))
                     .isPresent();

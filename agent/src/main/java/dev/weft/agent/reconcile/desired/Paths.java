@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * @param reach this machine's endpoints as peers observe them, and the relays in use
  * @param unreached members that got no session in the expected time; they are retried continuously
  * @param onLink the networks that this machine's other interfaces are in
- * @param ports the members' ports on relays; a relayed member without one gets no tunnel unless it is too old to nest
+ * @param ports the members' ports on relays; a relayed member without one gets no tunnel
  */
 public record Paths(Reach reach, SortedSet<NodeId> unreached, List<IpPrefix> onLink, RelayPorts ports) {
     /** Nothing is known. */

@@ -2,10 +2,17 @@ package dev.weft.agent.reconcile.desired;
 
 import dev.weft.agent.kernel.Footprint;
 import dev.weft.agent.wireguard.RelayPorts;
+import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The nftables table with which a relay passes on nested tunnels. A WireGuard packet from one member to the port of
@@ -17,63 +24,85 @@ final class RelayTable {
      * The source address changes only after routing, which refuses a packet from the machine's own address. The match
      * on {@code ct} also makes the kernel reassemble fragments, of which only the first has ports.
      */
-    private static final String TEXT = """
-            table inet %1$s {
-              set wireguards { type ipv4_addr . inet_service; elements = { %4$s } }
-              set ports { type inet_service; elements = { %5$s } }
-              map port_of { type ipv4_addr : inet_service; elements = { %6$s } }
-              map address_behind { type inet_service : ipv4_addr; elements = { %7$s } }
-              map port_behind { type inet_service : inet_service; elements = { %8$s } }
-              chain arriving {
+    private static final String FAMILY = """
+              set wireguards%1$d { type ipv%1$d_addr . inet_service; elements = { %5$s } }
+              set ports%1$d { type inet_service; elements = { %6$s } }
+              map port_of%1$d { type ipv%1$d_addr : inet_service; elements = { %7$s } }
+              map address_behind%1$d { type inet_service : ipv%1$d_addr; elements = { %8$s } }
+              map port_behind%1$d { type inet_service : inet_service; elements = { %9$s } }
+              chain arriving%1$d {
                 type filter hook prerouting priority raw; policy accept;
-                iifname "%2$s" ip daddr %3$s udp dport @ports ip saddr . udp sport @wireguards goto readdress
+                iifname "%3$s" %2$s daddr %4$s udp dport @ports%1$d %2$s saddr . udp sport @wireguards%1$d goto readdress%1$d
               }
-              chain readdress {
+              chain readdress%1$d {
                 notrack
-                udp sport set ip saddr map @port_of
-                ip daddr set udp dport map @address_behind
-                udp dport set udp dport map @port_behind
+                udp sport set %2$s saddr map @port_of%1$d
+                %2$s daddr set udp dport map @address_behind%1$d
+                udp dport set udp dport map @port_behind%1$d
               }
-              chain leaving {
+              chain leaving%1$d {
                 type filter hook forward priority filter + 10; policy accept;
                 ct status dnat accept
                 ct direction reply accept
                 %10$s
-                iifname "%2$s" ct state untracked ip daddr . udp dport @wireguards counter ip saddr set %3$s
+                iifname "%3$s" ct state untracked %2$s daddr . udp dport @wireguards%1$d counter %2$s saddr set %4$s
               }
-            %9$s}
             """;
 
     private RelayTable() {}
 
-    /** Empty if there is nobody to relay for. */
+    /** Empty if there is nobody to relay for. IPv6 is relayed only while some member has no IPv4 address. */
     static String text(Footprint names, RelayPorts all, NodeId self) {
         RelayPorts.Port own = all.ports().get(self);
-        List<RelayPorts.Port> others =
-                all.ports().values().stream().filter(port -> !port.equals(own)).toList();
-        if (own == null || others.isEmpty()) {
+        if (own == null || all.ports().size() == 1) {
             return "";
         }
-        return TEXT.formatted(
-                names.relayTable(),
+        boolean needsIpv6 = all.ports().values().stream().anyMatch(port -> port.ipv4() == null);
+        return "table inet " + names.relayTable() + " {\n"
+                + family(names, all, own, RelayPorts.Port::ipv4)
+                + (needsIpv6 ? family(names, all, own, RelayPorts.Port::ipv6) : "")
+                + FlowCounters.ofRelay(names.meshInterface()) + "}\n";
+    }
+
+    private static String family(
+            Footprint names,
+            RelayPorts all,
+            RelayPorts.Port own,
+            Function<RelayPorts.Port, @Nullable Endpoint> inFamily) {
+        Map<Integer, Endpoint> others = new TreeMap<>();
+        for (RelayPorts.Port port : all.ports().values()) {
+            Endpoint wireguard = inFamily.apply(port);
+            if (wireguard != null && !port.equals(own)) {
+                others.put(port.number(), wireguard);
+            }
+        }
+        Endpoint relay = inFamily.apply(own);
+        if (relay == null || others.isEmpty()) {
+            return "";
+        }
+        IpPrefix host = IpPrefix.host(relay.address());
+        return String.format(
+                Locale.ROOT,
+                FAMILY,
+                host.isIpv4() ? 4 : 6,
+                NftText.family(host),
                 names.meshInterface(),
-                address(own),
-                elements(
-                        others, port -> address(port) + " . " + port.wireguard().port()),
-                elements(others, port -> Integer.toString(port.number())),
-                elements(others, port -> address(port) + " : " + port.number()),
-                elements(others, port -> port.number() + " : " + address(port)),
-                elements(
-                        others, port -> port.number() + " : " + port.wireguard().port()),
-                FlowCounters.ofRelay(names.meshInterface()),
+                address(relay),
+                elements(others, (port, to) -> address(to) + " . " + to.port()),
+                elements(others, (port, to) -> port.toString()),
+                elements(others, (port, to) -> address(to) + " : " + port),
+                elements(others, (port, to) -> port + " : " + address(to)),
+                elements(others, (port, to) -> port + " : " + to.port()),
                 RoutingTable.refusingUnadmitted(NftText.quoted(List.of(names.meshInterface())), names));
     }
 
-    private static String address(RelayPorts.Port port) {
-        return port.wireguard().address().getHostAddress();
+    private static String address(Endpoint endpoint) {
+        return endpoint.address().getHostAddress();
     }
 
-    private static String elements(List<RelayPorts.Port> ports, Function<RelayPorts.Port, String> element) {
-        return ports.stream().map(element).collect(Collectors.joining(", "));
+    private static String elements(Map<Integer, Endpoint> ports, BiFunction<Integer, Endpoint, String> element) {
+        return ports.entrySet().stream()
+                .map(port -> element.apply(port.getKey(), port.getValue()))
+                .collect(Collectors.joining(", "));
     }
 }

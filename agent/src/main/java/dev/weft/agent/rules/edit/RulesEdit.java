@@ -2,7 +2,6 @@ package dev.weft.agent.rules.edit;
 
 import dev.weft.agent.rules.edit.Versions.Named;
 import dev.weft.controlplane.ControlPlaneException;
-import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.TrustChange;
@@ -89,16 +88,6 @@ public final class RulesEdit {
                         .equals(versions.inForce().stream()
                                 .map(ruleSet -> versions.names.write(ruleSet.file()))
                                 .collect(Collectors.joining()));
-    }
-
-    /** Signing the same text again would only push older versions out of the history. */
-    public boolean needsSigning() {
-        // Version 0.2 follows only what the founder has signed.
-        return changesAnything()
-                || (!versions.signers().equals(List.of(self))
-                        && view.members().stream()
-                                .anyMatch(member -> MemberNames.isCurrent(member)
-                                        && FeatureLevel.of(member) < FeatureLevel.OWNERS));
     }
 
     /** The permanent rules with this edit's changes. */

@@ -61,7 +61,7 @@ class MetricsTest {
 
     @Test
     void aRelayedTunnelIsUp() {
-        agent.tunnels = Map.of(Samples.key(2), SamplePaths.relayed(Samples.key(3), true));
+        agent.tunnels = Map.of(Samples.key(2), SamplePaths.relayed(Samples.key(3)));
 
         assertThat(metrics().value("weft_tunnel_up{id=" + Samples.node(2) + ", name=node2}"))
                 .isEqualTo(1);

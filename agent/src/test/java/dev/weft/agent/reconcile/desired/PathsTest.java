@@ -59,24 +59,8 @@ class PathsTest {
     }
 
     @Test
-    void theAddressesOfARelayedPeerAreAtTheRelay() {
-        DesiredInterface desired = relayed(Map.of(Worlds.node(2), Worlds.node(3)));
-        assertThat(peer(desired, 2).allowedIps()).isEmpty();
-        assertThat(peer(desired, 2).endpoints()).isNotEmpty();
-        assertThat(peer(desired, 3).allowedIps())
-                .containsAll(peer(direct(), 2).allowedIps())
-                .containsAll(peer(direct(), 3).allowedIps())
-                .hasSize(4);
-        assertThat(desired.relays()).containsExactly(Map.entry(Worlds.key(2), Worlds.key(3)));
-    }
-
-    @Test
-    void relayMustBeAnotherMemberThatIsReachedDirectly() {
-        assertThat(relayed(Map.of(Worlds.node(2), Worlds.node(9)))).isEqualTo(direct());
-        assertThat(relayed(Map.of(Worlds.node(2), Worlds.node(2)))).isEqualTo(direct());
-        assertThat(relayed(Map.of(Worlds.node(2), Worlds.node(3), Worlds.node(3), Worlds.node(2)))
-                        .relays())
-                .hasSize(1);
+    void aRelayWithoutAPortGetsNoAddressOfThePeer() {
+        assertThat(relayed(Map.of(Worlds.node(2), Worlds.node(3)))).isEqualTo(direct());
     }
 
     private static Reach seenAt(String endpoint) {

@@ -111,7 +111,7 @@ class RulesEditTest {
         team.sign(1, RULES);
 
         assertThat(team.export()).endsWith("allow laptop to attic port 22\nrenamed attic from server\n");
-        assertThat(team.edit(1, RULES).needsSigning()).isFalse();
+        assertThat(team.edit(1, RULES).changesAnything()).isFalse();
     }
 
     @Test

@@ -1,8 +1,6 @@
 package dev.weft.controlplane.ledger.plan;
 
-import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.TrustChange;
-import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.NodeId;
@@ -38,15 +36,8 @@ final class BanPlan {
         return Ban.guests(ledger, key).isEmpty() ? sign(ledger, key, wallMillis) : List.of();
     }
 
-    /** Nothing while an owner is too old to lift it: its invites would all look as if it had not known. */
     private static List<Event> sign(Ledger ledger, String key, long wallMillis) {
-        View view = ledger.view();
-        boolean allFollow = view.owners().bySeniority().stream()
-                .filter(owner -> !owner.equals(ledger.self()))
-                .flatMap(owner -> view.member(owner).stream())
-                .allMatch(owner -> FeatureLevel.of(owner) >= FeatureLevel.BANS);
-        if (!allFollow
-                || !view.owners().contains(ledger.self())
+        if (!ledger.view().owners().contains(ledger.self())
                 || Ban.of(ledger, key).isPresent()) {
             return List.of();
         }

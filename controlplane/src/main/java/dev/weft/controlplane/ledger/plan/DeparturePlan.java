@@ -23,17 +23,14 @@ import java.util.List;
 public final class DeparturePlan {
     private DeparturePlan() {}
 
-    /** What this node has yet to sign. A demotion must not be the first decision that its oldest members ignore. */
+    /** What this node has yet to sign. */
     public static List<TrustChange> due(Ledger ledger) {
         return !ledger.rights().may(ledger.self(), Act.GOVERN)
                 ? List.of()
                 : ledger.records().stream()
                         .filter(record -> record.isAdmin()
                                 && record.status() == MemberStatus.LEFT
-                                && !ledger.feeds().isCatchingUp(record.id())
-                                && (ledger.view().owners().needsLevel()
-                                        || OldMembers.among(ledger.view(), any -> true)
-                                                .isEmpty()))
+                                && !ledger.feeds().isCatchingUp(record.id()))
                         .<TrustChange>map(record -> new TrustChange.Retire(record.id()))
                         .toList();
     }

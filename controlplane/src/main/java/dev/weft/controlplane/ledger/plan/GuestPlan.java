@@ -178,9 +178,7 @@ public record GuestPlan(View view, NodeId self, long epochSeconds) {
                         .filter(MemberNames::isCurrent)
                         .orElseThrow(() -> new ControlPlaneException(
                                 GuestState.ORPHANED.cause(guest) + ": choose another with --via"));
-        if (OldMembers.isTooOld(gateway) && !gateway.id().equals(self)) {
-            throw new ControlPlaneException(gateway.name() + " is too old to receive guests: upgrade Weft there");
-        } else if (gateway.terms().isEphemeral()) {
+        if (gateway.terms().isEphemeral()) {
             throw new ControlPlaneException(
                     gateway.name()
                             + " is ephemeral, and its guests would be cut off when it stops: choose another gateway with --via");

@@ -1,8 +1,6 @@
 package dev.weft.controlplane.ledger.plan;
 
 import dev.weft.controlplane.InviteRequest;
-import dev.weft.controlplane.View;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An invite whose terms go together.
@@ -19,13 +17,6 @@ public record InvitePlan(InviteRequest request, boolean owner, boolean replaces)
                             + " a replacement gets the tags of its predecessor");
         } else if ((owner || replaces) && request.uses() != 1) {
             throw new RequestException("uses", "an invite for an owner or a replacement is for one machine");
-        }
-    }
-
-    /** Refuses an invite that some members could not follow. A replacement is checked with its revocation. */
-    public void requireUpgraded(View view, @Nullable Boolean force) {
-        if (!replaces && (owner || !request.terms().isNone())) {
-            OldMembers.requireNone(view, null, force);
         }
     }
 }

@@ -1,7 +1,6 @@
 package dev.weft.controlplane.ledger.plan;
 
 import dev.weft.controlplane.ControlPlaneException;
-import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
@@ -11,7 +10,6 @@ import dev.weft.controlplane.invite.Rendezvous;
 import dev.weft.controlplane.rules.MemberNames;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Works out what an owner signs to switch the {@link Rendezvous} on or off. */
@@ -48,27 +46,12 @@ public record RendezvousPlan(View view, NodeId self) {
                     anchor.name() + " is no longer a member (" + anchor.status().word() + ")");
         } else if (anchor.terms().isEphemeral()) {
             throw new ControlPlaneException(anchor.name() + " is ephemeral: name a member that stays");
-        } else if (isTooOld(anchor)) {
-            throw new ControlPlaneException(anchor.name() + " is too old for the rendezvous: upgrade Weft there first");
         }
-    }
-
-    /** The members whose agents ignore the rendezvous; empty if there are none. */
-    public Optional<String> tooOld() {
-        return new MemberNames(view)
-                .list(member -> isTooOld(member) && view.member(member.id()).isPresent());
-    }
-
-    private boolean isTooOld(Member member) {
-        return !member.id().equals(self) && member.hasAnnounced() && FeatureLevel.of(member) < FeatureLevel.RENDEZVOUS;
     }
 
     /** What to know before switching it on. */
     public List<String> notes() {
-        return Stream.concat(
-                        Stream.of("members will contact the DHT's nodes while an invite is open or a member is missing;"
-                                + " these see their public addresses, but no names, ids or traffic"),
-                        tooOld().map(names -> "these members are too old to take part: " + names).stream())
-                .toList();
+        return List.of("members will contact the DHT's nodes while an invite is open or a member is missing;"
+                + " these see their public addresses, but no names, ids or traffic");
     }
 }

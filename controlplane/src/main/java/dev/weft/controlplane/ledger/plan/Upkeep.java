@@ -9,13 +9,11 @@ import dev.weft.controlplane.ledger.NodeRecord;
 import dev.weft.controlplane.ledger.Revocation;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.AccessRules;
-import dev.weft.controlplane.ledger.event.Event.RoleSet;
 import dev.weft.controlplane.ledger.event.Event.Stated;
 import dev.weft.controlplane.ledger.event.Event.TermsMet;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.FactKind;
 import dev.weft.controlplane.ledger.event.RulesText;
-import dev.weft.controlplane.ledger.inquiry.Ban;
 import dev.weft.controlplane.ledger.trust.Act;
 import dev.weft.controlplane.ledger.trust.FactHistory;
 import dev.weft.controlplane.ledger.trust.PublishedFacts.Slot;
@@ -75,14 +73,13 @@ public final class Upkeep {
     public List<Event> due(long wallMillis) {
         List<Supplier<Stream<? extends Event>>> duties = new ArrayList<>(List.of(this::inheritedOffers));
         if (ledger.rights().may(self, Act.GOVERN)) {
-            duties.addAll(List.of(() -> keptPromises(wallMillis), this::confirmedSuccessors, this::mergedRoles));
+            duties.addAll(List.of(() -> keptPromises(wallMillis), this::confirmedSuccessors));
         }
         // Statements that are still arriving may only seem to be in conflict.
         if (!ledger.feeds().isCatchingUp(self)
                 && ledger.rights().appointed().stream().noneMatch(ledger.feeds()::isCatchingUp)) {
             // Any other duty may write a checkpoint, after which nothing tells which entries were lost.
             duties.add(0, () -> Stream.concat(lostFacts(), lostRules()));
-            duties.add(this::mergedFacts);
             if (ledger.rights().may(self, Act.GOVERN)) {
                 // Before any promise is kept for a newcomer that is shut out.
                 duties.add(1, () -> BanPlan.due(ledger, wallMillis));
@@ -140,7 +137,7 @@ public final class Upkeep {
         return Stream.empty();
     }
 
-    /** Any owner does this, since the issuer may be gone, and agents of version 0.3 wait for it. */
+    /** Any owner does this, since the issuer may be gone. */
     private Stream<Event> confirmedSuccessors() {
         Replacements replacements = ledger.trust().replacements();
         return Stream.concat(
@@ -149,37 +146,6 @@ public final class Upkeep {
                         .filter(late -> !late.equals(self))
                         .flatMap(late ->
                                 Revocation.upTo(ledger, late, ledger.feeds().headSequence(late)).stream()));
-    }
-
-    /**
-     * Older agents follow the highest version, so a party to a conflict repeats its outcome with a higher one. Other
-     * owners do not, or a thief's entries would outlast a recovery under their name.
-     */
-    private Stream<RoleSet> mergedRoles() {
-        return ledger.rights().conflicts().stream()
-                .filter(conflict -> conflict.dividesAgents()
-                        && Stream.of(conflict.demotion(), conflict.promotion())
-                                .anyMatch(change -> change.entry().author().equals(self))
-                        && ledger.rights().removals() < ledger.limits().removals())
-                .map(conflict -> conflict.demotion().set())
-                .filter(set -> !set.target().equals(self))
-                .map(set -> new RoleSet(
-                        set.target(),
-                        set.role(),
-                        ledger.rights().history(set.target()).nextVersion(),
-                        set.upheld()))
-                .filter(set -> set.version() < RoleSet.MAX_VERSION);
-    }
-
-    /** The same for facts. */
-    private Stream<Event> mergedFacts() {
-        return ledger.facts().histories().entrySet().stream()
-                .filter(each -> each.getValue().dividesAgents()
-                        && !Ban.isAbout(each.getKey())
-                        && each.getValue().nextVersion() < Stated.MAX_VERSION
-                        && mayState(each.getKey())
-                        && isPartyTo(each.getValue()))
-                .flatMap(each -> FactPlan.merging(each.getKey(), each.getValue().fields(), each.getValue()).stream());
     }
 
     /**
@@ -205,12 +171,6 @@ public final class Upkeep {
         events.addAll(reversal.lapsed());
         comparedRules = events.isEmpty() ? List.of(formerOwners, ledger.rules()) : List.of();
         return events.stream();
-    }
-
-    /** The removal with which an agent of version 0.5 ends a conflict has replaced the statements of the parties. */
-    private boolean isPartyTo(FactHistory history) {
-        return (history.heads().stream().anyMatch(Statement::isMisread) ? history.statements() : history.heads())
-                .stream().anyMatch(statement -> statement.author().equals(self));
     }
 
     private boolean mayState(Slot slot) {

@@ -87,11 +87,6 @@ public final class FactHistory {
                 .anyMatch(head -> head.isMerge() || !head.stated().fields().equals(fields));
     }
 
-    /** Whether agents before version 0.5 have other fields in force. */
-    public boolean dividesAgents() {
-        return !heads.isEmpty() && !newestFirst.get(0).stated().fields().equals(fields);
-    }
-
     /** The version for the next statement. */
     public long nextVersion() {
         return Stated.versionAfter(

@@ -25,12 +25,8 @@ public final class RoleHistory {
     /** Those that stand or once did, by their hashes, since settling the owners adds thousands of changes. */
     private final Map<Long, RoleChange> byHash = new HashMap<>();
 
-    /**
-     * A demotion that prevails over a promotion that did not know of it.
-     *
-     * @param dividesAgents whether agents before version 0.5 follow the promotion
-     */
-    public record Conflict(RoleChange demotion, RoleChange promotion, boolean dividesAgents) {}
+    /** A demotion that prevails over a promotion that did not know of it. */
+    public record Conflict(RoleChange demotion, RoleChange promotion) {}
 
     /** Rule 10. */
     void add(RoleChange change) {
@@ -71,8 +67,7 @@ public final class RoleHistory {
                             .filter(change -> change.set().role() == role
                                     && change.set().version() <= promotion.set().version())
                             .findFirst()
-                            .map(unknown -> new Conflict(
-                                    unknown, promotion, changes.first().set().role() != role)));
+                            .map(unknown -> new Conflict(unknown, promotion)));
         });
     }
 

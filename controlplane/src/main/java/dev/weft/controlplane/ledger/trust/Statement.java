@@ -40,11 +40,6 @@ public record Statement(Entry entry, Stated stated, Map<Entry, Superseding> nami
         return stated.isRemoval() && isMerge() ? FactKind.of(stated).closed(Map.of(), Map.of()) : stated.fields();
     }
 
-    /** Whether its signer's agent takes it for a removal, and this one does not. */
-    public boolean isMisread() {
-        return stated.isRemoval() && !fields().isEmpty();
-    }
-
     /** Rule 16. */
     boolean replaces(Statement other) {
         return isByOlderAgent()

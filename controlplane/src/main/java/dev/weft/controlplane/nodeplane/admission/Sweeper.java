@@ -135,7 +135,7 @@ public final class Sweeper {
                         || (members.isPresent(owner)
                                 && ledger.view()
                                         .member(owner)
-                                        .filter(member -> FeatureLevel.of(member) >= FeatureLevel.OWNERS)
+                                        .filter(member -> !FeatureLevel.isOutdated(member))
                                         .isPresent()))
                 .findFirst()
                 .filter(self::equals)

@@ -1,8 +1,6 @@
 package dev.weft.controlplane.nodeplane.delivery;
 
-import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.MemberStatus;
-import dev.weft.controlplane.MeshSize;
 import dev.weft.controlplane.Metered;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.detector.KnownOutages;
@@ -102,6 +100,11 @@ public final class LedgerMembership implements Membership {
     }
 
     @Override
+    public boolean followsOutages(NodeId node) {
+        return ledger.record(node).filter(NodeRecord::followsOutages).isPresent();
+    }
+
+    @Override
     public long standstillMillis(NodeId node) {
         return Service.number(meshAttribute(node, Service.MESH_STANDSTILL).orElse(null));
     }
@@ -180,16 +183,6 @@ public final class LedgerMembership implements Membership {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Among this node and the present members that have announced themselves. */
-    private int lowestLevel() {
-        return Stream.concat(Stream.of(self), present.stream())
-                .flatMap(node -> ledger.record(node).stream())
-                .filter(record -> record.announced().isPresent() || record.id().equals(self))
-                .mapToInt(NodeRecord::level)
-                .min()
-                .orElse(FeatureLevel.UNANNOUNCED);
-    }
-
     private void refresh() {
         if (!stale) {
             return;
@@ -213,15 +206,11 @@ public final class LedgerMembership implements Membership {
         }
         present = List.copyOf(nowPresent);
         dead = List.copyOf(nowDead);
-        int level = lowestLevel();
-        // An older agent would keep them in its schedule, and schedules that differ find every failure later.
-        metered = level < FeatureLevel.METERED ? Set.of() : findMetered();
+        metered = findMetered();
         unmetered = metered.isEmpty()
                 ? present
                 : present.stream().filter(node -> !metered.contains(node)).toList();
         outages = new KnownOutages(
-                level >= FeatureLevel.OUTAGES,
-                level >= (present.size() < MeshSize.SMALL ? FeatureLevel.ROLL_CALLS : FeatureLevel.OUTAGES),
                 deadByOutage,
                 new LinkedHashSet<>(ledger.outages().listedBySelf()),
                 ledger.outages().listingSelf().stream()

@@ -1,7 +1,6 @@
 package dev.weft.controlplane.nodeplane.reach;
 
 import dev.weft.controlplane.Fact;
-import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.GuestContact;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
@@ -98,7 +97,6 @@ public final class GuestSurvey {
                         view.owners().contains(self) && !guest.gateway().equals(self))
                 .filter(guest -> view.member(guest.gateway())
                         .filter(gateway -> gateway.status().isPresent())
-                        .filter(gateway -> FeatureLevel.of(gateway) >= FeatureLevel.GUEST_CONTACTS)
                         .isPresent())
                 .toList();
     }

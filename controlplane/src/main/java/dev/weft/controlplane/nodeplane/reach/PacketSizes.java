@@ -2,10 +2,8 @@ package dev.weft.controlplane.nodeplane.reach;
 
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Endpoint;
-import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
-import dev.weft.controlplane.ledger.NodeRecord;
 import dev.weft.controlplane.nodeplane.delivery.Transmitter;
 import dev.weft.controlplane.nodeplane.delivery.TunnelPaths;
 import dev.weft.controlplane.nodeplane.wire.Message.Ping;
@@ -150,7 +148,7 @@ final class PacketSizes {
             }
             if (state.round == ROUNDS) {
                 conclude(peer, state, now);
-            } else if (!readsPadding(peer) || !answers.test(peer)) {
+            } else if (!answers.test(peer)) {
                 state.nextAt = now + LIFTED_MILLIS;
             } else if (checked++ < MAX_AT_ONCE) {
                 tunnels.to(peer).ifPresent(to -> sendRound(peer, state, to));
@@ -193,13 +191,6 @@ final class PacketSizes {
 
     private int largest(NodeId peer, State state) {
         return limits.getOrDefault(peer, state.path.fullBytes());
-    }
-
-    private boolean readsPadding(NodeId peer) {
-        return ledger.record(peer)
-                .flatMap(NodeRecord::announced)
-                .filter(announced -> FeatureLevel.of(announced.services()) > FeatureLevel.UNANNOUNCED)
-                .isPresent();
     }
 
     private void plan(long now) {

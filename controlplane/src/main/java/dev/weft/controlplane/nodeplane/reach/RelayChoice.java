@@ -1,6 +1,6 @@
 package dev.weft.controlplane.nodeplane.reach;
 
-import dev.weft.controlplane.FeatureLevel;
+import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
@@ -18,14 +18,13 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Finds a relay for each member that this node cannot reach directly. Relays are asked in order of preference, and tell
- * both ends whether they will carry their traffic. Among those that will, each end picks the first by a hash of the
- * three ids. So both pick the same relay without knowing each other's sessions.
- *
- * <p>The ends of a nested tunnel need not agree, since WireGuard answers by the path that a packet came. So for these,
- * each end prefers the relays that are near to it, and leaves one through which its probes get no answer.
+ * both ends whether they will carry their traffic. The two need not pick the same, since WireGuard answers by the path
+ * that a packet came. So each end prefers the relays that are near to it, and leaves one through which its probes get
+ * no answer.
  *
  * <p>A relay's kernel keeps forwarding without its agent. So a chosen relay that is dead stays chosen while there is a
  * session with it, unless a live one makes an offer; and a dead member stays relayed while the relay has a session with
@@ -162,24 +161,22 @@ public final class RelayChoice {
 
     /** Notes how far the relays are, and whether the one in use has failed while another may do better. */
     private void judge(NodeId peer, Search search, TunnelProbes probes, long now) {
-        List<NodeId> nesting = canNest(self) && canNest(peer)
-                ? candidates(peer, search).stream().filter(this::canNest).toList()
-                : List.of();
-        search.failed.keySet().retainAll(nesting);
-        search.distances.keySet().retainAll(nesting);
-        for (NodeId relay : nesting) {
+        List<NodeId> relays = candidates(peer, search);
+        search.failed.keySet().retainAll(relays);
+        search.distances.keySet().retainAll(relays);
+        for (NodeId relay : relays) {
             probes.roundTripMillis(relay)
                     .ifPresent(millis -> search.distances.putIfAbsent(relay, millis / ROUND_TRIP_STEP_MILLIS));
         }
         NodeId relay = chosen.get(peer);
-        if (relay == null || !nesting.contains(relay)) {
+        if (relay == null || !relays.contains(relay)) {
             return;
         }
         if (probes.isAnswered(peer)) {
             search.failed.remove(relay);
         } else if (probes.unanswered(peer) >= FAILING_PROBES
                 && !search.failed.containsKey(relay)
-                && nesting.stream()
+                && relays.stream()
                         .filter(other -> !other.equals(relay))
                         .map(search.failed::get)
                         .anyMatch(at -> at == null || now - at >= FAILED_MILLIS)) {
@@ -229,24 +226,14 @@ public final class RelayChoice {
 
     /** The relays with which this node has a session, best first. */
     private List<NodeId> candidates(NodeId peer, Search search) {
-        // An old peer knows nothing of levels, and must come to the same order.
-        boolean canNest = canNest(self) && canNest(peer);
         return tunnels.path().sessions().keySet().stream()
                 .filter(relay -> !relay.equals(peer) && isRelay(relay))
-                .sorted(Comparator.comparing((NodeId relay) -> canNest && !canNest(relay))
-                        .thenComparing(relay -> search.failed.getOrDefault(relay, Long.MIN_VALUE))
+                .sorted(Comparator.comparing((NodeId relay) -> search.failed.getOrDefault(relay, Long.MIN_VALUE))
                         .thenComparing(members::isDead)
                         .thenComparing(relay -> search.distances.getOrDefault(relay, Long.MAX_VALUE))
                         .thenComparing(relay -> score(self, peer, relay))
                         .thenComparing(relay -> relay))
                 .toList();
-    }
-
-    private boolean canNest(NodeId node) {
-        return ledger.record(node)
-                .flatMap(NodeRecord::announced)
-                .filter(announced -> FeatureLevel.of(announced.services()) > FeatureLevel.UNANNOUNCED)
-                .isPresent();
     }
 
     /** Whether it announces that it carries others' traffic, and has not left. */
@@ -266,11 +253,16 @@ public final class RelayChoice {
                 .findFirst();
     }
 
-    /** Nobody has chosen to trust a relay by default, so it carries nothing that it could read. */
+    /** A tunnel is relayed by IPv6 if one of the three has no IPv4 address, and few machines forward that. */
     private boolean carries(NodeId one, NodeId other) {
         return relayService(self)
                 .filter(service ->
-                        !service.attributes().containsKey(Service.RELAY_BY_DEFAULT) || (canNest(one) && canNest(other)))
+                        Service.IPV4_AND_IPV6.equals(service.attributes().get(Service.RELAY_PASSES))
+                                || Stream.of(self, one, other)
+                                        .allMatch(node -> ledger.view()
+                                                .member(node)
+                                                .map(Member::meshIp4)
+                                                .isPresent()))
                 .isPresent();
     }
 

@@ -73,8 +73,8 @@ export const statusMeans = (member) => (member.detail ? sentence(member.detail) 
 
 export function tunnel(member) {
   if (member.self || !member.tunnel) return '';
-  const { state, relay, relayCanRead, overTcp } = member.tunnel;
-  return tunnelLabel(state) + (relay ? ` via ${relay.name}` : '') + (relayCanRead ? ', readable' : '') + (overTcp ? ', over TCP' : '');
+  const { state, relay, overTcp } = member.tunnel;
+  return tunnelLabel(state) + (relay ? ` via ${relay.name}` : '') + (overTcp ? ', over TCP' : '');
 }
 
 export const tunnelMeans = (member) => sentence(member.tunnel.detail);
