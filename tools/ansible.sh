@@ -4,7 +4,7 @@
 source "$root/tools/base.sh"
 source "$root/tools/versions.sh"
 
-ansible_parts=(values tunnels routes rules names settings systems collection chat packages older members owners links walk)
+ansible_parts=(values tunnels routes rules names settings systems collection chat packages members owners links walk)
 
 # Debian has no micromamba. Its own Ansible is the oldest that the role supports.
 require_newest_ansible() {
@@ -24,7 +24,7 @@ roll_out() { # the log's name, the folder of Ansible's programs, the package, se
     work=$(mktemp -d "$scratch/XXXXXX")
     step "Rolling out to booted containers, with $2/ansible-playbook" "$1" "the failed checks stand above, all in $logs/$1.log" \
         as_root env "PATH=$2:$PATH" unshare --net --mount --pid --fork --kill-child --mount-proc timeout $((5400 + 600 * $5)) \
-        ansible/test/check "$root/$base" "$3" "$root/target" "$work" "${@:4}"
+        ansible/test/check "$root/$base" "$3" "$root/target/version-$previous_version" "$work" "${@:4}"
     tail -n 1 "$logs/$1.log"
 }
 
@@ -56,8 +56,7 @@ ansible() { # a package to test with instead of a new one, --seed N, --steps N, 
         package=$(printf '%s\n' "$root"/target/packages/weft_*_all.deb)
     fi
     require_build_tools
-    WEFT_TEST_STRICT=true build_version 0.6
-    WEFT_TEST_STRICT=true build_version 0.7
+    (WEFT_TEST_STRICT=true tool versions) # its lock ends with the subshell
     scratch=$(mktemp -d)
     trap 'as_root rm -rf "$scratch"; give_back' EXIT
     roll_out ansible "$(dirname "$(command -v ansible-playbook)")" "$package" "$seed" "$steps" "${parts[@]}"

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # What the parts of the check share: machines, an inventory, runs of the playbook, and questions to the machines.
-# shellcheck disable=SC2154 # here, base, built, package and work are set by the script that reads this
+# shellcheck disable=SC2154 # here, base, package, previous and work are set by the script that reads this
 
 # shellcheck source=/dev/null
 source "$here/../../tools/machines.sh"
@@ -47,7 +47,7 @@ close_port() { # name: WireGuard's, while the agent's stays open
 }
 open_port() { inside "$1" nft delete table inet closed; }
 
-# Older packages are made from the present one: with another number, and with the programs of that version.
+# The previous version's package is made from the present one: with another number, and with the programs of that version.
 repack() { # version, a command that is given the package's tree
     local tree=$work/tree
     rm -rf "$tree"
@@ -57,18 +57,16 @@ repack() { # version, a command that is given the package's tree
     "${@:2}" "$tree"
     dpkg-deb -Znone --root-owner-group --build "$tree" "$work/weft_$1_all.deb" >/dev/null
 }
-take_programs() { # version, a package's tree
+take_previous_programs() { # a package's tree
     local file
-    rm "$2/usr/lib/weft/weft-lab.jar"
-    for file in "$built/version-$1"/agent/{target/weft.jar,src/main/dist/{,systemd/}*}; do
-        [[ ! -f $file ]] || find "$2/usr/"{bin,lib} -type f -name "${file##*/}" -exec cp "$file" {} \;
+    rm "$1/usr/lib/weft/weft-lab.jar"
+    for file in "$previous"/agent/{target/weft.jar,src/main/dist/{,systemd/}*}; do
+        [[ ! -f $file ]] || find "$1/usr/"{bin,lib} -type f -name "${file##*/}" -exec cp "$file" {} \;
     done
 }
-declare -A package_of=([present]=$package)
-for version in 0.6 0.7; do
-    repack "$version.0" take_programs "$version"
-    package_of[$version]=$work/weft_$version.0_all.deb
-done
+previous_version=${previous##*-}.0
+repack "$previous_version" take_previous_programs
+declare -A package_of=([present]=$package [previous]=$work/weft_${previous_version}_all.deb)
 version_at() { inside "$1" dpkg-query --show --showformat='${Version}' weft; }
 
 mkdir "$work/host_vars" "$work/group_vars"

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # The parts of the check. Each but the first begins and ends with node1, node2 and node3 as the inventory of lib.sh has them.
-# shellcheck disable=SC2154 # here, package, package_of and work are set by the script that reads this
+# shellcheck disable=SC2154 # here, package, package_of, previous_version and work are set by the script that reads this
 
 part_first() {
     echo 'deny node3 to node2' >"$work/office.rules"
@@ -195,56 +195,22 @@ part_owners() {
 
 part_packages() {
     break_jar() { : >"$1/usr/lib/weft/weft.jar"; }
-    check "an older package can be installed again" play --limit node3 -e "weft_package=${package_of[0.7]}"
-    check "so the host has that" is 0.7.0 version_at node3
+    check "an older package can be installed again" play --limit node3 -e "weft_package=${package_of[previous]}"
+    check "so the host has that" is "$previous_version" version_at node3
     repack 99 break_jar
     check "an upgrade after which the agent does not start fails" eval "! play --limit node2,node3 -e weft_package=$work/weft_99_all.deb"
-    check "and has stopped at the first host" is 0.7.0 version_at node3
+    check "and has stopped at the first host" is "$previous_version" version_at node3
     check "the next run mends that one, and upgrades the other" play
-}
 
-# The inventory has what the role of version 0.6 knew, and every host has that version.
-part_older() {
-    local address stays=(-e "weft_package=${package_of[0.6]}")
-    local decisions="weft_domain: home.internal, weft_aliases: {photos: node2}, weft_dns: {office.internal: [198.18.0.1]},
-        weft_rules_file: $work/older.rules"
-    check "all hosts go back to version 0.6" play "${stays[@]}"
-    inside node3 sh -c 'printf "%s\n" "# Written by Ansible, from weft_settings and weft_host_settings." "metered = true" \
-        "[rules]" "deny = [\"node2\"]" >/etc/weft/weft.toml'
-    inside node2 ip address replace 192.168.7.1/24 dev host0
-    echo 'deny node3 to node1' >"$work/older.rules"
-    vars_of weft "{$decisions}"
-    vars_of node2 '{weft_routes: [192.168.7.0/24], weft_offers_exit: true}'
-    vars_of node3 '{weft_exit: node2, weft_host_settings: {endpoints: ["198.18.0.13:51820"], mtu: 1300}}'
-    check "--check tells what would change on them" says 'apply the rules' --check "${stays[@]}"
-    check "and has signed nothing" reaches node3 node1
-    check "a run sets settings, routes, an exit, names and rules" play "${stays[@]}"
-    check "the settings are in force" within 10 is 1300 mtu_of node3
-    check "the one that the inventory has lost is gone" inside node3 sh -c '! grep metered /etc/weft/weft.toml'
-    check "the host's own rule has stayed" is_shut_out node2 node3
-    check "the route carries packets" within 20 inside node1 ping -q -c 1 -W 1 192.168.7.1
-    check "the exit is used" is node2 json_at node3 'a["exit"]["name"]' exit
-    check "the alias answers in the domain" within 20 inside node1 ping -q -c 1 -W 1 photos.home.internal
-    check "the rules shut node3 out" within 10 is_shut_out node3 node1
-    check "another run changes nothing" changes_nothing "${stays[@]}"
-    echo 'allow all to all' >"$work/older.rules"
-    check "a guard refuses a gain" refuses 'somebody would gain access' --limit node1 "${stays[@]}" -e weft_rules_if_nobody_gains=true
-    check "what that version cannot do is refused" refuses_at_once 'weft_prune needs Weft 0.7' "${stays[@]}" -e weft_prune=true
-
-    address=$(address_of node3)
-    vars_of weft "{weft_domain: none, weft_aliases: {photos: ''}, weft_dns: {office.internal: []}, weft_rules_file: $work/older.rules}"
-    vars_of node3 '{weft_host_settings: {mtu: 1300}}'
-    reinstall node3
-    check "a reinstalled host is replaced" play --limit node3 "${stays[@]}" -e weft_replace=true
-    check "it has its address again" is "$address" address_of node3
-    check "and the changed rules let it in" within 10 reaches node3 node1
-    vars_of node2 '{weft_offers_exit: false}'
-    check "--check of the upgrade passes" play --check -e weft_prune=true
-    vars_of node3
-    check "and so does the upgrade" play -e weft_prune=true
-    inside node2 ip address delete 192.168.7.1/24 dev host0
-    vars_of weft
-    vars_of node2
+    # It answers as the versions without weft inventory do, and stands before the package's command on the path.
+    inside node3 install /dev/stdin /usr/local/bin/weft <<'SH'
+#!/bin/sh
+[ "$1" = --version ] || exit 2
+echo weft 0.6.0
+SH
+    check "a host whose Weft is too old stops the run" refuses_at_once 'node3 has Weft 0.6' -e weft_prune=true
+    check "and is still a member" sees node1 node3 alive
+    inside node3 rm /usr/local/bin/weft
 }
 
 part_tunnels() {

@@ -9,7 +9,6 @@ from unittest import mock
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(Path(__file__).parent.parent / "roles/weft/files"))
-import older  # noqa: E402
 import plan  # noqa: E402
 import tunnels  # noqa: E402
 
@@ -27,7 +26,7 @@ WIPED = {"inNetwork": False, "isInstalled": False, "hostName": "debian"}
 
 
 def member(name, status="alive", id=None):
-    return {"id": id or name + "-id", "name": name, "status": status, "since": "2027-01-01T00:00:00Z"}
+    return {"id": id or name + "-id", "name": name, "status": status, "entryTime": "2027-01-01T00:00:00Z"}
 
 
 def identity(name):
@@ -121,17 +120,16 @@ class Values(unittest.TestCase):
         self.assertIn("more than 49152 bytes", self.faults(rulesFile="f", rules="#" * 49153)[0])
 
 
-class OlderSettings(unittest.TestCase):
-    def test_a_file_of_the_former_role_is_left_alone(self):
-        text = "listenPort = 1\n# Written by Ansible, from weft_settings and weft_host_settings.\nmtu = 1300\n"
-        self.assertEqual(older.edited(text, {"mtu": "1300"}), text)
-        self.assertEqual(older.edited(text, {}), text)
+class OldHosts(unittest.TestCase):
+    OLD = {"isInstalled": False, "inNetwork": True, "oldVersion": "0.6"}
 
-    def test_only_the_inventorys_keys_change(self):
-        own = '# mine\nmetered = true\n[rules]\ndeny = [\n  "pi",\n]\n'
-        after = older.edited('endpoints = [\n  "a",\n]\n' + own, {"endpoints": ["b"]})
-        self.assertEqual(after, '# Written by Ansible, whose inventory sets: endpoints\nendpoints = ["b"]\n' + own)
-        self.assertEqual(older.edited(after, {}), own)
+    def test_a_host_that_cannot_be_asked_stops_the_run(self):
+        for state in ("present", "absent"):
+            result = planned([host("a", self.OLD, state=state)], [member("web")], prune=True)
+            self.assertIn("a has Weft 0.6, which is too old", result["faults"][0])
+
+    def test_so_does_such_a_founder_outside_the_run(self):
+        self.assertIn("boss has Weft 0.6", planned([host("a", WIPED)], [], asked=json.dumps(self.OLD))["faults"][0])
 
 
 class Tunnels(unittest.TestCase):

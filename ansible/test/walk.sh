@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# A seeded sequence of edits to the inventory, among hosts of three versions that are wiped, off or have a closed port. What the
+# A seeded sequence of edits to the inventory, among hosts of two versions that are wiped, off or have a closed port. What the
 # network should be is worked out here, from the edits alone.
 # Each step runs the playbook with --check, for real, and again.
 # shellcheck disable=SC2154 # seed, steps, package_of and work are set by the script that reads this
@@ -26,7 +26,7 @@ edit_inventory() {
         prune) [[ $prune == true ]] && prune=false || prune=true ;;
         version)
             pick host node1 node2 node3
-            pick "version_of[$host]" 0.6 0.7 present
+            pick "version_of[$host]" previous present
             ;;
     esac
     story+=" $what($host)"
@@ -43,7 +43,6 @@ draw_event() {
 
 write_inventory() {
     local host routes
-    [[ " ${version_of[*]} " != *' 0.6 '* ]] || prune=false # that version cannot
     vars_of node1 "{weft_package: ${package_of[${version_of[node1]}]}}"
     [[ ${state[${alias:-node1}]} == present ]] || alias=''
     [[ ${state[${denied:-node1}]} == present ]] || denied=''
@@ -177,12 +176,12 @@ part_walk() {
     local step host each story alias='' denied='' prune=false replace=false events=()
     echo "seed $seed"
     RANDOM=$seed
-    version_of=([node1]=present [node2]=0.6 [node3]=0.7)
+    version_of=([node1]=present [node2]=previous [node3]=previous)
     for host in node1 node2 node3; do
         state[$host]=present route[$host]=0 exit_offer[$host]=false mtu[$host]=1380 role[$host]=member is_routed[$host]=0
         was[$host]=member host_name[$host]=$host name[$host]=$host
     done
     write_inventory
-    check "the hosts get versions 0.6 and 0.7 beside the present one" play
+    check "two hosts get the previous version" play
     for ((step = 1; step <= steps; step++)); do walk_step "$step"; done
 }

@@ -1,7 +1,7 @@
 """Turns the inventory and the hosts' answers into the input of `weft inventory`, or says why nothing may be changed.
 
-It runs on the controller, so that it holds for every version of Weft on the hosts, and writes only the fields that
-version 0.7 knows. It reads the lines of JSON of templates/plan.j2, and prints one object.
+It runs on the controller, before any host is changed, and writes only the fields that the previous version of Weft
+knows. It reads the lines of JSON of templates/plan.j2, and prints one object.
 """
 
 from __future__ import annotations
@@ -198,7 +198,7 @@ class Plan:
         name = self.names[host.label]
         namesakes = self.current_called(name) or sorted(
             (member for member in self.links.members.values() if member["name"] == name),
-            key=lambda member: str(member.get("entryTime", member["since"])),
+            key=lambda member: str(member["entryTime"]),
         )
         others = [self.links.ids.get(other.label) for other in self.present if other is not host]
         return bool(host.wanted["replace"]) and not (host.joins and namesakes and namesakes[-1]["id"] in others)
@@ -231,6 +231,12 @@ class Plan:
         return ""
 
     def check_hosts(self) -> None:
+        for host in self.hosts:
+            if host.me.get("oldVersion"):  # it cannot say which member it is
+                self.faults.append(
+                    f"{host.label} has Weft {host.me['oldVersion']}, which is too old for this role. Upgrade it by hand"
+                    " or with the role of version 0.8, and run again"
+                )
         sharing: dict[str, list[Host]] = {}
         for host in self.present:
             is_stray = host.me.get("inNetwork") and host.me.get("networkId", self.network) != self.network
@@ -418,7 +424,7 @@ class Plan:
             "faults": self.faults,
             "doubts": {host.label: f"{host.label}: {self.doubt(host)}" for host in run if self.doubt(host)},
             "asked": self.wanted["asked"],
-            "founder": {key: self.founder.me[key] for key in ("inNetwork", "isOlder") if key in self.founder.me},
+            "isFounded": self.founder.me.get("inNetwork", True),
             "isBlind": bool(self.asked.get("inNetwork") and not self.view),
             "isSure": self.is_sure,
             "isSettled": not any(host.joins or host.report.get("changed") for host in run),

@@ -1,6 +1,6 @@
 """Prints a line for each host from which nothing comes back through the tunnel, with the cause that Weft knows.
 
-It runs on the hosts, with any version of Weft. Arguments: the instance, and how many seconds to wait. Input: the peers.
+It runs on the hosts. Arguments: the instance, and how many seconds to wait. Input: the peers.
 """
 
 import json
@@ -42,7 +42,7 @@ def trouble(member: Any, before: Any) -> str:
     if member is None:
         return "it is no member for this machine"
     elif tunnel["state"] not in ("up", "relayed"):
-        told = tunnel.get("detail") or " ".join(tunnel.get("account", [])) or "its tunnel is " + tunnel["state"]
+        told = tunnel.get("detail") or "its tunnel is " + tunnel["state"]
         return str(told)
     # The state outlasts a port that was closed a moment ago. Through a relay that can read, the bytes are the relay's.
     elif tunnel["receivedBytes"] == tunnel_of(before)["receivedBytes"] and not tunnel.get("relayCanRead"):

@@ -8,13 +8,13 @@
 # The token is in no argument, log, fact or file: it goes from one command's output to the next one's input, and the second
 # task's result takes its place in the variable.
 - name: Get an invite
-  when: not ansible_check_mode or weft_plan.founder.inNetwork | default(true)
+  when: not ansible_check_mode or weft_plan.isFounded
   vars:
     weft_invite: "{{ weft_joined.stdout | default('{}', true) | from_json }}"
   block:
     - name: Ask the founder for an invite
       ansible.builtin.command:
-        argv: "{{ weft_founder_inventory + ['invite', '--json', '--valid', weft_invite_valid] + weft_waiting + weft_dry_run }}"
+        argv: "{{ weft_inventory + ['invite', '--json', '--valid', weft_invite_valid] + weft_waiting + weft_dry_run }}"
         stdin: "{{ weft_host | to_json }}"
       delegate_to: "{{ weft_founder }}"
       register: weft_joined
@@ -36,13 +36,6 @@
     - name: Tell of the invite
       ansible.builtin.debug:
         msg: "{{ weft_invite.changes + weft_invite.warnings }}"
-
-- name: Make an older Weft forget an invite that no member accepts any more
-  ansible.builtin.command:
-    argv: "{{ weft_inventory + ['forget'] }}"
-    stdin: "{{ {} | to_json }}"
-  changed_when: true
-  when: weft_is_older and weft_me.standing == 'joining' and not ansible_check_mode
 
 - name: Join
   ansible.builtin.command:

@@ -24,5 +24,5 @@
     - not (ansible_check_mode and weft_is_outdated) # the new version may know more
   vars:
     weft_differences: >-
-      {{ weft_host_report.differences | default(['no weft command runs that could read /var/lib/weft, so install the package first']
+      {{ weft_host_report.differences | default(['weft inventory does not run here, so install the present package first']
       + weft_answer.stderr_lines | default(weft_identity.stderr_lines)) }}

@@ -23,12 +23,9 @@
     - name: Match the members, roles, approvals, names and rules
       ansible.builtin.command:
         argv: >-
-          {{ weft_founder_inventory + ['network', '--json'] + weft_waiting + weft_dry_run
+          {{ weft_inventory + ['network', '--json'] + weft_waiting + weft_dry_run
           + (['--override'] if weft_rules_override | bool else []) }}
-        # An older founder cannot foretell what it will prune after its upgrade.
-        stdin: >-
-          {{ weft_plan.network | combine({'prune': false}
-          if weft_founder_is_older and hostvars[weft_founder].weft_would_get | default({}) is changed else {}) | to_json }}
+        stdin: "{{ weft_plan.network | to_json }}"
       delegate_to: "{{ weft_founder }}"
       register: weft_compared
       changed_when: weft_report.changed | default(false)
@@ -36,13 +33,11 @@
       failed_when: false
       ignore_unreachable: true
       # There is no network yet, or none any more.
-      when: weft_plan.founder.inNetwork | default(true) or not (ansible_check_mode or weft_absent | length == weft_plan.hosts | length)
+      when: weft_plan.isFounded or not (ansible_check_mode or weft_absent | length == weft_plan.hosts | length)
 
     - name: Finish the hosts that have waited for that
       ansible.builtin.command:
-        argv: >-
-          {{ (weft_older_inventory if (hostvars[item].weft_identity.stdout | from_json).isOlder is defined else weft_present_inventory)
-          + ['host', '--json'] + weft_waiting + weft_dry_run }}
+        argv: "{{ weft_inventory + ['host', '--json'] + weft_waiting + weft_dry_run }}"
         stdin: "{{ weft_plan.hosts[item] | to_json }}"
       delegate_to: "{{ item }}"
       loop: "{{ weft_plan.unfinished }}"

@@ -13,7 +13,6 @@
     - name: Say that Weft would be installed
       ansible.builtin.debug:
         msg: "{{ inventory_hostname }} would get {{ weft_tarball or weft_packages | join(' and ') }}."
-      register: weft_would_get
       changed_when: true
       when: weft_is_outdated and ansible_check_mode
 

@@ -1,24 +1,16 @@
 ---
 weft_argv: [weft, --instance, "{{ weft_instance }}"]
+weft_inventory: "{{ weft_argv + ['inventory'] }}"
 weft_dry_run: "{{ ['--dry-run'] if ansible_check_mode else [] }}"
 weft_waiting: [--wait, "{{ weft_plan.waitSeconds }}s"]
 weft_ask: [sh, -c, "{{ lookup('ansible.builtin.file', 'ask') }}", ask, "{{ weft_instance }}"]
 # Where there is no python3 on the path, the shell's parent is the Python that Ansible has found.
 weft_python: [sh, -c, 'exec "$(command -v python3 || readlink /proc/$PPID/exe)" -I -c "$@"', python]
 
-# weft inventory, or what stands in for it before version 0.7.
-weft_present_inventory: "{{ weft_argv + ['inventory'] }}"
-weft_older_inventory: "{{ weft_python + [lookup('ansible.builtin.file', 'older.py'), weft_instance] }}"
-weft_inventory: "{{ weft_older_inventory if weft_is_older else weft_present_inventory }}"
-weft_founder_inventory: "{{ weft_older_inventory if weft_founder_is_older else weft_present_inventory }}"
-
 # What the hosts have last reported.
 weft_host_report: "{{ weft_answer.stdout | default('{}', true) | from_json }}"
 weft_me: "{{ weft_identity.stdout | default('{}', true) | from_json | combine(weft_host_report) }}"
 weft_is_installed: "{{ weft_me.isInstalled | default(true) }}"
-weft_is_older: "{{ weft_me.isOlder | default(false) }}"
-weft_founder_is_older: >-
-  {{ (hostvars[weft_founder].weft_identity.stdout | default(weft_plan.asked) | default('{}', true) | from_json).isOlder | default(false) }}
 weft_needs_invite: "{{ not weft_me.inNetwork or weft_me.standing | default('') in ['joining', 'revoked'] }}"
 
 weft_plan: "{{ weft_planned.stdout | default('{}', true) | from_json }}"
