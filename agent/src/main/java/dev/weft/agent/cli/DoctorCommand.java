@@ -207,7 +207,7 @@ final class DoctorCommand extends WeftCommand {
                 ProcessRunner.local(),
                 Instant.ofEpochSecond(Clock.system().epochSeconds()));
         try {
-            AgentClient agent = new AgentClient(paths().clientSocket());
+            AgentClient agent = accepted(new AgentClient(paths().socket()));
             StatusJson status = agent.ask(Api.status());
             List<MemberJson> members = agent.ask(Api.members()).members();
             Duties duties = members.stream()
@@ -220,8 +220,13 @@ final class DoctorCommand extends WeftCommand {
                     .map(KnownMember::of)
                     .toList();
             findings.addAll(doctor.ofRunning(status, others, duties, Version.text(), NextStep.upgrade(paths())));
-            suggestRendezvous(agent).ifPresent(findings::add);
-            risks(agent).forEach(risk -> findings.add(Check.of(RISK, risk)));
+            if (agent.ask(Api.rendezvous()).suggested()) {
+                findings.add(Check.found(
+                        "internet",
+                        Code.NO_PUBLIC_MEMBER,
+                        "no member has a public address; machines in other networks need a forwarded port, or the rendezvous"));
+            }
+            agent.ask(Api.risks()).risks().forEach(risk -> findings.add(Check.of(RISK, risk)));
         } catch (AgentNotRunningException e) {
             findings.addAll(ofStopped(doctor, config));
             EventHook.check(config).ifPresent(hook -> findings.add(Check.of(Doctor.WARNING, FindingJson.of(hook))));
@@ -230,30 +235,6 @@ final class DoctorCommand extends WeftCommand {
             findings.add(Check.found("agent", Code.NOT_PERMITTED, String.valueOf(e.getMessage())));
         }
         return findings;
-    }
-
-    private static List<FindingJson> risks(AgentClient agent) {
-        try {
-            return agent.ask(Api.risks()).risks();
-        } catch (RefusedException e) {
-            // The running agent is of an earlier version.
-            return List.of();
-        }
-    }
-
-    private Optional<Check> suggestRendezvous(AgentClient agent) {
-        try {
-            return agent.ask(Api.rendezvous()).suggested()
-                    ? Optional.of(
-                            Check.found(
-                                    "internet",
-                                    Code.NO_PUBLIC_MEMBER,
-                                    "no member has a public address; machines in other networks need a forwarded port, or the rendezvous"))
-                    : Optional.empty();
-        } catch (RefusedException e) {
-            // The running agent is of an earlier version.
-            return Optional.empty();
-        }
     }
 
     private List<Check> ofStopped(Doctor doctor, AgentConfig config) {

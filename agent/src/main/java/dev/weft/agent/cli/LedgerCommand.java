@@ -145,8 +145,9 @@ final class LedgerCommand extends WeftCommand {
                 .with("after", after)
                 .with("before", before)
                 .with("newest", after == null)
+.with("cutOff", true)
                 .with("limit", limit == null ? DEFAULT_LIMIT : limit);
-        LedgerJson ledger = entries(query);
+        LedgerJson ledger = ask(query);
         if (output.isJson()) {
             printJson(ledger);
             return;
@@ -168,7 +169,7 @@ final class LedgerCommand extends WeftCommand {
                     Table.Cell.of(entry.kind()),
                     new Table.Cell(
                             TimeText.local(entry.text()),
-                            Boolean.FALSE.equals(entry.counts()) ? Style.DIM : Style.PLAIN));
+                            entry.counts() ? Style.PLAIN : Style.DIM));
         }
         addReports(reports, Instant.MAX, table);
         table.print(screen());
@@ -192,18 +193,6 @@ final class LedgerCommand extends WeftCommand {
                     new Table.Cell("local", Style.DIM),
                     Table.Cell.of("report"),
                     Table.Cell.of(report.text()));
-        }
-    }
-
-    /** An agent that has not been restarted since an upgrade refuses the parameter for entries that are cut off. */
-    private LedgerJson entries(Call<LedgerJson> query) {
-        try {
-            return ask(query.with("cutOff", true));
-        } catch (RefusedException e) {
-            if (!e.isAbout("cutOff")) {
-                throw e;
-            }
-            return ask(query);
         }
     }
 

@@ -107,7 +107,7 @@ final class MembersCommand extends PageCommand<MembersJson> {
                 Table.Cell.of(member.tags().isEmpty() ? "-" : String.join(",", member.tags())));
     }
 
-    /** Agents before 0.3 announce none. The text is the member's own, so it may be anything. */
+    /** The text is the member's own, so it may be anything, or be missing. */
     private static String version(MemberJson member) {
         return member.services().stream()
                 .filter(service -> service.name().equals(Service.MESH))

@@ -61,9 +61,7 @@ final class NameCommand extends WeftCommand {
                     Table.Cell.of(name.name() + "." + HostNames.DOMAIN),
                     Table.Cell.of(member == null ? String.join(" ", name.addresses()) : "those of " + member.name()),
                     Table.Cell.of(name.givenBy().name()),
-                    name.hidden()
-                            ? new Table.Cell("taken by a member or guest", Style.YELLOW)
-                            : name.addresses().isEmpty()
+                    name.addresses().isEmpty()
                                     ? new Table.Cell(
                                             member == null
                                                     ? "withheld: add it again, or remove it"

@@ -21,8 +21,7 @@ final class NamedThing {
     private NamedThing() {}
 
     /**
-     * @param member is given a member's id, also for an alias; or what was typed, if the name is unknown or the agent
-     *     is older, so that the request about a member reports that
+     * @param member is given a member's id, also for an alias; or what was typed, if the name is unknown, so that the request about a member reports that
      */
     static void dispatch(WeftCommand command, String typed, Consumer<LookupJson> other, Consumer<String> member) {
         Optional<LookupJson> found = find(command, typed);
@@ -31,7 +30,7 @@ final class NamedThing {
                         other, () -> member.accept(found.map(LookupJson::id).orElse(typed)));
     }
 
-    /** Empty for an unknown name and an older agent. */
+    /** Empty for an unknown name. */
     static Optional<LookupJson> find(WeftCommand command, String typed) {
 
         try {

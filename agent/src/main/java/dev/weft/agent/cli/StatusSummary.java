@@ -53,9 +53,8 @@ final class StatusSummary {
         return Objects.requireNonNullElse(member.tunnel(), TunnelJson.NONE);
     }
 
-    /** An agent before 0.7 names none. */
     private static Cause cause(MemberJson member) {
-        return Cause.of(tunnel(member).cause()).orElse(tunnel(member).works() ? Cause.WORKS : Cause.UNCHECKED);
+        return Cause.of(tunnel(member).cause()).orElse(Cause.UNCHECKED);
     }
 
     void print() {

@@ -102,15 +102,4 @@ public record AgentPaths(Path stateFolder, Path socket, Path configFile) {
     public Path recoveryPhraseFile() {
         return stateFolder.resolve("recovery-phrase");
     }
-
-    /**
-     * The socket to connect to. An unnamed version 0.1 agent that is still running listens directly on the well-known
-     * socket.
-     *
-     * @return {@link #socket}, unless only the well-known socket exists
-     */
-    public Path clientSocket() {
-        boolean isDefault = socket.equals(usual().socket());
-        return isDefault && !Files.exists(socket) && Files.exists(WELL_KNOWN_SOCKET) ? WELL_KNOWN_SOCKET : socket;
-    }
 }

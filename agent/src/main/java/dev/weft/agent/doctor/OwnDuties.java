@@ -27,7 +27,6 @@ public final class OwnDuties {
     public static Duties of(AgentClient agent, MemberJson self) {
         boolean isRelay =
                 self.services().stream().anyMatch(service -> service.name().equals(Service.RELAY));
-        try {
             return of(
                     agent.ask(Api.routes()).routes().stream()
                             .filter(route -> route.router().id().equals(self.id()))
@@ -36,10 +35,6 @@ public final class OwnDuties {
                     agent.ask(Api.guests()).guests().stream()
                             .anyMatch(guest -> guest.gateway().id().equals(self.id())),
                     isRelay);
-        } catch (RefusedException e) {
-            // An agent of version 0.2, which has not been restarted since the update.
-            return of(List.of(), false, isRelay);
-        }
     }
 
     private static Offer offer(RoutesJson.RouteJson route) {

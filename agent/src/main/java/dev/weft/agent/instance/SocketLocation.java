@@ -48,7 +48,7 @@ public record SocketLocation(Path wellKnown, Path ofDefault) {
         return true;
     }
 
-    /** Creates the link, replacing a stale socket left by a version 0.1 agent. */
+    /** Creates the link, replacing the stale socket of an agent that ran before the state of version 0.1 was moved. */
     private void link(Path base) throws IOException {
         if (Files.exists(wellKnown, LinkOption.NOFOLLOW_LINKS) && !Files.isRegularFile(wellKnown)) {
             Files.delete(wellKnown);

@@ -35,14 +35,6 @@ public record AccessJson(
         List<String> caveats,
         List<String> path,
         String obstacle) {
-    /** An older agent omits the protocol, the caveats, the path and the obstacle. */
-    public AccessJson {
-        obstacle = Objects.requireNonNullElse(obstacle, "");
-        protocol = Objects.requireNonNullElse(protocol, "");
-        path = Objects.requireNonNullElse(path, List.of());
-        caveats = Objects.requireNonNullElse(caveats, List.of());
-    }
-
     /**
      * The reason that decides the answer, a line rather than a default; null if no rules apply, or an obstacle decides.
      */

@@ -36,17 +36,6 @@ public record RulesCheckJson(
         List<String> warnings,
         List<FaultJson> broken,
         String refusal) {
-    /** An older agent omits the notes and all that follows them. */
-    public RulesCheckJson {
-        notes = Objects.requireNonNullElse(notes, List.of());
-        changes = Objects.requireNonNullElse(changes, List.of());
-        faults = Objects.requireNonNullElse(faults, List.of());
-        version = Objects.requireNonNullElse(version, "");
-        warnings = Objects.requireNonNullElse(warnings, List.of());
-        broken = Objects.requireNonNullElse(broken, List.of());
-        refusal = Objects.requireNonNullElse(refusal, "");
-    }
-
     /** The sentences about who gains access. */
     public List<String> gains() {
         return changes.stream()

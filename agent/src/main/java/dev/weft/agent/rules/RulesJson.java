@@ -14,12 +14,6 @@ import java.util.Objects;
  */
 public record RulesJson(
         List<SignedJson> rules, String trouble, List<String> open, List<String> unconfirmed, String version) {
-    /** An older agent omits the last two. */
-    public RulesJson {
-        unconfirmed = Objects.requireNonNullElse(unconfirmed, List.of());
-        version = Objects.requireNonNullElse(version, "");
-    }
-
     /**
      * One author's rules.
      *
@@ -45,9 +39,5 @@ public record RulesJson(
             boolean self,
             boolean network,
             List<String> notes) {
-        /** An older agent omits the notes. */
-        public SignedJson {
-            notes = Objects.requireNonNullElse(notes, List.of());
-        }
     }
 }

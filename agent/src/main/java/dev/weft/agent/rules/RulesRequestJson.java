@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param ifVersion sign only if this version is in force
  * @param ifNobodyGains sign only if nobody gains access
  */
-@JsonInclude(JsonInclude.Include.NON_NULL) // An older agent may still be running and not know every field.
 public record RulesRequestJson(
         @Nullable String text,
         @Nullable String file,

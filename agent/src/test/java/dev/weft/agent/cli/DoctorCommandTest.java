@@ -159,21 +159,6 @@ class DoctorCommandTest {
     }
 
     @Test
-    void anOlderAgentsWarningsBecomeFindings() throws IOException {
-        FakeAgentNode agent = new FakeAgentNode();
-        agent.interfaceProblem = "no such device";
-        agent.findings = List.of(Code.TUNNEL_SILENT.found("nothing comes back"));
-        ObjectNode old =
-                (ObjectNode) new ObjectMapper().readTree(Json.bytes(Views.status(agent, agent.controlPlane.snapshot)));
-        old.remove(List.of("findings", "advice"));
-
-        assertThat(Json.read(Json.bytes(old), StatusJson.class).findings())
-                .allMatch(FindingJson::needsAction)
-                .extracting(FindingJson::evidence)
-                .containsExactly("nothing comes back", "no such device");
-    }
-
-    @Test
     void doctorIncludesTheRunningAgentsFindings() throws IOException {
         FakeAgentNode agent = new FakeAgentNode();
         agent.interfaceProblem = "no such device";

@@ -18,6 +18,8 @@ import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What people type first: the status at a terminal, {@code weft ip} and {@code weft version}. */
 class FirstCommandsTest {
@@ -97,6 +99,37 @@ class FirstCommandsTest {
                 .contains("still runs version " + agent.version())
                 .as("only a service can be restarted into another version")
                 .doesNotContain("weft restart");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"status", "doctor", "config", "config set metered true", "revoke node2 --yes"})
+    void anAgentBeforeThePreviousVersionHasToBeRestarted(String line) {
+        agent.version = "0.7.0";
+
+        CommandRun run = CommandRun.in(folder, line.split(" "));
+
+        assertThat(run.exitCode()).isEqualTo(1);
+        assertThat(run.out()).isEmpty();
+        assertThat(run.err().lines())
+                .containsExactly(
+                        "weft: the agent still runs version 0.7.0, which is too old for this command: stop and start it");
+    }
+
+    @Test
+    void suchAnAgentCanStillBeNamedAndStopped() {
+        agent.version = "0.7.0";
+
+        assertThat(CommandRun.print(folder, "version")).contains("still runs version 0.7.0");
+        assertThat(CommandRun.print(folder, "whoami")).startsWith("node1 ");
+        assertThat(CommandRun.print(folder, "down")).startsWith("Took wg0 away.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0.8.0", "0.8.0~git20270103122302.8506c957", "0.10.0"})
+    void thePreviousVersionAndLaterOnesAreServed(String version) {
+        agent.version = version;
+
+        assertThat(CommandRun.print(folder, "members")).contains("node2");
     }
 
     @Test

@@ -77,6 +77,7 @@ public final class FakeAgentNode implements AgentNode {
     public volatile List<Finding> findings = List.of();
     public volatile List<ExplanationJson.PeerChangeJson> peerChanges = List.of(new ExplanationJson.PeerChangeJson(
             "2026-01-02T03:04:09Z", "aaaaaaaa/3", "this machine recreated its WireGuard peer"));
+    public volatile String version = "1.2.3";
     public volatile String interfaceProblem = "";
     public volatile @Nullable RuntimeException refusal;
     public volatile PlanJson plan = new PlanJson(List.of(), List.of());
@@ -84,7 +85,7 @@ public final class FakeAgentNode implements AgentNode {
     @Override
     public String version() {
         statusRequests.incrementAndGet();
-        return "1.2.3";
+        return version;
     }
 
     @Override

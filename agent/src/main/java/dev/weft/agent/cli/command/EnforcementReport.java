@@ -21,20 +21,15 @@ public final class EnforcementReport {
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final int MAX_NAMED = 10;
 
-    /** Null if the running agent is too old to know. */
-    private final @Nullable EnforcementJson state;
+    private final EnforcementJson state;
 
-    private EnforcementReport(@Nullable EnforcementJson state) {
+    private EnforcementReport(EnforcementJson state) {
         this.state = state;
     }
 
     /** The state at this moment. */
     public static EnforcementReport now(WeftCommand command, Call<EnforcementJson> source) {
-        try {
-            return new EnforcementReport(command.ask(source));
-        } catch (RefusedException e) {
-            return new EnforcementReport(null);
-        }
+        return new EnforcementReport(command.ask(source));
     }
 
     /** The state once no confirmation is to be expected soon. */
@@ -46,7 +41,7 @@ public final class EnforcementReport {
         Clock clock = Clock.system();
         long end = clock.monotonicMillis() + WAIT_MILLIS;
         EnforcementReport report = now(command, source);
-        while (report.waiting().stream().anyMatch(member -> member.reason().equals(EnforcementJson.PENDING))
+        while (report.state.waiting().stream().anyMatch(member -> member.reason().equals(EnforcementJson.PENDING))
                 && clock.monotonicMillis() < end) {
             Surroundings.current().pause(PAUSE.toMillis());
             report = now(command, source);
@@ -54,14 +49,9 @@ public final class EnforcementReport {
         return report;
     }
 
-    private List<EnforcementJson.WaitingJson> waiting() {
-        return state == null ? List.of() : state.waiting();
-    }
-
     /** A gateway that has not confirmed treats its guest as before. */
     public String textFor(GuestJson guest) {
-        boolean waits = state == null
-                || waiting().stream()
+        boolean waits = state.waiting().stream()
                         .anyMatch(member -> member.id().equals(guest.gateway().id()));
         return text()
                 + (waits
@@ -71,14 +61,11 @@ public final class EnforcementReport {
     }
 
     public boolean isComplete() {
-        return waiting().isEmpty();
+        return state.waiting().isEmpty();
     }
 
     /** One sentence, such as "In force on 7 of 9 machines; waiting for: …". */
     public String text() {
-        if (state == null) {
-            return "This machine's agent is too old to know where that is in force: run 'weft restart'.";
-        }
         return text("In force on", state);
     }
 
@@ -103,11 +90,10 @@ public final class EnforcementReport {
                 now.rules(),
                 now.trouble(),
                 now.open(),
-                waiting().stream().map(EnforcementJson.WaitingJson::id).toList(),
+                state.waiting().stream().map(EnforcementJson.WaitingJson::id).toList(),
                 now.version());
     }
 
-    @Nullable
     EnforcementJson state() {
         return state;
     }

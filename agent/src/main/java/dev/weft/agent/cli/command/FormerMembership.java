@@ -118,7 +118,7 @@ public final class FormerMembership {
     }
 
     private static void end(AgentPaths paths, Optional<Service> service) {
-        new AgentClient(paths.clientSocket()).ask(Api.down());
+        new AgentClient(paths.socket()).ask(Api.down());
         service.ifPresent(Service::stop);
         Startup.awaitEnd(() -> Enrolment.isInUse(paths.stateFolder()), Clock.system());
     }
@@ -167,7 +167,7 @@ public final class FormerMembership {
     /** The status of the agent; empty if none is running. */
     public static Optional<StatusJson> ask(AgentPaths paths) {
         try {
-            return Optional.of(new AgentClient(paths.clientSocket()).ask(Api.status()));
+            return Optional.of(new AgentClient(paths.socket()).ask(Api.status()));
         } catch (SocketException e) {
             return Optional.empty();
         }

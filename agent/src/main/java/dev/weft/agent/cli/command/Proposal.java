@@ -29,21 +29,17 @@ public final class Proposal<T> {
     /** How often a difference is printed while the network keeps changing it. */
     static final int MAX_PREVIEWS = 5;
 
-    private static final String TOO_OLD =
-            "the running agent is of an earlier version, and cannot show what would change";
-
     private final DecidingCommand command;
     private final String heading;
     private final Supplier<Call<T>> call;
     private Consumer<PreviewJson> dialog = this::tell;
     private Function<PreviewJson, Object> foreseen = preview -> preview;
-    private @Nullable Predicate<PreviewJson> needsYes;
+    private Predicate<PreviewJson> needsYes = preview -> false;
     private String whyYes = "";
     private UnaryOperator<PreviewJson> abridged = UnaryOperator.identity();
     private String closing = "";
     private @Nullable String undoingVerb = "take-back";
     private boolean isUrgent;
-    private boolean needsPreview;
     private @Nullable Call<EnforcementJson> confirmations;
     private @Nullable EnforcementReport report;
     private @Nullable PreviewJson shown;
@@ -77,7 +73,7 @@ public final class Proposal<T> {
         return this;
     }
 
-    /** Refuses an unattended run for this reason, if the preview is unknown or passes the test. */
+    /** Refuses an unattended run for this reason, if the preview passes the test. */
     public Proposal<T> needingYes(Predicate<PreviewJson> when, String reason) {
         needsYes = when;
         whyYes = reason;
@@ -97,11 +93,6 @@ public final class Proposal<T> {
     public Proposal<T> undoneBy(@Nullable String verb) {
         undoingVerb = verb;
         return this;
-    }
-
-    /** Fails with an agent that cannot show it, since that may also decide it differently. */
-    public void neverUnseen() {
-        needsPreview = true;
     }
 
     /** What {@code --dry-run --json} prints beside the difference. */
@@ -126,7 +117,7 @@ public final class Proposal<T> {
 
     /** The last lines of a result, if decisions from a removed device stay in force. */
     public List<String> undoing() {
-        return shown == null || undoingVerb == null ? List.of() : PreviewText.undoing(shown, undoingVerb, command);
+        return undoingVerb == null ? List.of() : PreviewText.undoing(shown(), undoingVerb, command);
     }
 
     /** Returns the agent's answer; empty after a dry run. */
@@ -160,19 +151,13 @@ public final class Proposal<T> {
         }
     }
 
-    /** Returns the digest of what it has shown, if the agent gives one. */
-    private @Nullable String show() {
-        PreviewJson preview = fetch();
+    /** Returns the digest of what it has shown. */
+    private String show() {
+        PreviewJson preview = command.ask(call.get().preview());
         shown = preview;
-        if (needsYes != null && command.isUnattended() && (preview == null || needsYes.test(preview))) {
+        if (command.isUnattended() && needsYes.test(preview)) {
             throw new CliException("nothing was done: without a terminal, this needs --yes, because " + whyYes
-                    + ".\nIt would do this: " + (preview == null ? heading : text(preview)));
-        } else if (preview == null) {
-            if (needsPreview || command.dryRun || !(command.yes || command.isUnattended())) {
-                throw new CliException(TOO_OLD, NextStep.upgrade(command.paths()));
-            }
-            command.err().println(heading + "\nNote: " + TOO_OLD + ".");
-            return null;
+                    + ".\nIt would do this: " + text(preview));
         } else if (!command.dryRun) {
             dialog.accept(preview);
         } else if (command.json) {
@@ -183,31 +168,6 @@ public final class Proposal<T> {
         }
         command.err().flush();
         return preview.digest();
-    }
-
-    /**
-     * Null from an agent that has not been restarted since an upgrade, and lacks this preview. Scripts go on without
-     * it.
-     */
-    private @Nullable PreviewJson fetch() {
-        try {
-            return command.ask(call.get().preview());
-        } catch (RefusedException e) {
-            if (e.status() == 404 && isAgentOlder()) {
-                return null;
-            }
-            throw e;
-        }
-    }
-
-    /** An unknown name gets the same status as an unknown route, so this asks a newer route without any name. */
-    private boolean isAgentOlder() {
-        try {
-            command.ask(Api.takeBack(new TakeBackJson.Request(null, null, null)).preview());
-            return false;
-        } catch (RefusedException e) {
-            return e.status() == 404;
-        }
     }
 
     /** A command that asks nobody prints its notes with its result. */
@@ -230,9 +190,13 @@ public final class Proposal<T> {
         return report;
     }
 
-    /** Whether it has signed anything, as far as the agent says. */
+    /** Whether it has signed anything. */
     public boolean hasChanged() {
-        return shown == null || shown.changed();
+        return shown().changed();
+    }
+
+    private PreviewJson shown() {
+        return Objects.requireNonNull(shown);
     }
 
     /** Prints an answer with the fields that every decision has. */
@@ -242,9 +206,9 @@ public final class Proposal<T> {
             common.put("enforcement", report().state());
         }
         common.put("changed", hasChanged());
-        common.put("changes", shown == null ? null : shown.changes());
-        common.put("stops", shown == null ? null : shown.stops());
-        common.put("decided", shown == null ? null : shown.decided());
+        common.put("changes", shown().changes());
+        common.put("stops", shown().stops());
+        common.put("decided", shown().decided());
         ObjectNode all = Json.object(answer);
         common.keySet().removeIf(all::has);
         common.forEach(all::putPOJO);

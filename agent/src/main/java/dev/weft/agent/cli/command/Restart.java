@@ -45,16 +45,12 @@ public final class Restart {
      * @throws CliException if the agent is too old for this, or reads another file than the command
      */
     public static Optional<Restart> of(WeftCommand command) {
-        AgentClient agent = new AgentClient(command.paths().clientSocket());
+        AgentClient agent = new AgentClient(command.paths().socket());
         SettingsJson running;
         try {
-            running = command.waiting("for the agent to answer", () -> agent.ask(Api.settings()));
+            running = command.waiting("for the agent to answer", () -> command.accepted(agent).ask(Api.settings()));
         } catch (AgentNotRunningException e) {
             return Optional.empty();
-        } catch (RefusedException e) {
-            throw new CliException(
-                    "the running agent is of an earlier version, and cannot take new settings until it is stopped and started",
-                    NextStep.upgrade(command.paths()));
         }
         if (!Path.of(running.file())
                 .normalize()
@@ -65,7 +61,7 @@ public final class Restart {
         return Optional.of(new Restart(command, agent, running));
     }
 
-    /** Also empty if the agent is of an earlier version, or does not answer. */
+    /** Also empty if the agent is of another version, or does not answer. */
     public static Optional<Restart> ofCurrent(WeftCommand command) {
         return FormerMembership.ask(command.paths())
                 .filter(status -> status.version().equals(Version.text()))
@@ -89,20 +85,16 @@ public final class Restart {
      * @throws dev.weft.agent.config.ConfigException if the file is invalid
      */
     public List<String> pending() {
-        return SettingValues.differences(SettingValues.of(command.config(defaultName(running))), running.values());
+        return SettingValues.differences(SettingValues.of(command.config(running.defaultName())), running.values());
     }
 
     /** The name that this member has while its settings give none: the running agent's, or else the host's. */
     public static String defaultName(WeftCommand command) {
         try {
-            return defaultName(new AgentClient(command.paths().clientSocket(), NAME_LIMIT).ask(Api.settings()));
+            return command.accepted(new AgentClient(command.paths().socket(), NAME_LIMIT)).ask(Api.settings()).defaultName();
         } catch (SocketException | RefusedException e) {
             return HostName.read();
         }
-    }
-
-    private static String defaultName(SettingsJson running) {
-        return Objects.requireNonNullElseGet(running.defaultName(), HostName::read);
     }
 
     /**
@@ -113,14 +105,14 @@ public final class Restart {
     public void run() {
         StatusJson before = status();
         Map<String, Object> formerValues = running.values();
-        String formerName = defaultName(running);
+        String formerName = running.defaultName();
         boolean hadInterface = before.interfaceProblem().isEmpty();
         int former = agent.ask(Api.restart()).start();
         running = command.waiting("for the agent to start again", () -> awaitStart(former));
-        if (formerName.equals(before.node().name()) && !formerName.equals(defaultName(running))) {
+        if (formerName.equals(before.node().name()) && !formerName.equals(running.defaultName())) {
             command.err()
                     .println("weft: warning: this member has followed its host name from " + formerName + " to "
-                            + defaultName(running));
+                            + running.defaultName());
         }
         FormerNames.remove(
                 command,

@@ -10,6 +10,7 @@ import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Remedies;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.client.AgentNotRunningException;
+import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.client.Call;
 import dev.weft.agent.http.connection.SocketException;
 import dev.weft.agent.instance.FolderOwner;
@@ -65,6 +66,7 @@ public abstract class WeftCommand implements Callable<Integer> {
     String ifAgentIsLost;
 
     private int exitCode = ExitCode.DONE;
+    private boolean isAgentAccepted;
 
     protected abstract void run();
 
@@ -161,11 +163,36 @@ public abstract class WeftCommand implements Callable<Integer> {
     /** Queries the running agent; if there is none, the error says what to do first. */
     public final <T> T ask(Call<T> call) {
         try {
-            return waiting("for the agent to answer", () -> new AgentClient(paths().clientSocket()).ask(call));
+            return waiting("for the agent to answer", () -> accepted(new AgentClient(paths().socket())).ask(call));
         } catch (AgentNotRunningException e) {
             requireMembership();
             throw explained(e);
         }
+    }
+
+    /**
+     * Refuses an agent that has run since before the previous release, because commands would misread its answers, and
+     * it might decide differently.
+     */
+    public final AgentClient accepted(AgentClient agent) {
+        if (!isAgentAccepted) {
+            requireRecent(agent.ask(Api.version()).path("version").asText());
+            isAgentAccepted = true;
+        }
+        return agent;
+    }
+
+    private void requireRecent(String version) {
+        if (version.matches("0\\.[1-7]\\..*")) {
+            throw new CliException(
+                    "the agent still runs version " + version + ", which is too old for this command: stop and start it",
+                    NextStep.upgrade(paths()));
+        }
+    }
+
+    /** For the commands that stop an agent, which are the remedy for one that is too old. */
+    protected final void acceptAnyAgent() {
+        isAgentAccepted = true;
     }
 
     private AgentNotRunningException explained(AgentNotRunningException e) {
@@ -218,6 +245,7 @@ public abstract class WeftCommand implements Callable<Integer> {
 
     private Startup startup(Service service, Consumer<String> progress) {
         AgentPaths paths = paths();
+        FormerMembership.ask(paths).ifPresent(running -> requireRecent(running.version()));
         Path socket = UserSpaceWireGuard.socket(config().interfaceName());
         if (!service.state().isReady()
                 && FolderOwner.find()

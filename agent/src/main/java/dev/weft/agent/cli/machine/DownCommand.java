@@ -24,6 +24,7 @@ import picocli.CommandLine.Command;
 public final class DownCommand extends WeftCommand {
     @Override
     protected void run() {
+        acceptAnyAgent();
         String name;
         boolean wasThere = true;
         try {

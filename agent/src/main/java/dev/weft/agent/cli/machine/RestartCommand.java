@@ -26,6 +26,7 @@ public final class RestartCommand extends WeftCommand {
     @Override
     protected void run() {
         requireRoot("restart the agent");
+        acceptAnyAgent();
         requireMembership();
         config();
         Optional<Service> service = NextStep.service(paths());

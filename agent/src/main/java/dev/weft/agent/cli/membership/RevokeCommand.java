@@ -147,9 +147,6 @@ public final class RevokeCommand extends DecidingCommand {
                 .urgent()
                 .undoneBy(cut.hasTime() ? null : "revoke")
                 .confirmedAt(cut.hasTime() || (isOwner && cut.isGiven()) ? Api.enforcementOfAll() : Api.enforcement());
-        if (cut.isGiven()) {
-            proposal.neverUnseen();
-        }
         proposal.then(done -> {
             print(done, isOwner, proposal);
             replacing.forEach(out()::println);
@@ -223,9 +220,8 @@ public final class RevokeCommand extends DecidingCommand {
     }
 
     private void printReadmissions(RevocationJson done) {
-        // An agent that has not been restarted since the update leaves both out.
-        ReadmissionsJson keptOut = Objects.requireNonNullElse(done.keptOut(), ReadmissionsJson.NONE);
-        ReadmissionsJson restored = Objects.requireNonNullElse(done.restored(), ReadmissionsJson.NONE);
+        ReadmissionsJson keptOut = done.keptOut();
+        ReadmissionsJson restored = done.restored();
         String out = keptOut.withoutRules().text();
         if (!out.isEmpty()) {
             out().println("Still out, now by your signature instead of its own: " + out);

@@ -82,7 +82,7 @@ public final class WhoamiCommand extends WeftCommand {
     /** From the agent, or else from its files. */
     public static Page read(AgentPaths paths) {
         try {
-            return Page.of(new AgentClient(paths.clientSocket()).ask(Api.status()));
+            return Page.of(new AgentClient(paths.socket()).ask(Api.status()));
         } catch (AgentNotRunningException e) {
             return readState(paths.stateFolder());
         }

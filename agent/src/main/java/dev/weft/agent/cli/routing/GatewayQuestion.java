@@ -14,13 +14,7 @@ final class GatewayQuestion {
 
     /** Returns the id of the gateway that was agreed on, or null for this machine. */
     static @Nullable String ask(WeftCommand command, String guest) {
-        List<GatewaysJson.Candidate> ranked;
-        try {
-            ranked = command.ask(Api.gateways()).gateways();
-        } catch (RefusedException e) {
-            // An earlier version, which has not been restarted since the upgrade.
-            return null;
-        }
+        List<GatewaysJson.Candidate> ranked = command.ask(Api.gateways()).gateways();
         GatewaysJson.Candidate self =
                 ranked.stream().filter(GatewaysJson.Candidate::self).findFirst().orElse(null);
         if (self == null || ranked.get(0).self()) {

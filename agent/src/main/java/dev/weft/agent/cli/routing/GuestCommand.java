@@ -58,10 +58,7 @@ public final class GuestCommand extends WeftCommand {
             return;
         }
         show(answer, output, this);
-        List<String> ranges = answer.ranges();
-        if (ranges != null) {
-            out().println("Guests get their addresses from " + String.join(" and ", ranges) + ".");
-        }
+        out().println("Guests get their addresses from " + String.join(" and ", answer.ranges()) + ".");
     }
 
     private static void show(GuestsJson answer, ScreenOptions output, WeftCommand command) {

@@ -72,8 +72,7 @@ public final class RulesCommand extends WeftCommand {
         String node = author;
         String wanted =
                 node == null ? null : ask(Api.member(named(node, "member"))).id();
-        // An older agent has no drafts.
-        print(rules, wanted, wanted != null || rules.version().isEmpty() ? null : ask(Api.rulesDraft()), out());
+        print(rules, wanted, wanted != null ? null : ask(Api.rulesDraft()), out());
         EnforcementReport report = EnforcementReport.now(this, Api.enforcement());
         if (!report.isComplete()) {
             out().println("# " + report.text());

@@ -102,7 +102,7 @@ abstract class SigningCommand extends DecidingCommand {
 
         // What was confirmed, merged or worked out from one version must not replace a later one.
         boolean isPinned =
-                (person != null || isMerged || base != null) && !check.version().isEmpty();
+                person != null || isMerged || base != null;
         String version = ifVersion == null && isPinned ? check.version() : ifVersion;
         RulesRequestJson edited = request;
         Proposal<RulesJson> proposal = propose(
@@ -135,7 +135,7 @@ abstract class SigningCommand extends DecidingCommand {
 
     /** Rules tell their difference in sentences, which scripts expect on standard output. */
     private void show(PreviewJson preview, @Nullable Person person) {
-        check = Objects.requireNonNullElse(preview.rules(), check);
+        check = Objects.requireNonNull(preview.rules());
         if (!check.broken().isEmpty() && !override) {
             // Nobody is asked about what the agent is going to refuse.
             return;
@@ -143,7 +143,7 @@ abstract class SigningCommand extends DecidingCommand {
         List<String> cautions = new ArrayList<>(PreviewText.stops(preview));
         cautions.addAll(Notes.warnings(check));
         if (person == null
-                || !isChange()
+                || !check.changed()
                 || !(alwaysAsks()
                         || !check.gains().isEmpty()
                         || !check.warnings().isEmpty()
@@ -161,11 +161,6 @@ abstract class SigningCommand extends DecidingCommand {
         }
     }
 
-    /** An older agent does not say, and always signs. */
-    private boolean isChange() {
-        return check.changed() || check.version().isEmpty();
-    }
-
     private String period() {
         return trial == null ? "" : " " + trial.text();
     }
@@ -173,10 +168,10 @@ abstract class SigningCommand extends DecidingCommand {
     private void conclude(Proposal<RulesJson> proposal) {
         if (json) {
             proposal.printJson(
-                    new Output(proposal.report().rules(this), isChange(), check.changes(), check.warnings()));
+                    new Output(proposal.report().rules(this), check.changed(), check.changes(), check.warnings()));
             return;
         }
-        out().println((isChange() ? "Signed" + period() : "Signed already: nothing changes") + ". "
+        out().println((check.changed() ? "Signed" + period() : "Signed already: nothing changes") + ". "
                 + proposal.report().text());
         if (trial != null) {
             out().println("They lapse automatically unless you run: " + command() + " rules keep");

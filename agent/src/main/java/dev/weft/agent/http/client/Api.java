@@ -1,5 +1,6 @@
 package dev.weft.agent.http.client;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.agent.http.console.ConsoleJson;
 import dev.weft.agent.http.json.CallerJson;
 import dev.weft.agent.http.json.DnsJson;
@@ -58,6 +59,11 @@ public final class Api {
 
     public static Call<StatusJson> status() {
         return new Call<>("GET", "/status", null, StatusJson.class);
+    }
+
+    /** The status as a tree, which spares a command that only needs the version the loading of its types. */
+    public static Call<JsonNode> version() {
+        return new Call<>("GET", "/status", null, JsonNode.class);
     }
 
     public static Call<MembersJson> members() {

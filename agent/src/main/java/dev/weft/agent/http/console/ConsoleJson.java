@@ -16,7 +16,6 @@ public final class ConsoleJson {
      * @param device the member or guest that opens it through the mesh; left out for a browser on this machine
      * @param trust the gateway and the readable relay that may be able to take the session over
      */
-    @JsonInclude(JsonInclude.Include.NON_NULL) // An older agent may still be running and not know every field.
     public record LinkRequest(
             @Nullable Long sessionSeconds,
             @Nullable String device,

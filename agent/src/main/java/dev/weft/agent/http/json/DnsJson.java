@@ -11,11 +11,6 @@ import org.jspecify.annotations.Nullable;
  * @param remarks those of the notes that call for no action
  */
 public record DnsJson(List<ZoneJson> domains, List<String> notes, List<String> remarks) {
-    /** An older agent omits the remarks. */
-    public DnsJson {
-        remarks = Objects.requireNonNullElse(remarks, List.of());
-    }
-
     /**
      * @param accepted whether this machine's settings let it use these servers
      * @param obstacle why its programs do not use them even so; null if nothing is known to be in the way

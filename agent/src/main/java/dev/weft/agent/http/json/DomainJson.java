@@ -19,11 +19,6 @@ public record DomainJson(
         @Nullable List<NamedNodeJson> acceptedBy,
         List<String> notes,
         List<String> remarks) {
-    /** An older agent omits the remarks. */
-    public DomainJson {
-        remarks = Objects.requireNonNullElse(remarks, List.of());
-    }
-
     /** The body of {@code POST /v1/domain}. */
     public record Request(@Nullable String domain) {}
 }

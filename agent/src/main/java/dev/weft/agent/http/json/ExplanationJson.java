@@ -70,13 +70,10 @@ public record ExplanationJson(
         List<String> path) {
     private static final int MAX_HISTORY = 10;
 
-    /** An older agent tells nothing of the path, and keeps no account. */
+    /** What is empty is left out of the JSON. */
     public ExplanationJson {
         reason = Objects.requireNonNullElse(reason, "");
         detail = Objects.requireNonNullElse(detail, "");
-        history = Objects.requireNonNullElse(history, List.of());
-        journal = Objects.requireNonNullElse(journal, List.of());
-        path = Objects.requireNonNullElse(path, List.of());
     }
 
     /**

@@ -32,11 +32,6 @@ public record FindingJson(
         String remedy,
         List<Remedy.Step> commands,
         @Nullable String follows) {
-    /** An older agent names no commands. */
-    public FindingJson {
-        commands = Objects.requireNonNullElse(commands, List.of());
-    }
-
     public static FindingJson of(Finding finding) {
         Code code = finding.code();
         return new FindingJson(

@@ -8,15 +8,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The guests of the network.
  *
- * @param ranges from which guests get their addresses; null from an agent before version 0.4
+ * @param ranges from which guests get their addresses
  * @param notes what keeps guests from working
- * @param remarks those of the notes that call for no action; null from an older agent
+ * @param remarks those of the notes that call for no action
  */
 public record GuestsJson(
         List<GuestJson> guests,
-        @Nullable List<String> ranges,
+        List<String> ranges,
         List<String> notes,
-        @Nullable List<String> remarks) {
+        List<String> remarks) {
 
     /**
      * A guest to add or to renew. A renewal keeps what is left out.
@@ -24,7 +24,6 @@ public record GuestsJson(
      * @param endpoint HOST or HOST:PORT at which the guest reaches the gateway; null for what that announces
      * @param dns false if the device keeps its own DNS servers
      */
-    @JsonInclude(JsonInclude.Include.NON_NULL) // An older agent may still be running and not know every field.
     public record Request(
             @Nullable String name,
             @Nullable String publicKey,
@@ -50,9 +49,5 @@ public record GuestsJson(
      * @param warnings why the guest will probably not work
      */
     public record Added(GuestJson guest, String configuration, List<String> notes, List<String> warnings) {
-        /** An older agent omits the warnings. */
-        public Added {
-            warnings = Objects.requireNonNullElse(warnings, List.of());
-        }
     }
 }

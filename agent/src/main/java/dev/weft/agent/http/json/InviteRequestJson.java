@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * @param keepRole whether the successor gets that member's last role, instead of {@code admin} and {@code owner}
  * @param phrase the recovery phrase, a secret, which then revokes that member and makes this machine an owner
  */
-@JsonInclude(JsonInclude.Include.NON_NULL) // An older agent may still be running and not know every field.
 public record InviteRequestJson(
         Long validitySeconds,
         Integer uses,

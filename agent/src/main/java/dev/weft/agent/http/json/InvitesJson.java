@@ -52,12 +52,6 @@ public record InvitesJson(List<ItemJson> invites) {
             @Nullable Long ephemeralSeconds,
             @Nullable NamedNodeJson replaces,
             @Nullable String device) {
-        /** An older agent omits the terms. */
-        public ItemJson {
-            role = Objects.requireNonNullElse(role, (admin ? Role.ADMIN : Role.MEMBER).word());
-            tags = Objects.requireNonNullElse(tags, List.of());
-        }
-
         public static ItemJson of(Invites.Item item, LedgerCopy ledger, @Nullable String device) {
             JoinTerms terms = item.invite().terms();
             NodeId replaced = item.replaces();

@@ -103,9 +103,9 @@ public record LedgerJson(
             String kind,
             String text,
             @Nullable String fact,
-            @Nullable List<String> topics,
-            @Nullable Boolean routine,
-            @Nullable Boolean counts) {
+            List<String> topics,
+            boolean routine,
+            boolean counts) {
         /** @param device in whose session it was signed, which says nothing about the agent's own routine entries */
         public static EntryJson of(LedgerPage.Item item, Optional<String> device) {
             return new EntryJson(

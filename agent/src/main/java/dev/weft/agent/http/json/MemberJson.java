@@ -67,14 +67,11 @@ public record MemberJson(
         String entryTime,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String replacedBy) {
 
-    /** An older agent omits the role, the choice of address and the evidence. */
+    /** What is empty is left out of the JSON. */
     public MemberJson {
-        meshAddress = Objects.requireNonNullElse(meshAddress, Objects.requireNonNullElse(meshIp4, meshIp6));
-        role = Objects.requireNonNullElse(role, (admin ? Role.ADMIN : Role.MEMBER).word());
         tags = Objects.requireNonNullElse(tags, List.of());
         reason = Objects.requireNonNullElse(reason, "");
         detail = Objects.requireNonNullElse(detail, "");
-        entryTime = Objects.requireNonNullElse(entryTime, since);
     }
 
     /** Whether it is a member, and not known to be offline. */

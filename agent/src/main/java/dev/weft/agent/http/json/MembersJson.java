@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
  * @param viewVersion increases with every change on the responding node
  * @param members ordered by id
  * @param guests omitted if there are none
- * @param hostNames by member id, the name in the hosts file, such as {@code node2.weft}; null from older agents
+ * @param hostNames by member id, the name in the hosts file, such as {@code node2.weft}
  */
 public record MembersJson(
         long viewVersion,
         List<MemberJson> members,
-        @Nullable Map<String, String> hostNames,
+        Map<String, String> hostNames,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<GuestJson> guests) {
 
     public MembersJson withGuests(List<GuestJson> all) {

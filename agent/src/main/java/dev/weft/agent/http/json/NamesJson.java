@@ -12,14 +12,9 @@ import org.jspecify.annotations.Nullable;
  * @param notes sentences about what keeps aliases from working
  */
 public record NamesJson(List<NameJson> names, @Nullable String tooOld, List<String> notes) {
-    /** An older agent omits the notes. */
-    public NamesJson {
-        notes = Objects.requireNonNullElse(notes, List.of());
-    }
-
     /**
      * @param addresses none for an alias whose member has left or was revoked
-     * @param hidden true only from an agent of version 0.3, where a member or a guest of this name wins
+     * @param hidden always false, since a given name prevails; programs of version 0.8 expect the field
      * @param member null unless it is an alias
      */
     public record NameJson(
@@ -33,7 +28,5 @@ public record NamesJson(List<NameJson> names, @Nullable String tooOld, List<Stri
     public record Request(
             @Nullable String name,
             @Nullable List<@Nullable String> addresses,
-            // An older agent refuses fields that it does not know.
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
-            String to) {}
+@Nullable             String to) {}
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param changed whether anything would be signed
  * @param decided what was decided from the console on the devices that would be removed
  * @param rules the check of a text of rules; null for other decisions
- * @param digest signs this difference and no other; null from an agent before version 0.7
+ * @param digest signs this difference and no other
  */
 public record PreviewJson(
         List<ChangeJson> changes,
@@ -26,14 +26,7 @@ public record PreviewJson(
         List<StopJson> stops,
         List<DecidedJson> decided,
         @Nullable RulesCheckJson rules,
-        @Nullable String digest) {
-    /** An older agent omits all that follows the notes. */
-    public PreviewJson {
-        changed = digest == null ? !changes.isEmpty() : changed;
-        stops = Objects.requireNonNullElse(stops, List.of());
-        decided = Objects.requireNonNullElse(decided, List.of());
-    }
-
+        String digest) {
     public PreviewJson withoutStops() {
         return new PreviewJson(changes, keptOut, restored, notes, changed, List.of(), decided, rules, digest);
     }
@@ -63,11 +56,6 @@ public record PreviewJson(
 
         /** It has taken an access away, which no take-back returns. */
         public static final String CLOSED = "closed";
-
-        /** An agent of version 0.7 omits the fate. */
-        public DecidedJson {
-            fate = Objects.requireNonNullElse(fate, STAYS);
-        }
     }
 
     /**
@@ -85,7 +73,7 @@ public record PreviewJson(
             String before,
             String after,
             String remedy,
-            @Nullable String effect) {
+            String effect) {
         public static ChangeJson of(Difference.Change change) {
             return new ChangeJson(
                     change.kind().word(),

@@ -17,18 +17,11 @@ import java.util.stream.Stream;
  *     order
  */
 public record ReadmissionsJson(List<NamedNodeJson> members, List<String> invites, List<String> decisions) {
-    public static final ReadmissionsJson NONE = new ReadmissionsJson(List.of(), List.of(), List.of());
-
     /** The decision that stands for a change of the network's rules. */
     public static final String RULES = Revoking.RULES;
 
     /** What it means that {@link #RULES} are kept. */
     public static final String RULES_KEPT = Revoking.RULES_KEPT;
-
-    /** An older agent omits the decisions. */
-    public ReadmissionsJson {
-        decisions = Objects.requireNonNullElse(decisions, List.of());
-    }
 
     public static ReadmissionsJson of(Readmissions some) {
         return new ReadmissionsJson(

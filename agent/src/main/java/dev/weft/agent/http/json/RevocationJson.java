@@ -29,8 +29,4 @@ public record RevocationJson(
         ReadmissionsJson keptOut,
         ReadmissionsJson restored,
         List<String> notes) {
-    /** An agent of version 0.7 omits the notes. */
-    public RevocationJson {
-        notes = Objects.requireNonNullElse(notes, List.of());
-    }
 }

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * @param restore names or ids of machines, names of invites, and the words of {@link ReadmissionsJson#decisions}, that
  *     it revoked or withdrew after the cut and that may return
  */
-@JsonInclude(JsonInclude.Include.NON_NULL) // For older agents, and so that a thousand fit into one preview.
 public record RevocationRequestJson(
         @Nullable String node,
         @Nullable Long cut,

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param declined the ranges and addresses that this machine has declined
  * @param preferred the hosts for which it prefers a route to its own network
  * @param notes what keeps any of this from working
- * @param remarks those of the notes that call for no action; null from an older agent
+ * @param remarks those of the notes that call for no action
  */
 public record RoutesJson(
         List<RouteJson> routes,
@@ -22,7 +22,7 @@ public record RoutesJson(
         List<String> declined,
         List<String> preferred,
         List<String> notes,
-        @Nullable List<String> remarks) {
+        List<String> remarks) {
     public static final String UNAPPROVED = "unapproved";
     public static final String CARRYING = "carrying";
     /** It would take over from the router or the exit that carries the traffic. */
@@ -39,13 +39,6 @@ public record RoutesJson(
     public static final String OWN = "own";
     public static final String LOCAL = "local";
     public static final String DECLINED = "declined";
-
-    /** An older agent omits the choices. */
-    public RoutesJson {
-        fallbacks = Objects.requireNonNullElse(fallbacks, List.of());
-        declined = Objects.requireNonNullElse(declined, List.of());
-        preferred = Objects.requireNonNullElse(preferred, List.of());
-    }
 
     /**
      * One member's offer.
@@ -71,8 +64,7 @@ public record RoutesJson(
      * @param range a range, or {@code exit}
      * @param node the router or the exit
      * @param as the range under which the members reach it
-     * @param fallbacks the exits that take over from that one; left out if empty, since an older agent refuses the
-     *     field
+     * @param fallbacks the exits that take over from that one
      */
     public record Request(
             @Nullable String range,
@@ -80,7 +72,7 @@ public record RoutesJson(
             @Nullable String as,
             @Nullable Boolean masquerade,
 
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
+            @Nullable
             List<String> fallbacks) {
         public Request(
                 @Nullable String range, @Nullable String node, @Nullable String as, @Nullable Boolean masquerade) {

@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
  * @param start counts the starts within this process
  * @param refused why the last restart went back to the former settings; empty if it did not
  * @param values every setting by its key, also those that the file leaves out
- * @param defaultName the name while the file has none; null from an agent of an earlier version
+ * @param defaultName the name while the file has none
  */
 public record SettingsJson(
         String file,
         int start,
         String refused,
         Map<String, Object> values,
-        @Nullable String defaultName) {}
+        String defaultName) {}

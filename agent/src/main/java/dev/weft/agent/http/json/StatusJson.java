@@ -45,13 +45,6 @@ public record StatusJson(
         long viewVersion,
         LedgerJson ledger,
         List<FindingJson> findings) {
-    /** An older agent omits the advice and the findings; the latter then follow from its other fields. */
-    public StatusJson {
-        advice = Objects.requireNonNullElse(advice, List.of());
-        findings = Objects.requireNonNullElseGet(
-                findings, () -> findingsOf(interfaceProblem, controlPlane, warnings, forks));
-    }
-
     /** That of the first finding of this kind. */
     public Remedy remedy(Code kind) {
         return findings.stream()
@@ -59,37 +52,6 @@ public record StatusJson(
                 .findFirst()
                 .map(finding -> new Remedy(finding.commands()))
                 .orElse(Remedy.PERSON);
-    }
-
-    private static List<FindingJson> findingsOf(
-            String interfaceProblem, ControlPlaneJson controlPlane, List<WarningJson> warnings, List<ForkJson> forks) {
-        List<FindingJson> findings = new ArrayList<>();
-        Code uncoded = Code.AGENT_OUTDATED;
-        warnings.forEach(warning -> findings.add(new FindingJson(
-                uncoded.word(),
-                (warning.urgent() ? Severity.ERROR : Severity.WARNING).word(),
-                warning.id(),
-                warning.name(),
-                warning.text(),
-                uncoded.cause(),
-                uncoded.advice(),
-                uncoded.remedy().steps(),
-                null)));
-        Stream.concat(
-                        Stream.of(
-                                Code.INTERFACE_BROKEN.found(interfaceProblem),
-                                Code.NOT_A_MEMBER.found(controlPlane.note())),
-                        forks.stream()
-                                .map(fork -> Code.FORK.found(ForkText.of(
-                                        fork.name(),
-                                        fork.self(),
-                                        fork.status().equals("revoked"),
-                                        false,
-                                        fork.entry(),
-                                        fork.times()))))
-                .filter(finding -> !finding.evidence().isEmpty())
-                .forEach(finding -> findings.add(FindingJson.of(finding)));
-        return findings;
     }
 
     /**

@@ -12,11 +12,6 @@ import org.jspecify.annotations.Nullable;
  * @param alsoOut the members that are out because they came in through the device
  */
 public record TakeBackJson(String device, List<String> notes, List<NamedNodeJson> alsoOut) {
-    /** An agent of version 0.7 omits who is out. */
-    public TakeBackJson {
-        alsoOut = Objects.requireNonNullElse(alsoOut, List.of());
-    }
-
     /**
      * @param since RFC 3339; null for all that was decided from the device
      * @param remove true also removes the device, which is no member

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param overTcp whether the path from this machine to the member, or to its relay, is a WebSocket
  * @param account sentences on what was tried for a direct path, what came of it, and what happens next; none for a
  *     direct tunnel that works
- * @param cause see {@link Cause}; this and the rest are left out for the past, and by an agent before 0.7
+ * @param cause see {@link Cause}; this and the rest are left out for the past
  * @param level {@code fine}, {@code doubt} or {@code bad}
  * @param summary what screens call the member
  * @param detail the cause in words, which call the member {@code it}

@@ -43,7 +43,7 @@ function notice(finding, open) {
     el('details', '',
       el('summary', '', isOnMesh ? `${server.name} reports: ` : '', ...withCommands(view ? finding.evidence.replace(COMMAND, '') : finding.evidence), ' ', el('span', 'soft', `[${finding.code}]`)),
       el('p', '', ...withCommands(`${finding.cause} ${remedy}`), ' ', entryOf(finding)),
-      ...(view ? [] : (finding.commands ?? []).map(stepOf))),
+      ...(view ? [] : finding.commands.map(stepOf))),
     view && linkTo(view, label),
     finding.id && button('plain', () => open(finding.id), `Show ${finding.name}`));
 }
