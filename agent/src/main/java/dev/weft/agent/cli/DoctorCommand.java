@@ -26,7 +26,6 @@ import dev.weft.agent.http.ManualFiles;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.client.AgentNotRunningException;
 import dev.weft.agent.http.client.Api;
-import dev.weft.agent.http.client.RefusedException;
 import dev.weft.agent.http.connection.SocketException;
 import dev.weft.agent.http.json.FindingJson;
 import dev.weft.agent.http.json.MemberJson;
@@ -45,7 +44,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -221,10 +219,11 @@ final class DoctorCommand extends WeftCommand {
                     .toList();
             findings.addAll(doctor.ofRunning(status, others, duties, Version.text(), NextStep.upgrade(paths())));
             if (agent.ask(Api.rendezvous()).suggested()) {
-                findings.add(Check.found(
-                        "internet",
-                        Code.NO_PUBLIC_MEMBER,
-                        "no member has a public address; machines in other networks need a forwarded port, or the rendezvous"));
+                findings.add(
+                        Check.found(
+                                "internet",
+                                Code.NO_PUBLIC_MEMBER,
+                                "no member has a public address; machines in other networks need a forwarded port, or the rendezvous"));
             }
             agent.ask(Api.risks()).risks().forEach(risk -> findings.add(Check.of(RISK, risk)));
         } catch (AgentNotRunningException e) {

@@ -12,7 +12,6 @@ import dev.weft.agent.cli.text.TimeConverter;
 import dev.weft.agent.cli.text.TimeText;
 import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.client.Call;
-import dev.weft.agent.http.client.RefusedException;
 import dev.weft.agent.http.json.LedgerJson;
 import dev.weft.agent.http.json.LedgerJson.DisputeJson;
 import dev.weft.agent.http.json.MemberJson;
@@ -145,7 +144,7 @@ final class LedgerCommand extends WeftCommand {
                 .with("after", after)
                 .with("before", before)
                 .with("newest", after == null)
-.with("cutOff", true)
+                .with("cutOff", true)
                 .with("limit", limit == null ? DEFAULT_LIMIT : limit);
         LedgerJson ledger = ask(query);
         if (output.isJson()) {
@@ -167,9 +166,7 @@ final class LedgerCommand extends WeftCommand {
                     Table.Cell.of(entry.authorName()),
                     new Table.Cell(ShortRef.of(entry.entry()), Style.DIM),
                     Table.Cell.of(entry.kind()),
-                    new Table.Cell(
-                            TimeText.local(entry.text()),
-                            entry.counts() ? Style.PLAIN : Style.DIM));
+                    new Table.Cell(TimeText.local(entry.text()), entry.counts() ? Style.PLAIN : Style.DIM));
         }
         addReports(reports, Instant.MAX, table);
         table.print(screen());

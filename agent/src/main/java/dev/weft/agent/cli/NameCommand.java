@@ -62,12 +62,10 @@ final class NameCommand extends WeftCommand {
                     Table.Cell.of(member == null ? String.join(" ", name.addresses()) : "those of " + member.name()),
                     Table.Cell.of(name.givenBy().name()),
                     name.addresses().isEmpty()
-                                    ? new Table.Cell(
-                                            member == null
-                                                    ? "withheld: add it again, or remove it"
-                                                    : "its member is gone",
-                                            Style.RED)
-                                    : new Table.Cell("in use", Style.GREEN));
+                            ? new Table.Cell(
+                                    member == null ? "withheld: add it again, or remove it" : "its member is gone",
+                                    Style.RED)
+                            : new Table.Cell("in use", Style.GREEN));
         }
         table.print(output.screen(command));
         if (names.tooOld() != null) {

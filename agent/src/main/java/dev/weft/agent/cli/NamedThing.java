@@ -21,7 +21,8 @@ final class NamedThing {
     private NamedThing() {}
 
     /**
-     * @param member is given a member's id, also for an alias; or what was typed, if the name is unknown, so that the request about a member reports that
+     * @param member is given a member's id, also for an alias; or what was typed, if the name is unknown, so that the
+     *     request about a member reports that
      */
     static void dispatch(WeftCommand command, String typed, Consumer<LookupJson> other, Consumer<String> member) {
         Optional<LookupJson> found = find(command, typed);

@@ -3,7 +3,6 @@ package dev.weft.agent.daemon;
 import dev.weft.agent.hosts.WantedNames;
 import dev.weft.agent.instance.FolderOwner;
 import dev.weft.agent.instance.SocketLocation;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Pattern;

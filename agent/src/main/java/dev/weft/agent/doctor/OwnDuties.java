@@ -3,7 +3,6 @@ package dev.weft.agent.doctor;
 import dev.weft.agent.firewall.Duties;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.client.Api;
-import dev.weft.agent.http.client.RefusedException;
 import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.RoutesJson;
 import dev.weft.controlplane.Service;
@@ -27,14 +26,14 @@ public final class OwnDuties {
     public static Duties of(AgentClient agent, MemberJson self) {
         boolean isRelay =
                 self.services().stream().anyMatch(service -> service.name().equals(Service.RELAY));
-            return of(
-                    agent.ask(Api.routes()).routes().stream()
-                            .filter(route -> route.router().id().equals(self.id()))
-                            .map(OwnDuties::offer)
-                            .toList(),
-                    agent.ask(Api.guests()).guests().stream()
-                            .anyMatch(guest -> guest.gateway().id().equals(self.id())),
-                    isRelay);
+        return of(
+                agent.ask(Api.routes()).routes().stream()
+                        .filter(route -> route.router().id().equals(self.id()))
+                        .map(OwnDuties::offer)
+                        .toList(),
+                agent.ask(Api.guests()).guests().stream()
+                        .anyMatch(guest -> guest.gateway().id().equals(self.id())),
+                isRelay);
     }
 
     private static Offer offer(RoutesJson.RouteJson route) {

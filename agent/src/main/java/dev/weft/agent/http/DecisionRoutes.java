@@ -24,7 +24,6 @@ import dev.weft.agent.http.json.GuestsJson;
 import dev.weft.agent.http.json.InviteRequestJson;
 import dev.weft.agent.http.json.LeaveJson;
 import dev.weft.agent.http.json.NamesJson;
-import dev.weft.agent.http.json.PreviewRequestJson;
 import dev.weft.agent.http.json.RecoveryKeyRequestJson;
 import dev.weft.agent.http.json.RecoveryRequestJson;
 import dev.weft.agent.http.json.RemovalJson;
@@ -49,13 +48,12 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * The table of all decisions. Each is signed at its path below {@code /v1}, and shown at the same path below
- * {@code /v1/previews}. A parameter would not do for that, since an earlier agent would ignore it and sign.
+ * {@code /v1/previews}. A parameter would not do for that, since a misspelt one would be ignored, and the decision
+ * signed.
  */
 record DecisionRoutes(AgentNode agent, Decisions decisions, Console console, RoutesConfig routes) {
     /** The parameters of a request to sign, and the fields of the problems that concern them. */
@@ -85,7 +83,11 @@ record DecisionRoutes(AgentNode agent, Decisions decisions, Console console, Rou
         add(POST, "/recovery", asked -> owners.recover(asked.body(RecoveryRequestJson.class)));
         add(POST, "/recovery/key", asked -> owners.setRecoveryKey(asked.body(RecoveryKeyRequestJson.class)));
         add(POST, "/members/{idOrName}/accept-fork", asked -> owners.acceptFork(asked.name(), view -> status()));
-        add(PUT, "/members/{idOrName}/tags", asked -> setTags(asked.name(), asked.body(TagsRequestJson.class)));
+        add(
+                PUT,
+                "/members/{idOrName}/tags",
+                asked -> new RulesDecisions(agent)
+                        .setTags(asked.name(), asked.body(TagsRequestJson.class), new TagRoutes(agent)::list));
         add(
                 POST,
                 "/rules",
@@ -125,32 +127,15 @@ record DecisionRoutes(AgentNode agent, Decisions decisions, Console console, Rou
         add(POST, "/rendezvous", asked -> new RendezvousSwitch(agent).on(asked.body(RendezvousJson.Request.class)));
         add(DELETE, "/rendezvous", asked -> new RendezvousSwitch(agent).off());
 
-        // Where earlier versions have offered some of these previews.
-        preview(
-                POST,
-                "/v1/revocations/preview",
-                asked -> removals.revoke(List.of(asked.body(RevocationRequestJson.class))));
-        preview(POST, "/v1/previews", asked -> oneOf(asked, invites, removals, owners));
-
         routes.exception(ExpectationGuard.OverridableException.class, (e, context) -> refuse(context, e, OVERRIDE));
         routes.exception(Decisions.OutdatedException.class, (e, context) -> refuse(context, e, DIGEST));
     }
 
     private static InviteRequestJson checked(DecisionRequest asked, InviteRequestJson request) {
-        if (request.phrase() != null) {
-            requireSocketForPhrase(asked);
-        }
-        return request;
-    }
-
-    private static void requireSocketForPhrase(DecisionRequest asked) {
-        if (!AccessCheck.isOnSocket(asked.context())) {
+        if (request.phrase() != null && !AccessCheck.isOnSocket(asked.context())) {
             throw new Problem(403, "the recovery phrase is not accepted from a browser: use 'weft recover'");
         }
-    }
-
-    private Decision setTags(String holder, TagsRequestJson request) {
-        return new RulesDecisions(agent).setTags(holder, request, new TagRoutes(agent)::list);
+        return request;
     }
 
     /** @param confirms whether the answer says which members know of it */
@@ -173,7 +158,10 @@ record DecisionRoutes(AgentNode agent, Decisions decisions, Console console, Rou
     }
 
     private void add(HandlerType method, String path, Function<DecisionRequest, Decision> reader) {
-        preview(method, "/v1/previews" + path, reader);
+        routes.addHttpHandler(
+                method,
+                "/v1/previews" + path,
+                context -> Answers.json(context, decisions.preview(second -> read(reader, context, second))));
         routes.addHttpHandler(method, "/v1" + path, context -> {
             String digest = context.queryParam(DIGEST);
             Object answer = decisions.sign(
@@ -191,13 +179,6 @@ record DecisionRoutes(AgentNode agent, Decisions decisions, Console console, Rou
         });
     }
 
-    private void preview(HandlerType method, String path, Function<DecisionRequest, Decision> reader) {
-        routes.addHttpHandler(
-                method,
-                path,
-                context -> Answers.json(context, decisions.preview(second -> read(reader, context, second))));
-    }
-
     private static Decision read(Function<DecisionRequest, Decision> reader, Context context, long second) {
         try {
             return reader.apply(new DecisionRequest(context, second));
@@ -210,38 +191,5 @@ record DecisionRoutes(AgentNode agent, Decisions decisions, Console console, Rou
 
     private static void refuse(Context context, Exception cause, String field) {
         ProblemAnswers.answer(context, ProblemJson.of(409, String.valueOf(cause.getMessage()), field));
-    }
-
-    private Decision oneOf(DecisionRequest asked, InviteDecisions invites, Removals removals, OwnerDecisions owners) {
-        PreviewRequestJson request = asked.body(PreviewRequestJson.class);
-        if (request.recovery() != null) {
-            requireSocketForPhrase(asked);
-        }
-        if (Stream.of(
-                                request.revocations(),
-                                request.role(),
-                                request.replacement(),
-                                request.recovery(),
-                                request.tags(),
-                                request.withdrawal(),
-                                Boolean.TRUE.equals(request.leave()) ? "" : null)
-                        .filter(Objects::nonNull)
-                        .count()
-                != 1) {
-            throw new Problem(
-                    400, "give exactly one of revocations, role, tags, replacement, recovery, withdrawal and leave");
-        } else if (request.revocations() != null) {
-            return removals.revoke(request.revocations());
-        } else if (request.replacement() != null) {
-            RequestException.required("replace", request.replacement().replace());
-            return invites.issue(checked(asked, request.replacement()));
-        } else if (request.tags() != null) {
-            return setTags(RequestException.required("member", request.tags().member()), request.tags());
-        } else if (request.withdrawal() != null) {
-            return invites.withdraw(RequestException.required("withdrawal", request.withdrawal()));
-        } else if (request.recovery() != null) {
-            return owners.recovery(request.recovery());
-        }
-        return request.role() != null ? owners.setRole(request.role()) : leave(false);
     }
 }

@@ -4,7 +4,6 @@ import dev.weft.controlplane.rules.AccessChange;
 import dev.weft.controlplane.rules.RuleException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * The effect that proposed rules would have, combined with other authors' rules. Members that are not listed are open

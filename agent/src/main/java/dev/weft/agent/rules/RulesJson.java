@@ -1,7 +1,6 @@
 package dev.weft.agent.rules;
 
 import java.util.List;
-import java.util.Objects;
 
 /**
  * The access rules in force. Members are identified as in rules: by name, or by id if the name is ambiguous.
@@ -38,6 +37,5 @@ public record RulesJson(
             String text,
             boolean self,
             boolean network,
-            List<String> notes) {
-    }
+            List<String> notes) {}
 }

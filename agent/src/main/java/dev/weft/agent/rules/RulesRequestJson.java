@@ -1,6 +1,5 @@
 package dev.weft.agent.rules;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.weft.agent.rules.edit.RulesEdit;
 import dev.weft.agent.rules.edit.Versions;
 import dev.weft.controlplane.rules.RuleException;

@@ -4,18 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.http.AgentServer;
 import dev.weft.agent.http.client.AgentClient;
-import dev.weft.agent.http.json.FindingJson;
-import dev.weft.agent.http.json.StatusJson;
-import dev.weft.agent.http.view.Views;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Fork;
 import dev.weft.program.command.ExitCode;
-import dev.weft.program.json.Json;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;

@@ -173,11 +173,10 @@ class ConsoleAccessTest {
             assertThat(server.routes()).contains(route.replace("chat", "{name}"));
             TestHttp.problem(ask(route, session, "{}"), 403, "Unix socket");
         }
-        TestHttp.problem(ask("POST /v1/previews", session, "{\"recovery\":{}}"), 403, "phrase");
+        TestHttp.problem(ask("POST /v1/previews/recovery", session, "{}"), 403, "Unix socket");
         String replacement = "{\"replace\":\"node2\",\"phrase\":\"words\"}";
         TestHttp.problem(ask("POST /v1/invites", session, replacement), 403, "phrase");
         TestHttp.problem(ask("POST /v1/previews/invites", session, replacement), 403, "phrase");
-        TestHttp.problem(ask("POST /v1/previews", session, "{\"replacement\":" + replacement + "}"), 403, "phrase");
     }
 
     @Test

@@ -2,16 +2,13 @@ package dev.weft.agent.cli.command;
 
 import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.client.Call;
-import dev.weft.agent.http.client.RefusedException;
 import dev.weft.agent.http.json.GuestJson;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.rules.EnforcementJson;
 import dev.weft.agent.rules.RulesJson;
 import dev.weft.controlplane.surroundings.Surroundings;
 import java.time.Duration;
-import java.util.List;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Waits for the members to confirm a decision, and says which of them have. */
 public final class EnforcementReport {
@@ -41,7 +38,8 @@ public final class EnforcementReport {
         Clock clock = Clock.system();
         long end = clock.monotonicMillis() + WAIT_MILLIS;
         EnforcementReport report = now(command, source);
-        while (report.state.waiting().stream().anyMatch(member -> member.reason().equals(EnforcementJson.PENDING))
+        while (report.state.waiting().stream()
+                        .anyMatch(member -> member.reason().equals(EnforcementJson.PENDING))
                 && clock.monotonicMillis() < end) {
             Surroundings.current().pause(PAUSE.toMillis());
             report = now(command, source);
@@ -52,7 +50,7 @@ public final class EnforcementReport {
     /** A gateway that has not confirmed treats its guest as before. */
     public String textFor(GuestJson guest) {
         boolean waits = state.waiting().stream()
-                        .anyMatch(member -> member.id().equals(guest.gateway().id()));
+                .anyMatch(member -> member.id().equals(guest.gateway().id()));
         return text()
                 + (waits
                         ? "\nUntil its gateway " + guest.gateway().name() + " has applied that, " + guest.name()

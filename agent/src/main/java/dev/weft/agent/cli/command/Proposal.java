@@ -6,7 +6,6 @@ import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.client.Call;
 import dev.weft.agent.http.client.RefusedException;
 import dev.weft.agent.http.json.PreviewJson;
-import dev.weft.agent.http.json.TakeBackJson;
 import dev.weft.agent.rules.EnforcementJson;
 import dev.weft.program.command.CliException;
 import dev.weft.program.command.Terminal;

@@ -48,7 +48,8 @@ public final class Restart {
         AgentClient agent = new AgentClient(command.paths().socket());
         SettingsJson running;
         try {
-            running = command.waiting("for the agent to answer", () -> command.accepted(agent).ask(Api.settings()));
+            running = command.waiting(
+                    "for the agent to answer", () -> command.accepted(agent).ask(Api.settings()));
         } catch (AgentNotRunningException e) {
             return Optional.empty();
         }
@@ -91,7 +92,9 @@ public final class Restart {
     /** The name that this member has while its settings give none: the running agent's, or else the host's. */
     public static String defaultName(WeftCommand command) {
         try {
-            return command.accepted(new AgentClient(command.paths().socket(), NAME_LIMIT)).ask(Api.settings()).defaultName();
+            return command.accepted(new AgentClient(command.paths().socket(), NAME_LIMIT))
+                    .ask(Api.settings())
+                    .defaultName();
         } catch (SocketException | RefusedException e) {
             return HostName.read();
         }

@@ -163,7 +163,9 @@ public abstract class WeftCommand implements Callable<Integer> {
     /** Queries the running agent; if there is none, the error says what to do first. */
     public final <T> T ask(Call<T> call) {
         try {
-            return waiting("for the agent to answer", () -> accepted(new AgentClient(paths().socket())).ask(call));
+            return waiting(
+                    "for the agent to answer",
+                    () -> accepted(new AgentClient(paths().socket())).ask(call));
         } catch (AgentNotRunningException e) {
             requireMembership();
             throw explained(e);
@@ -185,7 +187,8 @@ public abstract class WeftCommand implements Callable<Integer> {
     private void requireRecent(String version) {
         if (version.matches("0\\.[1-7]\\..*")) {
             throw new CliException(
-                    "the agent still runs version " + version + ", which is too old for this command: stop and start it",
+                    "the agent still runs version " + version
+                            + ", which is too old for this command: stop and start it",
                     NextStep.upgrade(paths()));
         }
     }

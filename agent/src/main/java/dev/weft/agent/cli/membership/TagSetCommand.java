@@ -44,7 +44,7 @@ final class TagSetCommand extends DecidingCommand {
     @Override
     protected void run() {
         tags = tags.stream().distinct().toList();
-        Call<TagsJson> call = Api.setTags(named(member, "member"), new TagsRequestJson(member, tags, declare));
+        Call<TagsJson> call = Api.setTags(named(member, "member"), new TagsRequestJson(null, tags, declare));
         String wanted =
                 tags.isEmpty() ? "no tags" : (tags.size() == 1 ? "the tag " : "the tags ") + String.join(", ", tags);
         String heading = tags.isEmpty()

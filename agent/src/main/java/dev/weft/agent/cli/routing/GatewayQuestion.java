@@ -3,7 +3,6 @@ package dev.weft.agent.cli.routing;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.ConfirmationPrompt;
 import dev.weft.agent.http.client.Api;
-import dev.weft.agent.http.client.RefusedException;
 import dev.weft.agent.http.json.GatewaysJson;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

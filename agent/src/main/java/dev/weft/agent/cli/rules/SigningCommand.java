@@ -101,8 +101,7 @@ abstract class SigningCommand extends DecidingCommand {
         }
 
         // What was confirmed, merged or worked out from one version must not replace a later one.
-        boolean isPinned =
-                person != null || isMerged || base != null;
+        boolean isPinned = person != null || isMerged || base != null;
         String version = ifVersion == null && isPinned ? check.version() : ifVersion;
         RulesRequestJson edited = request;
         Proposal<RulesJson> proposal = propose(

@@ -29,13 +29,12 @@ record Admission(Doorkeeper keeper, RoutingMachine machine, Supplier<RulesContro
      * All that an admin's session may change, or preview. What concerns the machine itself, the recovery phrase or
      * further links stays with the Unix socket.
      */
-    private static final Pattern CHANGES =
-            Pattern.compile("POST /v1/(previews|rules/(check|merge)|console/(session|qr|keys))"
-                    + "|POST /v1/(previews/)?(invites|revocations|removals|take-backs|roles|names|rules(/keep)?)"
-                    + "|POST /v1/(previews/)?(routes/(approve|remove)|guests(/[^/]+(/renew)?)?)"
-                    + "|(POST|DELETE) /v1/(previews/)?(domain|dns|rendezvous)"
-                    + "|PUT /v1/(previews/)?members/[^/]+/tags"
-                    + "|DELETE /v1/(console(/sessions/[^/]+)?|(previews/)?(invites|guests|names)/[^/]+)");
+    private static final Pattern CHANGES = Pattern.compile("POST /v1/(rules/(check|merge)|console/(session|qr|keys))"
+            + "|POST /v1/(previews/)?(invites|revocations|removals|take-backs|roles|names|rules(/keep)?)"
+            + "|POST /v1/(previews/)?(routes/(approve|remove)|guests(/[^/]+(/renew)?)?)"
+            + "|(POST|DELETE) /v1/(previews/)?(domain|dns|rendezvous)"
+            + "|PUT /v1/(previews/)?members/[^/]+/tags"
+            + "|DELETE /v1/(console(/sessions/[^/]+)?|(previews/)?(invites|guests|names)/[^/]+)");
 
     /** What is the same on every machine, and what a browser loads before it can send a secret. */
     private static final Pattern FILES = Pattern.compile("(GET|HEAD) (/|/assets/[^/]+|/manual(/.*)?)");

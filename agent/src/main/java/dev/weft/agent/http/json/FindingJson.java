@@ -6,7 +6,6 @@ import dev.weft.agent.finding.Severity;
 import dev.weft.program.command.Remedy;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**

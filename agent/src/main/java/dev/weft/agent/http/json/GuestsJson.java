@@ -1,8 +1,6 @@
 package dev.weft.agent.http.json;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,11 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param notes what keeps guests from working
  * @param remarks those of the notes that call for no action
  */
-public record GuestsJson(
-        List<GuestJson> guests,
-        List<String> ranges,
-        List<String> notes,
-        List<String> remarks) {
+public record GuestsJson(List<GuestJson> guests, List<String> ranges, List<String> notes, List<String> remarks) {
 
     /**
      * A guest to add or to renew. A renewal keeps what is left out.
@@ -48,6 +42,5 @@ public record GuestsJson(
      * @param configuration for WireGuard's apps, complete but for the private key
      * @param warnings why the guest will probably not work
      */
-    public record Added(GuestJson guest, String configuration, List<String> notes, List<String> warnings) {
-    }
+    public record Added(GuestJson guest, String configuration, List<String> notes, List<String> warnings) {}
 }

@@ -1,13 +1,11 @@
 package dev.weft.agent.http.json;
 
 import dev.weft.controlplane.LedgerCopy;
-import dev.weft.controlplane.Role;
 import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.inquiry.Invites;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**

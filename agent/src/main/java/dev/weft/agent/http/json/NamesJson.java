@@ -1,8 +1,6 @@
 package dev.weft.agent.http.json;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,5 +26,5 @@ public record NamesJson(List<NameJson> names, @Nullable String tooOld, List<Stri
     public record Request(
             @Nullable String name,
             @Nullable List<@Nullable String> addresses,
-@Nullable             String to) {}
+            @Nullable String to) {}
 }

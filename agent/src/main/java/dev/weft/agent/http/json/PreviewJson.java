@@ -3,7 +3,6 @@ package dev.weft.agent.http.json;
 import dev.weft.agent.rules.RulesCheckJson;
 import dev.weft.controlplane.ledger.inquiry.Difference;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,13 +66,7 @@ public record PreviewJson(
      * @param remedy how to repair what would stop working; empty if nothing is needed
      */
     public record ChangeJson(
-            String kind,
-            String id,
-            String subject,
-            String before,
-            String after,
-            String remedy,
-            String effect) {
+            String kind, String id, String subject, String before, String after, String remedy, String effect) {
         public static ChangeJson of(Difference.Change change) {
             return new ChangeJson(
                     change.kind().word(),

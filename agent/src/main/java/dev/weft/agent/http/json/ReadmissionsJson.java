@@ -4,7 +4,6 @@ import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.ledger.plan.Revoking;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 

@@ -1,7 +1,6 @@
 package dev.weft.agent.http.json;
 
 import java.util.List;
-import java.util.Objects;
 
 /**
  * A revocation and its consequences.
@@ -28,5 +27,4 @@ public record RevocationJson(
         List<String> openInvites,
         ReadmissionsJson keptOut,
         ReadmissionsJson restored,
-        List<String> notes) {
-}
+        List<String> notes) {}

@@ -1,6 +1,5 @@
 package dev.weft.agent.http.json;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

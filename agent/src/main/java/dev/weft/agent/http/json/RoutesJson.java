@@ -1,8 +1,6 @@
 package dev.weft.agent.http.json;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,8 +70,7 @@ public record RoutesJson(
             @Nullable String as,
             @Nullable Boolean masquerade,
 
-            @Nullable
-            List<String> fallbacks) {
+            @Nullable List<String> fallbacks) {
         public Request(
                 @Nullable String range, @Nullable String node, @Nullable String as, @Nullable Boolean masquerade) {
             this(range, node, as, masquerade, null);

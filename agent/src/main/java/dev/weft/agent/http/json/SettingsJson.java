@@ -1,7 +1,6 @@
 package dev.weft.agent.http.json;
 
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The settings with which the agent runs.
@@ -12,9 +11,4 @@ import org.jspecify.annotations.Nullable;
  * @param values every setting by its key, also those that the file leaves out
  * @param defaultName the name while the file has none
  */
-public record SettingsJson(
-        String file,
-        int start,
-        String refused,
-        Map<String, Object> values,
-        String defaultName) {}
+public record SettingsJson(String file, int start, String refused, Map<String, Object> values, String defaultName) {}

@@ -1,14 +1,9 @@
 package dev.weft.agent.http.json;
 
-import dev.weft.agent.diagnosis.ForkText;
 import dev.weft.agent.finding.Code;
-import dev.weft.agent.finding.Severity;
 import dev.weft.program.command.Remedy;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

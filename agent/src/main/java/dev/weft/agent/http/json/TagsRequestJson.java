@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The body of {@code PUT /v1/members/{idOrName}/tags}.
  *
- * @param member a member or a guest; only for a preview, since the route has it in its path
+ * @param member ignored, since the route has it in its path; programs of version 0.8 may send it
  * @param tags all the tags that it is to have
  * @param declare whether to accept tags that the rules do not know yet
  */
