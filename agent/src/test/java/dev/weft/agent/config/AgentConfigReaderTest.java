@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.weft.agent.testing.OfferOfVersion01;
+import dev.weft.agent.testing.StoredStates;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.coordinator.CoordinatorAddress;
 import dev.weft.controlplane.planes.PlaneKind;
@@ -201,12 +201,12 @@ class AgentConfigReaderTest {
 
     @Test
     void version01FilesKeepTheirMeaning() {
-        AgentConfig sample = AgentConfigReader.read(OfferOfVersion01.file("weft.toml"), "myhost");
+        AgentConfig sample = AgentConfigReader.read(StoredStates.folder("0.1").resolve("weft.toml"), "myhost");
         assertThat(sample).usingRecursiveComparison().ignoringFields("nat").isEqualTo(DEFAULTS);
         assertThat(sample.nat())
                 .as("its 'relay = false' stays a refusal")
                 .isEqualTo(new NatSettings(false, true, true));
-        assertThat(AgentConfigReader.read(OfferOfVersion01.file("every-setting.toml"), "myhost"))
+        assertThat(AgentConfigReader.read(StoredStates.folder("0.1").resolve("every-setting.toml"), "myhost"))
                 .isEqualTo(everySetting(null, PlaneSettings.usual(), HookSettings.NONE));
     }
 

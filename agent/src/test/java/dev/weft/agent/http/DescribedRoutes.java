@@ -1,7 +1,7 @@
 package dev.weft.agent.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.weft.agent.testing.OfferOfVersion01;
+import dev.weft.agent.testing.PreviousOffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -52,7 +52,7 @@ final class DescribedRoutes {
     }
 
     private static String needs(String route, String name) {
-        return route + OfferOfVersion01.NEEDS + name;
+        return route + PreviousOffer.NEEDS + name;
     }
 
     private void need(String route, String name, JsonNode required) {

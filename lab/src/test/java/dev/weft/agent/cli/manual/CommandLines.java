@@ -1,6 +1,6 @@
 package dev.weft.agent.cli.manual;
 
-import dev.weft.agent.testing.OfferOfVersion01;
+import dev.weft.agent.testing.PreviousOffer;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -30,7 +30,7 @@ final class CommandLines {
                 }
             }
             if (option.required()) {
-                lines.add(name + OfferOfVersion01.NEEDS + option.longestName());
+                lines.add(name + PreviousOffer.NEEDS + option.longestName());
             }
         }
         addWords(lines, name, command.getCommandSpec().positionalParameters());

@@ -1,21 +1,23 @@
 package dev.weft.agent.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weft.agent.cli.CommandRun;
 import dev.weft.agent.testing.FakeAgentNode;
-import dev.weft.agent.testing.OfferOfVersion01;
+import dev.weft.agent.testing.PreviousOffer;
 import dev.weft.controlplane.metrics.PrometheusText;
 import dev.weft.program.json.Json;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Programs and dashboards that were made for version 0.1 keep working; other tests check the description itself. */
-class InterfaceOfVersion01Test {
+/** What was made for the previous version keeps working; other tests check the description itself. */
+class PreviousInterfaceTest {
     /** One for each family that the control plane's counters have. */
-    static final Map<String, Long> COUNTERS =
+    private static final Map<String, Long> COUNTERS =
             Map.of("dropped.malformed", 1L, "entries.new", 1L, "datagrams.sent", 1L, "bytes.sent", 1L, "else", 1L);
 
     private final FakeAgentNode agent = new FakeAgentNode();
@@ -24,7 +26,7 @@ class InterfaceOfVersion01Test {
     @AutoClose
     final AgentServer server;
 
-    InterfaceOfVersion01Test(@TempDir Path folder) {
+    PreviousInterfaceTest(@TempDir Path folder) {
         http = new TestHttp(folder.resolve("run/weft.sock"));
         server = AgentServer.start(agent, http.socket());
     }
@@ -33,7 +35,8 @@ class InterfaceOfVersion01Test {
     void everyRouteAndFieldStillExists() throws IOException {
         JsonNode document = Json.tree(http.get("/openapi.json").body());
 
-        OfferOfVersion01.assertKept("routes.txt", DescribedRoutes.of(document));
+        PreviousOffer.assertKept(
+                DescribedRoutes.of(Json.tree(PreviousOffer.read("openapi.json"))), DescribedRoutes.of(document));
     }
 
     @Test
@@ -42,6 +45,15 @@ class InterfaceOfVersion01Test {
 
         PrometheusText metrics = PrometheusText.parse(TestHttp.text(http.get("/metrics")));
 
-        OfferOfVersion01.assertKept("metrics.txt", metrics.families());
+        PreviousOffer.assertKept(PreviousOffer.read("metrics.txt").lines().toList(), metrics.families());
+    }
+
+    @Test
+    void everySettingStillExistsWithItsDefault(@TempDir Path folder) throws IOException {
+        Files.writeString(folder.resolve("weft.toml"), "name = \"node1\"\n");
+
+        PreviousOffer.assertKept(
+                PreviousOffer.read("settings.txt").lines().toList(),
+                CommandRun.print(folder, "config").lines().toList());
     }
 }
