@@ -3,7 +3,6 @@ package dev.weft.agent.daemon;
 import dev.weft.agent.hosts.WantedNames;
 import dev.weft.agent.instance.FolderOwner;
 import dev.weft.agent.instance.SocketLocation;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -101,16 +100,5 @@ public record AgentPaths(Path stateFolder, Path socket, Path configFile) {
     /** Where a recovery phrase waits to be written down, if there was no terminal to show it on. */
     public Path recoveryPhraseFile() {
         return stateFolder.resolve("recovery-phrase");
-    }
-
-    /**
-     * The socket to connect to. An unnamed version 0.1 agent that is still running listens directly on the well-known
-     * socket.
-     *
-     * @return {@link #socket}, unless only the well-known socket exists
-     */
-    public Path clientSocket() {
-        boolean isDefault = socket.equals(usual().socket());
-        return isDefault && !Files.exists(socket) && Files.exists(WELL_KNOWN_SOCKET) ? WELL_KNOWN_SOCKET : socket;
     }
 }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,14 +34,6 @@ public record AccessJson(
         List<String> caveats,
         List<String> path,
         String obstacle) {
-    /** An older agent omits the protocol, the caveats, the path and the obstacle. */
-    public AccessJson {
-        obstacle = Objects.requireNonNullElse(obstacle, "");
-        protocol = Objects.requireNonNullElse(protocol, "");
-        path = Objects.requireNonNullElse(path, List.of());
-        caveats = Objects.requireNonNullElse(caveats, List.of());
-    }
-
     /**
      * The reason that decides the answer, a line rather than a default; null if no rules apply, or an obstacle decides.
      */

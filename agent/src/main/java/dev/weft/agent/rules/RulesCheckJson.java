@@ -4,7 +4,6 @@ import dev.weft.controlplane.rules.AccessChange;
 import dev.weft.controlplane.rules.RuleException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * The effect that proposed rules would have, combined with other authors' rules. Members that are not listed are open
@@ -36,17 +35,6 @@ public record RulesCheckJson(
         List<String> warnings,
         List<FaultJson> broken,
         String refusal) {
-    /** An older agent omits the notes and all that follows them. */
-    public RulesCheckJson {
-        notes = Objects.requireNonNullElse(notes, List.of());
-        changes = Objects.requireNonNullElse(changes, List.of());
-        faults = Objects.requireNonNullElse(faults, List.of());
-        version = Objects.requireNonNullElse(version, "");
-        warnings = Objects.requireNonNullElse(warnings, List.of());
-        broken = Objects.requireNonNullElse(broken, List.of());
-        refusal = Objects.requireNonNullElse(refusal, "");
-    }
-
     /** The sentences about who gains access. */
     public List<String> gains() {
         return changes.stream()

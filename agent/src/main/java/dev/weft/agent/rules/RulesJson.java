@@ -1,7 +1,6 @@
 package dev.weft.agent.rules;
 
 import java.util.List;
-import java.util.Objects;
 
 /**
  * The access rules in force. Members are identified as in rules: by name, or by id if the name is ambiguous.
@@ -14,12 +13,6 @@ import java.util.Objects;
  */
 public record RulesJson(
         List<SignedJson> rules, String trouble, List<String> open, List<String> unconfirmed, String version) {
-    /** An older agent omits the last two. */
-    public RulesJson {
-        unconfirmed = Objects.requireNonNullElse(unconfirmed, List.of());
-        version = Objects.requireNonNullElse(version, "");
-    }
-
     /**
      * One author's rules.
      *
@@ -44,10 +37,5 @@ public record RulesJson(
             String text,
             boolean self,
             boolean network,
-            List<String> notes) {
-        /** An older agent omits the notes. */
-        public SignedJson {
-            notes = Objects.requireNonNullElse(notes, List.of());
-        }
-    }
+            List<String> notes) {}
 }

@@ -4,18 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.http.AgentServer;
 import dev.weft.agent.http.client.AgentClient;
-import dev.weft.agent.http.json.FindingJson;
-import dev.weft.agent.http.json.StatusJson;
-import dev.weft.agent.http.view.Views;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Fork;
 import dev.weft.program.command.ExitCode;
-import dev.weft.program.json.Json;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -156,21 +151,6 @@ class DoctorCommandTest {
             assertThat(doctor).doesNotContain("no other route");
             assertThat(metrics).contains("\nweft_warnings 2\n", "\nweft_enforcement_failed 0\n");
         }
-    }
-
-    @Test
-    void anOlderAgentsWarningsBecomeFindings() throws IOException {
-        FakeAgentNode agent = new FakeAgentNode();
-        agent.interfaceProblem = "no such device";
-        agent.findings = List.of(Code.TUNNEL_SILENT.found("nothing comes back"));
-        ObjectNode old =
-                (ObjectNode) new ObjectMapper().readTree(Json.bytes(Views.status(agent, agent.controlPlane.snapshot)));
-        old.remove(List.of("findings", "advice"));
-
-        assertThat(Json.read(Json.bytes(old), StatusJson.class).findings())
-                .allMatch(FindingJson::needsAction)
-                .extracting(FindingJson::evidence)
-                .containsExactly("nothing comes back", "no such device");
     }
 
     @Test

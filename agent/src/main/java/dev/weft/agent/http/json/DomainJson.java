@@ -1,7 +1,6 @@
 package dev.weft.agent.http.json;
 
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,11 +18,6 @@ public record DomainJson(
         @Nullable List<NamedNodeJson> acceptedBy,
         List<String> notes,
         List<String> remarks) {
-    /** An older agent omits the remarks. */
-    public DomainJson {
-        remarks = Objects.requireNonNullElse(remarks, List.of());
-    }
-
     /** The body of {@code POST /v1/domain}. */
     public record Request(@Nullable String domain) {}
 }

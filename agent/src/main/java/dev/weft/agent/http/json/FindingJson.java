@@ -6,7 +6,6 @@ import dev.weft.agent.finding.Severity;
 import dev.weft.program.command.Remedy;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,11 +31,6 @@ public record FindingJson(
         String remedy,
         List<Remedy.Step> commands,
         @Nullable String follows) {
-    /** An older agent names no commands. */
-    public FindingJson {
-        commands = Objects.requireNonNullElse(commands, List.of());
-    }
-
     public static FindingJson of(Finding finding) {
         Code code = finding.code();
         return new FindingJson(

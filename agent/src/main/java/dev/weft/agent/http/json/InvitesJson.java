@@ -1,13 +1,11 @@
 package dev.weft.agent.http.json;
 
 import dev.weft.controlplane.LedgerCopy;
-import dev.weft.controlplane.Role;
 import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.inquiry.Invites;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,12 +50,6 @@ public record InvitesJson(List<ItemJson> invites) {
             @Nullable Long ephemeralSeconds,
             @Nullable NamedNodeJson replaces,
             @Nullable String device) {
-        /** An older agent omits the terms. */
-        public ItemJson {
-            role = Objects.requireNonNullElse(role, (admin ? Role.ADMIN : Role.MEMBER).word());
-            tags = Objects.requireNonNullElse(tags, List.of());
-        }
-
         public static ItemJson of(Invites.Item item, LedgerCopy ledger, @Nullable String device) {
             JoinTerms terms = item.invite().terms();
             NodeId replaced = item.replaces();

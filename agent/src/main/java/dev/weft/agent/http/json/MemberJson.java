@@ -6,7 +6,6 @@ import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Observation;
-import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.routing.LostAddresses;
@@ -67,14 +66,11 @@ public record MemberJson(
         String entryTime,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String replacedBy) {
 
-    /** An older agent omits the role, the choice of address and the evidence. */
+    /** What is empty is left out of the JSON. */
     public MemberJson {
-        meshAddress = Objects.requireNonNullElse(meshAddress, Objects.requireNonNullElse(meshIp4, meshIp6));
-        role = Objects.requireNonNullElse(role, (admin ? Role.ADMIN : Role.MEMBER).word());
         tags = Objects.requireNonNullElse(tags, List.of());
         reason = Objects.requireNonNullElse(reason, "");
         detail = Objects.requireNonNullElse(detail, "");
-        entryTime = Objects.requireNonNullElse(entryTime, since);
     }
 
     /** Whether it is a member, and not known to be offline. */

@@ -3,7 +3,6 @@ package dev.weft.agent.http.json;
 import dev.weft.agent.rules.RulesCheckJson;
 import dev.weft.controlplane.ledger.inquiry.Difference;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param changed whether anything would be signed
  * @param decided what was decided from the console on the devices that would be removed
  * @param rules the check of a text of rules; null for other decisions
- * @param digest signs this difference and no other; null from an agent before version 0.7
+ * @param digest signs this difference and no other
  */
 public record PreviewJson(
         List<ChangeJson> changes,
@@ -26,14 +25,7 @@ public record PreviewJson(
         List<StopJson> stops,
         List<DecidedJson> decided,
         @Nullable RulesCheckJson rules,
-        @Nullable String digest) {
-    /** An older agent omits all that follows the notes. */
-    public PreviewJson {
-        changed = digest == null ? !changes.isEmpty() : changed;
-        stops = Objects.requireNonNullElse(stops, List.of());
-        decided = Objects.requireNonNullElse(decided, List.of());
-    }
-
+        String digest) {
     public PreviewJson withoutStops() {
         return new PreviewJson(changes, keptOut, restored, notes, changed, List.of(), decided, rules, digest);
     }
@@ -63,11 +55,6 @@ public record PreviewJson(
 
         /** It has taken an access away, which no take-back returns. */
         public static final String CLOSED = "closed";
-
-        /** An agent of version 0.7 omits the fate. */
-        public DecidedJson {
-            fate = Objects.requireNonNullElse(fate, STAYS);
-        }
     }
 
     /**
@@ -79,13 +66,7 @@ public record PreviewJson(
      * @param remedy how to repair what would stop working; empty if nothing is needed
      */
     public record ChangeJson(
-            String kind,
-            String id,
-            String subject,
-            String before,
-            String after,
-            String remedy,
-            @Nullable String effect) {
+            String kind, String id, String subject, String before, String after, String remedy, String effect) {
         public static ChangeJson of(Difference.Change change) {
             return new ChangeJson(
                     change.kind().word(),

@@ -4,7 +4,6 @@ import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.ledger.plan.Revoking;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -17,18 +16,11 @@ import java.util.stream.Stream;
  *     order
  */
 public record ReadmissionsJson(List<NamedNodeJson> members, List<String> invites, List<String> decisions) {
-    public static final ReadmissionsJson NONE = new ReadmissionsJson(List.of(), List.of(), List.of());
-
     /** The decision that stands for a change of the network's rules. */
     public static final String RULES = Revoking.RULES;
 
     /** What it means that {@link #RULES} are kept. */
     public static final String RULES_KEPT = Revoking.RULES_KEPT;
-
-    /** An older agent omits the decisions. */
-    public ReadmissionsJson {
-        decisions = Objects.requireNonNullElse(decisions, List.of());
-    }
 
     public static ReadmissionsJson of(Readmissions some) {
         return new ReadmissionsJson(
