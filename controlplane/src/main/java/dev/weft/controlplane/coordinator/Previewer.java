@@ -20,9 +20,6 @@ final class Previewer {
     /** Each request returns up to 1,000 entries. */
     private static final int MAX_REQUESTS = 60;
 
-    /** One for a coordinator of an earlier version, and one for a number that has been used. */
-    private static final int MAX_RETRIES = 2;
-
     private final CoordinatorAddress coordinator;
     private final NetworkId network;
     private final LocalEntries local;
@@ -38,7 +35,7 @@ final class Previewer {
     Preview preview(RegistrationClient registrationClient, Moment now) throws CoordinatorException {
         RegistrationClient.Outcome outcome =
                 registrationClient.answered(link.apply(registrationClient.request(true, now)));
-        for (int retry = 0; retry < MAX_RETRIES && outcome.again(); retry++) {
+        if (outcome.again()) {
             outcome = registrationClient.answered(link.apply(registrationClient.request(true, now)));
         }
         String reason = outcome.text();

@@ -43,13 +43,6 @@ final class RegistrationClient {
     private final LocalEntries local;
     private final NodeId self;
     private long lastNumber;
-    /** Whether the last request was a visit with a statement of its own. */
-    private boolean signedVisit;
-    /**
-     * Whether the coordinator knows only the statement for sessions. Nobody else can claim that: its answers come over
-     * TLS with a pinned key.
-     */
-    private boolean isEarlierVersion;
 
     /**
      * The result of a registration.
@@ -89,10 +82,9 @@ final class RegistrationClient {
         List<byte[]> shown = local.read(feeds -> Stream.concat(lineage(feeds, self).stream(), recovery(feeds))
                 .limit(MAX_SHOWN)
                 .toList());
-        signedVisit = visit && !isEarlierVersion;
         Register signed =
-                Registration.sign(crypto, keys.signing(), network, coordinator.key(), lastNumber, signedVisit, shown);
-        return new Ask(PATH, JsonText.write(visit && !signedVisit ? Registration.asVisit(signed) : signed), "");
+                Registration.sign(crypto, keys.signing(), network, coordinator.key(), lastNumber, visit, shown);
+        return new Ask(PATH, JsonText.write(signed), "");
     }
 
     /** Returns the first entries of this machine, its inviter, that node's inviter, and so on. */
@@ -152,11 +144,7 @@ final class RegistrationClient {
                 lastNumber = Math.max(lastNumber, isHigher ? problem.number() : 0);
                 yield new Outcome(Optional.empty(), CoordinatorState.Phase.AWAY, text, isHigher);
             }
-            case FORGED -> {
-                isEarlierVersion |= signedVisit;
-                yield new Outcome(Optional.empty(), CoordinatorState.Phase.REFUSED, text, signedVisit);
-            }
-            case OTHER_NETWORK, STRANGER, OUT -> Outcome.failed(CoordinatorState.Phase.REFUSED, text);
+            case FORGED, OTHER_NETWORK, STRANGER, OUT -> Outcome.failed(CoordinatorState.Phase.REFUSED, text);
             default -> Outcome.failed(CoordinatorState.Phase.AWAY, coordinator + ": " + problem.detail());
         };
     }

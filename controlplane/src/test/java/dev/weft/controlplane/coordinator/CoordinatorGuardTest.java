@@ -23,7 +23,6 @@ import dev.weft.controlplane.time.Moment;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -214,52 +213,29 @@ class CoordinatorGuardTest {
         refused(send(visit, true), Reason.REPLAYED);
     }
 
-    /** Earlier versions sign a visit as they sign a session. */
     @Test
-    void legacyVisitReplayedAsASessionIsRefused() throws MalformedException {
-        Register visit = signed(Long.MAX_VALUE / 3, false);
-        assertThat(send(visit, true).getKey()).isEqualTo(200);
-        refused(send(visit, false), Reason.REPLAYED);
+    void sessionPassedOffAsAVisitIsRefused() throws MalformedException {
+        Register session = signed(Long.MAX_VALUE / 3, false);
+        refused(send(session, true), Reason.FORGED);
+        assertThat(send(session, false).getKey()).isEqualTo(200);
     }
 
     @Test
-    void legacyVisitSignatureIsUsedOnlyForALegacyCoordinator() throws CoordinatorException {
+    void previewRetriesAfterAUsedNumberAndSignsOnlyVisits() throws CoordinatorException {
+        assertThat(send(signed(Long.MAX_VALUE / 3, true), true).getKey()).isEqualTo(200);
         List<Register> sent = new ArrayList<>();
-        preview(sent, false);
-        assertThat(sent).singleElement().matches(visit -> !isSignedAsASession(visit));
-
-        sent.clear();
-        preview(sent, true);
-        assertThat(sent).allMatch(Register::visit).map(this::isSignedAsASession).containsExactly(false, true);
-    }
-
-    private boolean isSignedAsASession(Register request) {
-        return Arrays.equals(
-                request.signature(), signed(request.number(), false).signature());
-    }
-
-    /** The machine's first number is too low, so it also needs the retry for that. */
-    private void preview(List<Register> sent, boolean isEarlierCoordinator) throws CoordinatorException {
         SimulatedMachine machine = world.machine(2);
         CoordinatorAddress address = new CoordinatorAddress("coordinator.example", 1, SimulatedCoordinator.TLS_KEY);
         Previewer previewer = new Previewer(address, world.network, machine, ask -> {
-            byte[] body = ask.body();
             if (ask.path().equals(RegistrationClient.PATH)) {
-                Register request = read(body);
-                if (isEarlierCoordinator && !isSignedAsASession(request)) {
-                    body = JsonText.write(new Register(
-                            request.network(), request.key(), request.number(), true, new byte[64], List.of()));
-                }
-                sent.add(request);
+                sent.add(read(ask.body()));
             }
-            var reply = coordinator.ask("POST", ask.path(), ask.token(), body, world.now());
-            if (reply.getKey() == Reason.REPLAYED.status()) {
-                sent.remove(sent.size() - 1);
-            }
+            var reply = coordinator.ask("POST", ask.path(), ask.token(), ask.body(), world.now());
             return new Answer(reply.getKey(), reply.getValue(), Failure.NONE, "");
         });
         var client = new RegistrationClient(address, machine.author.keys, world.network, world.crypto, machine);
         assertThat(previewer.preview(client, world.now()).members()).isEqualTo(3);
+        assertThat(sent).hasSize(2).allMatch(Register::visit);
     }
 
     private static Register read(byte[] body) {

@@ -32,32 +32,20 @@ public final class Registration {
             long number,
             boolean visit,
             List<byte[]> entries) {
-        byte[] signature = crypto.sign(key, signedBytes(visit ? VISIT : SESSION, network, coordinatorKey, number));
+        byte[] signature = crypto.sign(key, signedBytes(visit, network, coordinatorKey, number));
         String publicKey = crypto.signingPublicKey(key).toString();
         return new Register(network.toString(), publicKey, number, visit, signature, entries);
     }
 
-    /** A visit signed as a session, which is the only form that earlier coordinators accept. */
-    public static Register asVisit(Register session) {
-        return new Register(
-                session.network(), session.key(), session.number(), true, session.signature(), session.entries());
-    }
-
-    /**
-     * A statement for a session is good for a visit too, because earlier machines sign no other. The reverse is not.
-     */
+    /** The statement of a visit gives no session, nor the reverse. */
     public static boolean isSigned(
             Crypto crypto, PublicKey32 key, NetworkId network, String coordinatorKey, Register request) {
-        return (request.visit() ? List.of(VISIT, SESSION) : List.of(SESSION))
-                .stream()
-                        .anyMatch(purpose -> crypto.verify(
-                                key,
-                                signedBytes(purpose, network, coordinatorKey, request.number()),
-                                request.signature()));
+        return crypto.verify(
+                key, signedBytes(request.visit(), network, coordinatorKey, request.number()), request.signature());
     }
 
-    private static byte[] signedBytes(String purpose, NetworkId network, String coordinatorKey, long number) {
-        return String.join("\n", purpose, network.toString(), Long.toString(number), coordinatorKey, "")
+    private static byte[] signedBytes(boolean visit, NetworkId network, String coordinatorKey, long number) {
+        return String.join("\n", visit ? VISIT : SESSION, network.toString(), Long.toString(number), coordinatorKey, "")
                 .getBytes(StandardCharsets.US_ASCII);
     }
 }
