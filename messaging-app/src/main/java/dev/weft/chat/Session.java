@@ -232,7 +232,7 @@ final class Session implements AutoCloseable {
         @Override
         public void connected(long connection, NodeId chatId, long startNumber) {
             carryOut();
-            core.connected(connection, chatId, startNumber, network.knowsFiles(connection), SystemTime.now());
+            core.connected(connection, chatId, startNumber, SystemTime.now());
             carryOut();
         }
 

@@ -81,10 +81,10 @@ record ChatClient(DaemonClient daemon) {
         return new ChatClient(new DaemonClient(new DaemonAddress(web.url(), token)));
     }
 
-    /** Starts the real daemon of an earlier version, with the state folder that {@link TestDaemon} would use. */
-    static Process launch(String version, FakeMesh.Machine machine, Path folder) throws IOException {
+    /** Starts the real daemon of the previous version, with the state folder that {@link TestDaemon} would use. */
+    static Process launch(FakeMesh.Machine machine, Path folder) throws IOException {
         return new ProcessBuilder(
-                        EarlierVersion.chat(version).toString(),
+                        EarlierVersion.previous().resolveSibling("weft-chat").toString(),
                         "run",
                         "--state",
                         folder.resolve("state-" + machine.number).toString(),
@@ -101,7 +101,7 @@ record ChatClient(DaemonClient daemon) {
 
     static ChatClient ofLaunched(FakeMesh.Machine machine, Path folder) {
         Path state = folder.resolve("state-" + machine.number);
-        Await.until("the earlier version runs", () -> Files.exists(state.resolve("daemon.json")));
+        Await.until("the previous version runs", () -> Files.exists(state.resolve("daemon.json")));
         return new ChatClient(new DaemonClient(new DaemonFile(state).read()));
     }
 }

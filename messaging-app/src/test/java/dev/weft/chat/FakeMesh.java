@@ -48,6 +48,7 @@ public final class FakeMesh implements AutoCloseable {
         final String name;
         private String status = "alive";
         private String reason = "";
+        private String detail = "";
         private String service = "";
         private long incarnation = 5;
         private @Nullable FakeAgent agent;
@@ -90,6 +91,7 @@ public final class FakeMesh implements AutoCloseable {
         public void becomes(String newStatus, String why) {
             synchronized (FakeMesh.this) {
                 status = newStatus;
+                detail = status.equals("dead") || status.equals("suspect") ? why : "";
                 incarnation++;
                 machines.forEach(each -> each.explain(this, why));
                 broadcast(this, newStatus.equals("dead") ? "member-dead" : "member-updated");
@@ -170,7 +172,7 @@ public final class FakeMesh implements AutoCloseable {
                             .formatted(
                                     id(), name, status, incarnation, address().getHostAddress())
                     + " \"since\": \"2026-01-01T00:00:00Z\", \"self\": " + equals(asker) + ", \"services\": [" + service
-                    + "], \"reason\": \"" + reason + "\"}";
+                    + "], \"reason\": \"" + reason + "\", \"detail\": \"" + detail + "\"}";
         }
 
         private String reset() {

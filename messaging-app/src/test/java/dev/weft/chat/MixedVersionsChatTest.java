@@ -7,7 +7,6 @@ import dev.weft.chat.terminal.DaemonClient;
 import dev.weft.chat.terminal.DaemonException;
 import dev.weft.chat.terminal.FileSaver;
 import dev.weft.chat.web.Await;
-import dev.weft.controlplane.LongForm;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,10 +24,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A real chat of version 0.2, alpha, shares a mesh with two of this version. Then it is upgraded. */
+/** A real chat of the previous version, alpha, shares a mesh with two of this version. Then it is upgraded. */
 @Tag("slow")
 @Timeout(240)
-@LongForm
 class MixedVersionsChatTest {
     private static final String LONG =
             "one of many lines that are too long for one message\n".repeat(150).strip();
@@ -51,7 +49,7 @@ class MixedVersionsChatTest {
         mesh = new FakeMesh(folder);
         running.push(mesh);
         machine = mesh.join("alpha");
-        process = ChatClient.launch("0.2", machine, folder);
+        process = ChatClient.launch(machine, folder);
         running.push(() -> process.destroyForcibly().waitFor());
         betaDaemon = TestDaemon.on(mesh.join("beta"), folder);
         gammaDaemon = TestDaemon.on(mesh.join("gamma"), folder);
@@ -91,7 +89,7 @@ class MixedVersionsChatTest {
     }
 
     @Test
-    void version02AppliesTheOperationsOfThisVersionAndLosesNoMessage() throws Exception {
+    void previousVersionAppliesTheOperationsOfThisVersionAndLosesNoMessage() throws Exception {
         addToRoom(beta, "/v1/rooms", "alpha");
         for (String to : List.of("", "alpha", "#vault")) {
             String typo = beta.say(to, "luch?", "");
@@ -101,11 +99,8 @@ class MixedVersionsChatTest {
             beta.operate(beta.say(to, LONG, ""), "delete");
         }
         awaitSameMessages();
-        List<String> eachTime = List.of(
-                "lunch?  [edited]  [🎉 beta]",
-                "\u2063✎ is only a character  [reply to beta: luch?]",
-                "(taken back)",
-                "(taken back)");
+        List<String> eachTime =
+                List.of("lunch?  [edited]  [🎉 beta]", "✎ is only a character  [reply to beta: lunch?]", "(deleted)");
         assertThat(alpha.shown())
                 .isEqualTo(Stream.of(eachTime, eachTime, eachTime)
                         .flatMap(List::stream)
@@ -113,7 +108,7 @@ class MixedVersionsChatTest {
     }
 
     @Test
-    void version02DoesNotPassAnEditOnToALaterMember() throws Exception {
+    void previousVersionDoesNotPassAnEditOnToALaterMember() throws Exception {
         addToRoom(beta, "/v1/rooms", "alpha");
         String id = beta.say("#vault", "the password is swordfish", "");
         awaitSameMessages();
@@ -135,7 +130,7 @@ class MixedVersionsChatTest {
     }
 
     @Test
-    void version02MessagesShowCorrectlyOnPeersAndAfterAnUpgrade() throws Exception {
+    void messagesOfThePreviousVersionShowCorrectlyOnPeersAndAfterAnUpgrade() throws Exception {
         addToRoom(alpha, "/v1/rooms", "beta");
         String secret = alpha.say("#vault", "the password is swordfish", "");
         addToRoom(alpha, roomPath(alpha), "gamma");
@@ -164,7 +159,7 @@ class MixedVersionsChatTest {
                 .containsExactly("is it still right?  [reply to alpha: (not available)]", shown.get(2), shown.get(3));
         assertThat(gamma.messages().toString()).doesNotContain("swordfish");
 
-        // Enough texts that version 0.2 writes its search index to the disk.
+        // Enough texts that alpha writes its search index to the disk.
         for (int number = 0; number < 260; number++) {
             alpha.say("", "filler", "");
         }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.chat.web.Await;
-import dev.weft.controlplane.LongForm;
 import dev.weft.controlplane.identity.NodeId;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,10 +51,9 @@ class RestoredChatTest {
 
     @Test
     @Tag("slow")
-    @LongForm
-    void theSameHoldsWithAChatOfVersion06() throws Exception {
+    void theSameHoldsWithAChatOfThePreviousVersion() throws Exception {
         FakeMesh.Machine machine = mesh.join("beta");
-        Process process = ChatClient.launch("0.6", machine, folder);
+        Process process = ChatClient.launch(machine, folder);
         running.push(() -> process.destroyForcibly().waitFor());
         ChatClient beta = ChatClient.ofLaunched(machine, folder);
         cancelDinner(beta);

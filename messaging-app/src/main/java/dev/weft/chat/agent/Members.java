@@ -24,9 +24,6 @@ final class Members {
     private final Explainer explainer;
     private Map<NodeId, AgentMember> members = new LinkedHashMap<>();
 
-    /** From version 0.7 on, the agent itself says why a member is absent. */
-    private boolean hasAccounts;
-
     Members(Explainer explainer) {
         this.explainer = explainer;
     }
@@ -37,7 +34,6 @@ final class Members {
 
     void apply(AgentEvent event) {
         JsonNode data = event.data();
-        hasAccounts = data.findValue("entryTime") != null;
         if (event.name().equals("reset")) {
             reset(MemberReader.all(data.path("members")));
         } else if (data.has("member")) {
@@ -71,7 +67,7 @@ final class Members {
         AgentMember explained = explainer.explain(member, entry);
         boolean isInLedger =
                 before == null || member.status() == MemberStatus.LEFT || member.status() == MemberStatus.REVOKED;
-        return hasAccounts && !isInLedger ? member.because(explained.entry(), member.reason()) : explained;
+        return isInLedger ? explained : member.because(explained.entry(), member.reason());
     }
 
     private static boolean isNews(@Nullable AgentMember before, AgentMember member) {

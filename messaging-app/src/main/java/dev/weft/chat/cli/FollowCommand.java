@@ -71,9 +71,6 @@ final class FollowCommand extends ChatCommand {
                 return;
             }
             daemon = awaitDaemon();
-            if (arrival == UNKNOWN) {
-                err().println("weft-chat: the daemon was too old to tell what arrived meanwhile; see 'weft-chat log'");
-            }
         }
     }
 
@@ -83,17 +80,9 @@ final class FollowCommand extends ChatCommand {
         Set<String> present = new HashSet<>();
         JsonNode page;
         do {
-            try {
-                page = daemon.get(
-                        "/v1/arrivals",
-                        Map.of("after", isStart ? "" : Long.toString(arrival), "limit", Integer.toString(PAGE_ITEMS)));
-            } catch (DaemonException e) {
-                if (e.status() != 404) {
-                    throw e;
-                }
-                arrival = UNKNOWN;
-                return;
-            }
+            page = daemon.get(
+                    "/v1/arrivals",
+                    Map.of("after", isStart ? "" : Long.toString(arrival), "limit", Integer.toString(PAGE_ITEMS)));
             for (JsonNode item : page.path("items")) {
                 String id = item.path("id").asText();
                 if (!isStart && !unnumbered.contains(id)) {

@@ -76,7 +76,6 @@ public record ChatView(
      * @param isForked whether it has signed two messages with the same number
      * @param lastHeardAtMillis when it was last heard from in this run, by this machine's clock; 0 for never
      * @param queued direct messages to it that have no receipt yet
-     * @param knowsRooms false when its chat is too old to support rooms
      */
     public record MemberView(
             NodeId member,
@@ -89,6 +88,5 @@ public record ChatView(
             boolean isReplaced,
             boolean isForked,
             long lastHeardAtMillis,
-            int queued,
-            boolean knowsRooms) {}
+            int queued) {}
 }

@@ -1,7 +1,6 @@
 package dev.weft.chat.core;
 
 import dev.weft.chat.conversation.ChatIdentity;
-import dev.weft.controlplane.Service;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
@@ -18,22 +17,17 @@ import java.util.Optional;
  *
  * @param key Ed25519
  * @param seal X25519
- * @param rooms the level of room support: 0 none, 1 adding members and leaving, 2 also removing members, 3 also
- *     offering messages that are too old to be compared
  */
-public record Announcement(PublicKey32 key, PublicKey32 seal, int rooms) {
+public record Announcement(PublicKey32 key, PublicKey32 seal) {
     /** Name of the service that carries it. */
     public static final String SERVICE = "chat";
 
     private static final String PROTOCOL = "1";
-    private static final String ROOMS = "rooms";
-    private static final int ROOMS_NOW = 3;
-    private static final byte[] DOMAIN = "weft-chat-announcement-1\0".getBytes(StandardCharsets.US_ASCII);
 
-    /** An announcement with this version's level of room support. */
-    public Announcement(PublicKey32 key, PublicKey32 seal) {
-        this(key, seal, ROOMS_NOW);
-    }
+    /** Version 0.8 needs this to share rooms with a chat. */
+    private static final String ROOMS = "3";
+
+    private static final byte[] DOMAIN = "weft-chat-announcement-1\0".getBytes(StandardCharsets.US_ASCII);
 
     public NodeId chatId() {
         return NodeId.of(key);
@@ -52,8 +46,8 @@ public record Announcement(PublicKey32 key, PublicKey32 seal, int rooms) {
                 identity.seal().toString(),
                 "proof",
                 Base64.getEncoder().encodeToString(proof),
-                ROOMS,
-                Integer.toString(ROOMS_NOW));
+                "rooms",
+                ROOMS);
     }
 
     /** Reads the attributes that a member announces; empty when they are not complete, not valid or not its own. */
@@ -62,8 +56,7 @@ public record Announcement(PublicKey32 key, PublicKey32 seal, int rooms) {
         try {
             Announcement read = new Announcement(
                     PublicKey32.parse(attributes.getOrDefault("key", "")),
-                    PublicKey32.parse(attributes.getOrDefault("seal", "")),
-                    (int) Service.number(attributes.get(ROOMS)));
+                    PublicKey32.parse(attributes.getOrDefault("seal", "")));
             byte[] proof = Base64.getDecoder().decode(attributes.getOrDefault("proof", ""));
             boolean isOwn = PROTOCOL.equals(attributes.get("protocol"))
                     && crypto.verify(read.key, proven(network, member, read.seal), proof);

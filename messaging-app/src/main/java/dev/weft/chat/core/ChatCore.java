@@ -97,11 +97,6 @@ public final class ChatCore {
      * @param connection any positive number not used since the start
      */
     public void connected(long connection, NodeId chatId, long startNumber, Moment time) {
-        connected(connection, chatId, startNumber, false, time);
-    }
-
-    /** @param knowsFiles whether the peer supports the frames for files */
-    public void connected(long connection, NodeId chatId, long startNumber, boolean knowsFiles, Moment time) {
         now = time;
         StoreWrite.PeerKnown peer = parts.peers.get(chatId).orElse(null);
         if (peer == null || !parts.peers.isWelcome(chatId)) {
@@ -120,7 +115,6 @@ public final class ChatCore {
         parts.peers.heard(chatId, now);
         Connection made = new Connection(connection, chatId, startNumber);
         made.fullReportAtMillis = now.millis();
-        made.knowsFiles = knowsFiles;
         parts.connections.add(made);
         context.outbox.log(
                 false,

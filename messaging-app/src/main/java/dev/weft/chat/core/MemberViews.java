@@ -54,7 +54,6 @@ final class MemberViews {
                 isReplaced,
                 chatId != null && parts.feeds.isForked(chatId),
                 chatId == null ? 0 : parts.peers.heardAt(chatId),
-                chatId == null ? 0 : parts.directOutbox.openTo(chatId),
-                chatId == null || parts.peers.knowsRooms(chatId));
+                chatId == null ? 0 : parts.directOutbox.openTo(chatId));
     }
 }

@@ -145,7 +145,6 @@ final class RosterChanges {
         if (!now.equals(known)) {
             peers.put(now);
         }
-        peers.announced(chatId, chat.rooms());
         return chatId;
     }
 

@@ -327,14 +327,6 @@ public final class ChatNetwork implements AutoCloseable {
         return connections.openCount();
     }
 
-    /** Whether the peer on an open connection supports file frames. */
-    public boolean knowsFiles(long connection) {
-        return connections
-                .find(connection)
-                .filter(found -> found.hello().versions().contains(Hello.WITH_FILES))
-                .isPresent();
-    }
-
     /** The addresses that the chat listens on. */
     public List<InetAddress> listening() {
         return List.copyOf(listeners.bound());

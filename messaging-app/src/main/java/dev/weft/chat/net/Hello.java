@@ -26,7 +26,7 @@ record Hello(
         long otherIncarnation,
         byte[] challenge) {
     static final int VERSION = 1;
-    /** Version 1 plus file frames. */
+    /** Version 1 plus file frames. A chat of version 0.8 offers files only to those that name it. */
     static final int WITH_FILES = 2;
 
     static final int CHALLENGE_BYTES = 32;

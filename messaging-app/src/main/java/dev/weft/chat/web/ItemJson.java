@@ -123,9 +123,6 @@ final class ItemJson {
         if (other.isReplaced()) {
             return "its chat was reinstalled, and has to be added to the room again";
         }
-        if (!other.knowsRooms()) {
-            return "its chat is too old for rooms";
-        }
         if (other.isConnected()) {
             return "online, but has not confirmed it yet";
         }

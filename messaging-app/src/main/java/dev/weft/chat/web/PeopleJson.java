@@ -66,9 +66,6 @@ final class PeopleJson {
             if (givenUp > 0) {
                 json.put("givenUp", givenUp);
             }
-            if (!member.knowsRooms()) {
-                json.put("rooms", false);
-            }
             if (member.isForked()) {
                 json.put("forked", true);
             }

@@ -123,16 +123,20 @@ class AgentLinkTest {
         agent.say(FakeAgent.event(
                 "r-2",
                 "member-dead",
-                "{\"entry\": \"x/9\", \"viewVersion\": 2, \"member\": " + member(BETA, "beta", "dead", "") + "}"));
+                "{\"entry\": \"x/9\", \"viewVersion\": 2, \"member\": " + absent("dead", "node3 got no answer from it")
+                        + "}"));
         AgentMember dead = beta(Heard.await(heard.views, any -> true));
         assertThat(dead.status()).isEqualTo(MemberStatus.DEAD);
         assertThat(dead.entry()).isEqualTo("x/9");
-        assertThat(dead.reason()).isEqualTo("found dead by two");
+        assertThat(dead.reason()).isEqualTo("node3 got no answer from it");
 
-        String stopped = member(BETA, "beta", "suspect", "")
-                .replace("\"new\"", "\"entryTime\": \"\", \"detail\": \"its agent was shut down\", \"new\"");
+        String stopped = absent("suspect", "its agent was shut down");
         agent.say(FakeAgent.event("r-3", "member-suspect", "{\"entry\": \"x/8\", \"member\": " + stopped + "}"));
         assertThat(beta(Heard.await(heard.views, any -> true)).reason()).isEqualTo("its agent was shut down");
+    }
+
+    private static String absent(String status, String detail) {
+        return member(BETA, "beta", status, "").replace("\"new\"", "\"detail\": \"" + detail + "\", \"new\"");
     }
 
     @Test

@@ -123,7 +123,7 @@ class OperationCommandsTest extends CommandRunning {
     }
 
     @Test
-    void anOlderClientStillReactsByReplyingWithAnEmoji() throws Exception {
+    void aProgramReactsByReplyingWithAnEmoji() throws Exception {
         String id = send("lunch?");
         JsonNode written = new DaemonClient(new DaemonFile(state()).read())
                 .post("/v1/messages", DaemonClient.object().put("text", "👍").put("replyTo", id));

@@ -16,11 +16,10 @@ class PageRoomsTest extends PageInBrowser {
 
     @Test
     void roomIsCreatedAndWrittenTo() {
-        ((ObjectNode) daemon.members.at("/members/3")).put("rooms", false);
         open();
         browser.click(".add");
-        browser.awaitText("#room .members", "Needs a newer weft-chat for rooms");
-        assertThat(browser.count("#room .members input:disabled")).isEqualTo(2);
+        browser.awaitText("#room .members", "Chat not running");
+        assertThat(browser.count("#room .members input:disabled")).isEqualTo(1);
         daemon.refuse("there is a room called 'ops' already: write there, or choose another name");
         browser.type("ops");
         browser.click("#room .members input");

@@ -64,8 +64,6 @@ final class Circle {
         boolean isMuted;
         /** How often the chat had to wait for a disk sync. */
         int syncs;
-        /** The level of room support that the chat announces; 0 for versions without rooms. */
-        int rooms = 3;
 
         /** The disk for its files, if any. */
         @Nullable
@@ -97,7 +95,7 @@ final class Circle {
                         MemberStatus.ALIVE,
                         "",
                         "",
-                        new Announcement(each.identity.key(), each.identity.seal(), each.rooms)));
+                        new Announcement(each.identity.key(), each.identity.seal())));
             }
             core.roster(new Roster(true, list), time());
             carryOut(this);
@@ -172,16 +170,12 @@ final class Circle {
 
     /** Connects two chats and returns the connection number, which is the same at both ends. */
     long join(Chat one, Chat two) {
-        return join(one, two, false);
-    }
-
-    long join(Chat one, Chat two, boolean knowFiles) {
         long connection = ++lastConnection;
         one.others.put(connection, two);
         two.others.put(connection, one);
-        one.core.connected(connection, two.id(), two.core.startNumber(), knowFiles, time());
+        one.core.connected(connection, two.id(), two.core.startNumber(), time());
         carryOut(one);
-        two.core.connected(connection, one.id(), one.core.startNumber(), knowFiles, time());
+        two.core.connected(connection, one.id(), one.core.startNumber(), time());
         carryOut(two);
         settle();
         return connection;

@@ -31,7 +31,7 @@ class FileSimulatorTest {
 
     private void begin(long seed, FileLimits limits) {
         random = new SplittableRandom(seed);
-        circle = Circle.of("alpha", "beta", "gamma", "liar", "former");
+        circle = Circle.of("alpha", "beta", "gamma", "liar");
         chats = List.copyOf(circle.chats.values());
         sent.clear();
         for (Circle.Chat chat : chats) {
@@ -56,7 +56,7 @@ class FileSimulatorTest {
 
     private void join(Circle.Chat one, Circle.Chat two) {
         if (!one.equals(two) && !one.others.containsValue(two)) {
-            circle.join(one, two, !one.name.equals("former") && !two.name.equals("former"));
+            circle.join(one, two);
         }
     }
 
@@ -106,15 +106,10 @@ class FileSimulatorTest {
             chats.forEach(one -> chats.forEach(two -> join(one, two)));
             circle.pass(120_000);
             for (Circle.Chat chat : chats) {
-                if (!chat.name.equals("former")) {
-                    assertThat(disk(chat).whole.keySet())
-                            .as("seed %d: files of %s", seed, chat.name)
-                            .containsExactlyElementsOf(sent.keySet());
-                }
+                assertThat(disk(chat).whole.keySet())
+                        .as("seed %d: files of %s", seed, chat.name)
+                        .containsExactlyElementsOf(sent.keySet());
             }
-            assertThat(disk(circle.get("former")).whole)
-                    .as("a chat without file support gets no files")
-                    .isEmpty();
             checkClaims("seed " + seed + " at the end");
         }
     }

@@ -1,6 +1,9 @@
 package dev.weft.simulator.chat;
 
-/** The texts that version 0.2 sends for replies, reactions, edits and deletions: each quotes the original. */
+/**
+ * The replies, reactions, edits and deletions that version 0.2 wrote, which chats still store and pass on: each quotes
+ * the original.
+ */
 final class QuotingChat {
     static final String EDIT = "✎ ";
     static final String DELETION = "✕ taken back";

@@ -311,7 +311,7 @@ class RevocationTest {
         for (Circle.Chat one : chats) {
             Stream.of(chats)
                     .filter(other -> !other.equals(one) && !one.others.containsValue(other))
-                    .forEach(other -> circle.join(one, other, true));
+                    .forEach(other -> circle.join(one, other));
         }
     }
 

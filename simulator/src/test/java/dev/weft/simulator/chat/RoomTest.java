@@ -180,18 +180,6 @@ class RoomTest {
             say(alpha, "message " + number);
         }
 
-        alpha.rooms = 2;
-        circle.rosters();
-        circle.join(gamma, alpha);
-        circle.pass(90_000);
-        assertThat(gamma.core.view().gaps()).singleElement().satisfies(gap -> {
-            assertThat(List.of(gap.first(), gap.last())).containsExactly(1L, 1_300L);
-            assertThat(gap.reason()).contains("update weft-chat on alpha");
-        });
-
-        alpha.rooms = 3;
-        gamma.restart();
-        circle.rosters();
         circle.join(gamma, alpha);
         circle.pass(30_000);
         assertThat(texts(gamma)).hasSize(5_301).isEqualTo(texts(alpha));
@@ -315,36 +303,6 @@ class RoomTest {
                 .as("what beta signed after it was removed does not count")
                 .containsExactlyInAnyOrderElementsOf(ids(alpha, gamma));
         assertThat(seenBy(beta).isRemoved(beta.id())).isTrue();
-    }
-
-    @Test
-    void removalIsRefusedWhileAnotherMembersChatIsTooOld() throws ChatRefusedException {
-        gamma.rooms = 1;
-        circle.rosters();
-        assertThatThrownBy(() -> alpha.core.rooms().remove(room, beta.id(), circle.time()))
-                .isInstanceOf(ChatRefusedException.class)
-                .hasMessageContaining("the chat of gamma is too old to know");
-        alpha.core.rooms().remove(room, gamma.id(), circle.time());
-        circle.carryOut(alpha);
-        circle.settle();
-        assertThatThrownBy(() -> add(alpha, gamma)).hasMessageContaining("gamma cannot be in this room");
-    }
-
-    @Test
-    void aChatOfAnEarlierVersionHearsNothingOfRooms() throws ChatRefusedException {
-        delta.rooms = 0;
-        circle.rosters();
-        long before = delta.counted("frames.unknown-type") + delta.counted("rooms.cannot-open");
-        assertThatThrownBy(() -> add(alpha, delta))
-                .isInstanceOf(ChatRefusedException.class)
-                .hasMessageContaining("delta cannot be in a room: its chat is too old");
-        say(alpha, "among ourselves");
-        circle.say(delta, "hello all");
-        circle.pass(70_000);
-        assertThat(delta.counted("frames.unknown-type") + delta.counted("rooms.cannot-open"))
-                .isEqualTo(before);
-        assertThat(alpha.texts()).containsExactly("hello all");
-        assertThat(alpha.sent.stream().filter(frame -> frame[0] == 27)).isNotEmpty();
     }
 
     @Test

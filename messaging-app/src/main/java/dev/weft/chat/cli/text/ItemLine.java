@@ -40,9 +40,9 @@ public final class ItemLine {
         }
     }
 
-    /** The machine's unambiguous label, or its name if an older daemon reports only that. */
+    /** The machine's unambiguous label. */
     public static String name(JsonNode machine) {
-        return machine.path("label").asText(machine.path("name").asText());
+        return machine.path("label").asText();
     }
 
     /** The machine's user if known; otherwise the machine's name. */

@@ -31,7 +31,7 @@ final class Holders {
                 .filter(file -> offers.isFor(file, connection.peer))
                 .limit(ChatLimits.MAX_FILES_PER_FRAME)
                 .toList();
-        if (connection.knowsFiles && !listed.isEmpty()) {
+        if (!listed.isEmpty()) {
             context.send(connection, new Frame.Files(listed));
         }
     }
@@ -64,7 +64,7 @@ final class Holders {
                 .map(Offers.Offered::file)
                 .limit(ChatLimits.MAX_FILES_PER_FRAME)
                 .toList();
-        if (connection.knowsFiles && !listed.isEmpty()) {
+        if (!listed.isEmpty()) {
             context.send(connection, new Frame.FilesGone(listed));
         }
     }

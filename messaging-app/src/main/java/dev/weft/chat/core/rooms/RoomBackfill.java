@@ -8,7 +8,6 @@ import dev.weft.chat.core.frame.RoomFrameCodec;
 import dev.weft.chat.core.step.Connection;
 import dev.weft.chat.core.step.Connections;
 import dev.weft.chat.core.step.CoreContext;
-import dev.weft.chat.core.step.Peers;
 import dev.weft.controlplane.feed.HybridTime;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.time.Moment;
@@ -25,7 +24,6 @@ import java.util.TreeMap;
  */
 final class RoomBackfill {
     private final CoreContext context;
-    private final Peers peers;
     private final Connections connections;
     private final RoomLog log;
     private final RoomPulls pulls;
@@ -43,15 +41,8 @@ final class RoomBackfill {
         long held = -1;
     }
 
-    RoomBackfill(
-            CoreContext context,
-            Peers peers,
-            Connections connections,
-            RoomLog log,
-            RoomPulls pulls,
-            RoomTransport post) {
+    RoomBackfill(CoreContext context, Connections connections, RoomLog log, RoomPulls pulls, RoomTransport post) {
         this.context = context;
-        this.peers = peers;
         this.connections = connections;
         this.log = log;
         this.pulls = pulls;
@@ -59,9 +50,7 @@ final class RoomBackfill {
     }
 
     void begin(Connection with, NodeId room) {
-        if (peers.knowsBackfill(with.peer)) {
-            searches.put(new Source(with.id, room), new Search());
-        }
+        searches.put(new Source(with.id, room), new Search());
     }
 
     /** Whether that member has yet to say that it has no more. */

@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
 /**
- * Takes the chats of revoked machines out of rooms. It signs an ordinary removal, so that chats of earlier versions,
- * and those that have not heard of the revocation, obey it too.
+ * Takes the chats of revoked machines out of rooms. It signs an ordinary removal, so that chats that have not heard of
+ * the revocation obey it too.
  */
 final class RoomExpulsions {
     /** A room takes only so many changes, so its members take turns, and the first one's removal does for all. */

@@ -1,6 +1,5 @@
 package dev.weft.chat.core.rooms;
 
-import dev.weft.chat.conversation.ChatLimits;
 import dev.weft.chat.conversation.Gap;
 import dev.weft.chat.conversation.Position;
 import dev.weft.chat.conversation.Ranges;
@@ -92,7 +91,6 @@ final class RoomGaps {
     private Outlook outlook(Room room, Moment now) {
         List<String> away = new ArrayList<>();
         List<String> awaited = new ArrayList<>();
-        List<String> outdated = new ArrayList<>();
         for (NodeId member : room.members()) {
             if (member.equals(context.self)
                     || peers.get(member).isEmpty()
@@ -105,18 +103,12 @@ final class RoomGaps {
                         .add(peers.nameOf(member));
             } else if (backfill.awaits(connection, room.id())) {
                 awaited.add(peers.nameOf(member));
-            } else if (!peers.knowsBackfill(member) && log.count(room.id()) >= ChatLimits.MAX_ROOM_MESSAGES_COMPARED) {
-                outdated.add(peers.nameOf(member));
             }
         }
         if (pulls.isAskingFor(room.id())) {
             return new Outlook(Gap.State.RECOVERING, "others have them");
         } else if (!awaited.isEmpty()) {
             return new Outlook(Gap.State.RECOVERING, "waiting for " + String.join(", ", awaited));
-        } else if (!outdated.isEmpty()) {
-            return new Outlook(
-                    Gap.State.UNAVAILABLE,
-                    "to ask for messages this old, update weft-chat on " + String.join(", ", outdated));
         }
         return away.isEmpty()
                 ? new Outlook(Gap.State.EXPIRED, "nobody in the room has them any more")

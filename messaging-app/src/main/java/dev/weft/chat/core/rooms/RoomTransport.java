@@ -53,11 +53,9 @@ final class RoomTransport {
     }
 
     void send(Connection to, RoomFrame frame) {
-        if (peers.knowsRooms(to.peer)) {
-            pair(to.peer)
-                    .map(pair -> pair.seal(RoomFrameCodec.encode(frame), context.random))
-                    .ifPresent(bytes -> context.send(to, new Frame.Sealed(bytes)));
-        }
+        pair(to.peer)
+                .map(pair -> pair.seal(RoomFrameCodec.encode(frame), context.random))
+                .ifPresent(bytes -> context.send(to, new Frame.Sealed(bytes)));
     }
 
     /** Empty if that peer did not seal the frame for this chat, or if the frame is from a newer version. */

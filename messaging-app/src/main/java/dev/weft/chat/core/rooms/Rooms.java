@@ -60,7 +60,7 @@ public final class Rooms {
         this.log = new RoomLog(context);
         this.post = new RoomTransport(context, peers, connections, registry);
         this.pulls = new RoomPulls(context, connections, post::send);
-        this.backfill = new RoomBackfill(context, peers, connections, log, pulls, post);
+        this.backfill = new RoomBackfill(context, connections, log, pulls, post);
         this.exchange = new RoomExchange(context, connections, registry, log, pulls, backfill, post);
         this.gaps = new RoomGaps(context, peers, connections, registry, log, pulls, backfill);
         this.expulsions = new RoomExpulsions(context, peers, registry, log, exchange::changed);
@@ -131,14 +131,6 @@ public final class Rooms {
         if (!rest.isMember(member)) {
             return rest;
         }
-        for (NodeId other : rest.members()) {
-            if (!other.equals(member) && !peers.knowsRemoval(other)) {
-                throw new ChatRefusedException(
-                        Reason.CONFLICT,
-                        "the chat of " + peers.nameOf(other) + " is too old to know that somebody was removed, and"
-                                + " would go on writing there: update it, or make a new room");
-            }
-        }
         return change(Room.Kind.ADDED, id, RoomChange.removal(member), List.of(), now);
     }
 
@@ -150,15 +142,6 @@ public final class Rooms {
             throw new ChatRefusedException(Reason.CONFLICT, "nobody was added: they are all in this room already");
         }
         requireFit(added, room.members().size());
-        boolean hasRemoved = room.events().stream().anyMatch(event -> event.kind() == Room.Kind.REMOVED);
-        for (NodeId member : added) {
-            if (hasRemoved && !peers.knowsRemoval(member)) {
-                throw new ChatRefusedException(
-                        Reason.CONFLICT,
-                        peers.nameOf(member) + " cannot be in this room: its chat is too old to know who was removed"
-                                + " from it; update weft-chat there");
-            }
-        }
         return change(Room.Kind.ADDED, id, "", added, now);
     }
 
@@ -191,7 +174,7 @@ public final class Rooms {
 
     private Set<NodeId> able(Set<NodeId> machines) {
         return machines.stream()
-                .filter(machine -> peers.goneBecause(machine).isEmpty() && peers.knowsRooms(machine))
+                .filter(machine -> peers.goneBecause(machine).isEmpty())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
@@ -233,11 +216,6 @@ public final class Rooms {
                 throw new ChatRefusedException(
                         Reason.RECEIVER_GONE, peers.nameOf(member) + " cannot be in a room: " + gone);
             }
-            if (!peers.knowsRooms(member)) {
-                throw new ChatRefusedException(
-                        Reason.CONFLICT,
-                        peers.nameOf(member) + " cannot be in a room: its chat is too old; update weft-chat there");
-            }
         }
     }
 
@@ -278,7 +256,7 @@ public final class Rooms {
         context.counters.count("rooms.written");
         context.evidence(message.id(), Evidence.What.WRITTEN, now, null, 0, "");
         for (Connection connection : connections.all()) {
-            if (mayRead(id, connection.peer, time) && peers.knowsRooms(connection.peer)) {
+            if (mayRead(id, connection.peer, time)) {
                 post.send(connection, new RoomFrame.Messages(List.of(wire)));
                 context.evidence(message.id(), Evidence.What.SENT, now, connection.peer, connection.id, "");
             }
@@ -320,7 +298,7 @@ public final class Rooms {
     public void runDueWork(Moment now) {
         expulsions.runDueWork(now);
         for (Connection connection : connections.all()) {
-            if (!greeted.contains(connection.id) && peers.knowsRooms(connection.peer)) {
+            if (!greeted.contains(connection.id)) {
                 greeted.add(connection.id);
                 registry.all().stream()
                         .filter(room -> room.isMember(connection.peer))

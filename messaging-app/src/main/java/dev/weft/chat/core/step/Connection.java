@@ -37,9 +37,6 @@ public final class Connection {
     public final TokenBucket frames = new TokenBucket(FRAMES_PER_SECOND, FRAMES_AT_ONCE);
     public final TokenBucket pulls = new TokenBucket(PULLS_PER_SECOND, PULLS_AT_ONCE);
 
-    /** Whether the peer supports file frames; version 0.1 does not. */
-    public boolean knowsFiles;
-
     /** The files offered here that the peer reports having. */
     public final Set<FileId> files = new HashSet<>();
 

@@ -9,7 +9,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -29,9 +28,6 @@ public final class Peers {
     private final Map<NodeId, Long> disconnectedSince = new HashMap<>();
 
     private final Map<NodeId, Long> heardAt = new HashMap<>();
-
-    /** The level of room support that each chat announces. */
-    private final Map<NodeId, Integer> rooms = new HashMap<>();
 
     public Peers(CoreContext context, StoredState state) {
         this.context = context;
@@ -154,28 +150,6 @@ public final class Peers {
                         .anyMatch(other -> !other.member().equals(member.member())
                                 && other.name().equals(member.name())
                                 && other.status().isPresent());
-    }
-
-    /** Records a chat's announced level of room support; earlier versions have none. */
-    public void announced(NodeId chatId, int knownRooms) {
-        if (!Objects.equals(rooms.put(chatId, knownRooms), knownRooms)) {
-            context.outbox.viewChanged();
-        }
-    }
-
-    /** Whether the chat supports rooms; assumed true until its announcement is seen. */
-    public boolean knowsRooms(NodeId chatId) {
-        return rooms.getOrDefault(chatId, 1) > 0;
-    }
-
-    /** Whether the chat supports removing members; if not, it would keep writing to them. */
-    public boolean knowsRemoval(NodeId chatId) {
-        return rooms.getOrDefault(chatId, 2) > 1;
-    }
-
-    /** Whether the chat offers a room's messages beyond the newest that are compared. */
-    public boolean knowsBackfill(NodeId chatId) {
-        return rooms.getOrDefault(chatId, 0) > 2;
     }
 
     public String nameOf(NodeId chatId) {

@@ -180,7 +180,7 @@ const later = (offline) => (offline > 0 ? `${count(offline, 'offline machine')} 
 function drawRoom(whose, room) {
   const inside = room.members.map((member) => member.chatId);
   const others = state.members.filter((member) => !member.self && inside.includes(member.chatId) && isThere(member));
-  const reached = others.filter((member) => memberState(member)[0] === 'alive' && member.rooms !== false).length;
+  const reached = others.filter((member) => memberState(member)[0] === 'alive').length;
   say(byId('title'), roomName(room));
   say(byId('subtitle'), room.with ? `Private to you and ${room.with}, on all your machines` : `Private to ${roomMembers(room)}`);
   say(byId('room-members'), room.with ? 'Machines' : 'Members');

@@ -58,9 +58,8 @@ export class RoomDialog extends FormDialog {
       const box = el('input');
       box.type = 'checkbox';
       box.value = member.chatId ?? '';
-      box.disabled = !hasChat(member) || member.rooms === false;
-      const why = !hasChat(member) ? 'Chat not running' : member.rooms === false ? 'Needs a newer weft-chat for rooms'
-        : words.memberState(member)[1];
+      box.disabled = !hasChat(member);
+      const why = box.disabled ? 'Chat not running' : words.memberState(member)[1];
       return el('li', '', el('label', box.disabled ? 'out' : '', box, isolated(words.whereOf(member), 'name'), el('span', 'state', why)));
     }));
   }
