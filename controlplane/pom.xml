@@ -25,11 +25,6 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
-      <!-- The library does not call it, but versions 0.2 to 0.6 brought it to the programs that depend on them. -->
-      <groupId>net.java.dev.jna</groupId>
-      <artifactId>jna</artifactId>
-    </dependency>
-    <dependency>
       <!-- The whole jar: on the module path, the driver finds no native library in another one. -->
       <groupId>org.xerial</groupId>
       <artifactId>sqlite-jdbc</artifactId>
@@ -56,7 +51,7 @@
             <configuration>
               <archive>
                 <manifestEntries>
-                  <!-- The name that Java derived from the file of earlier versions. -->
+                  <!-- Programs on the module path require it by this name. -->
                   <Automatic-Module-Name>weft.controlplane</Automatic-Module-Name>
                 </manifestEntries>
               </archive>

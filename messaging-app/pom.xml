@@ -15,12 +15,6 @@
     <dependency>
       <groupId>dev.weft</groupId>
       <artifactId>weft-controlplane</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>net.java.dev.jna</groupId>
-          <artifactId>jna</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <!-- With the libraries for commands, HTTP, JSON and logs. -->

@@ -1,77 +1,58 @@
 # shellcheck shell=bash
-# ./run library: does today's Java library keep what each release has promised?
+# ./run library: does today's Java library keep what the last release has promised?
 
 source "$root/tools/versions.sh"
 
 paths=tools/library/target
 unpacked=target/library
+on_purpose=tools/library/broken-on-purpose.txt
 quick_java=(-XX:+UseSerialGC -XX:TieredStopAtLevel=1)
 
-unpack_library() { # version
-    local parts=(controlplane/pom.xml controlplane/src/main/java)
-    has_version "$1" || fail "version $1 is not in this clone's history" "'git fetch --unshallow' brings it"
-    mapfile -t -O 2 parts < <(git -c "safe.directory=$root" ls-tree --name-only "${commit_of[$1]}" examples/membership/src)
-    mkdir -p "$unpacked/$1"
-    git -c "safe.directory=$root" archive "${commit_of[$1]}" "${parts[@]}" | tar -x -C "$unpacked/$1"
+unpack_library() {
+    has_version "$previous_version" || fail "version $previous_version is not in this clone's history" "'git fetch --unshallow' brings it"
+    rm -rf "$unpacked"
+    mkdir -p "$unpacked"
+    git -c "safe.directory=$root" archive "${commit_of[$previous_version]}" \
+        controlplane/pom.xml controlplane/src/main/java examples/membership/src | tar -x -C "$unpacked"
 }
 
-compare_releases() { # folders
-    "$JAVA_HOME/bin/java" "${quick_java[@]}" -cp "$(<"$paths/japicmp.path")" tools/library/Comparison.java "$(<"$paths/compile.path")" "$@"
+compare_library() {
+    "$JAVA_HOME/bin/java" "${quick_java[@]}" -cp "$(<"$paths/japicmp.path")" tools/library/Comparison.java \
+        "$(<"$paths/compile.path")" "$unpacked" "$on_purpose"
 }
 
-# A program without a descriptor gets the least one, which names the library alone.
-build_program() { # folder of sources, module; leaves the classes in $unpacked/MODULE.class-path and .module-path
-    local files descriptor=$1/module-info.java javac=("$JAVA_HOME/bin/javac" "${quick_java[@]/#/-J}" -proc:none -encoding UTF-8)
-    mapfile -t files < <(find "$1" -name '*.java' ! -name module-info.java)
-    if [[ ! -f $descriptor ]]; then
-        descriptor=$unpacked/module-info.java
-        echo "module $2 { requires weft.controlplane; }" >"$descriptor"
-    fi
-    rm -rf "$unpacked/$2".*-path
-    "${javac[@]}" -cp "$(<"$paths/compile.path")" -d "$unpacked/$2.class-path" "${files[@]}" &&
-        "${javac[@]}" -p "$(<"$paths/compile.path")" -d "$unpacked/$2.module-path" "$descriptor" "${files[@]}"
+# The example has no descriptor, so it gets the least one, which names the library alone.
+build_example() {
+    local files javac=("$JAVA_HOME/bin/javac" "${quick_java[@]/#/-J}" -proc:none -encoding UTF-8)
+    mapfile -t files < <(find "$unpacked/examples" -name '*.java')
+    echo "module example { requires weft.controlplane; }" >"$unpacked/module-info.java"
+    "${javac[@]}" -cp "$(<"$paths/compile.path")" -d "$unpacked/class-path" "${files[@]}" &&
+        "${javac[@]}" -p "$(<"$paths/compile.path")" -d "$unpacked/module-path" "$unpacked/module-info.java" "${files[@]}"
 }
 
-run_program() { # class-path or module-path, module, class, a line that it must print, arguments…
-    local said how=(-cp "$unpacked/$2.$1:$(<"$paths/runtime.path")" "$3")
-    [[ $1 == class-path ]] || how=(-p "${how[1]}" --add-modules ALL-MODULE-PATH -m "$2/$3")
-    if ! said=$(timeout 120 "$JAVA_HOME/bin/java" "${quick_java[@]}" "${how[@]}" "${@:5}" 2>&1) || ! grep -qxF -- "$4" <<<"$said"; then
-        printf '%s\n' "${said//token */token …}" "$3 failed on the ${1/-/ }, or did not print \"$4\"."
+run_example() { # class-path or module-path
+    local said port wanted="members: ann alive" how=(-cp "$unpacked/$1:$(<"$paths/runtime.path")" example.Presence)
+    [[ $1 == class-path ]] || how=(-p "${how[1]}" --add-modules ALL-MODULE-PATH -m example/example.Presence)
+    while port=$((20000 + RANDOM % 10000)) && grep -qs "$(printf ':%04X ' "$port")" /proc/net/udp{,6}; do :; done
+    if ! said=$(timeout 120 "$JAVA_HOME/bin/java" "${quick_java[@]}" "${how[@]}" found "$unpacked/$1.state" ann "127.0.0.1:$port" \
+        <<<"invite members leave" 2>&1) || ! grep -qxF -- "$wanted" <<<"$said"; then
+        printf '%s\n' "${said//token */token …}" "The example failed on the ${1/-/ }, or did not print \"$wanted\"."
         return 1
     fi
 }
 
-try_dependent() {
-    local way
-    build_program tools/library/dependent dependent || return
-    for way in class-path module-path; do run_program "$way" dependent dependent.Main "ran with SQLite" || return; done
-}
-
-try_example() { # version
-    local way port
-    build_program "$unpacked/$1/examples/membership/src/main/java" example || return
-    for way in class-path module-path; do
-        while port=$((20000 + RANDOM % 10000)) && grep -qs "$(printf ':%04X ' "$port")" /proc/net/udp{,6}; do :; done
-        run_program "$way" example example.Presence "members: ann alive" found "$unpacked/$1/$way" ann "127.0.0.1:$port" \
-            <<<"invite members leave" || return
-    done
+try_example() {
+    build_example && run_example class-path && run_example module-path
 }
 
 check_library() {
-    local version versions way_out="bring back what is missing: docs/3-how-to/library.md says what programs may rely on"
-    mapfile -t versions < <(cut -d ' ' -f 1 tools/earlier-versions)
-    rm -rf "$unpacked"
-    for version in "${versions[@]}"; do unpack_library "$version"; done
+    local way_out="bring back what is missing: docs/3-how-to/library.md says what programs may rely on"
+    unpack_library
     step "Building the library (the first time also fetches japicmp)" library-build \
         "compile errors stand above; for anything about downloads: is this machine online?" \
         maven -Plibrary -pl tools/library -am -Dmaven.test.skip=true "-Dweft.version=$(sed -n 's,^  <version>\(.*\)</version>,\1,p' pom.xml)" package
-    step "Comparing it with versions ${versions[0]} to ${versions[-1]}" library-comparison "$way_out" compare_releases "${versions[@]/#/$unpacked/}"
-    step "Building a program of version 0.1" library-program "$way_out" \
-        build_program controlplane/src/test/resources/dev/weft/controlplane/contract-0.1/elsewhere elsewhere
-    step "Running a program that uses the dependencies of version 0.6" library-program "$way_out" try_dependent
-    for version in "${versions[@]}"; do
-        [[ ! -d $unpacked/$version/examples ]] || step "Running the example of version $version" library-program "$way_out" try_example "$version"
-    done
+    step "Comparing it with version $previous_version" library-comparison "$way_out. A deliberate break goes into $on_purpose" compare_library
+    step "Running the example of version $previous_version" library-program "$way_out" try_example
 }
 
 library() {

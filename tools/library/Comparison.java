@@ -7,7 +7,6 @@ import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
 import japicmp.model.JApiCompatibilityChangeType;
 import japicmp.model.JApiMethod;
-import japicmp.model.JApiParameter;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,9 +16,10 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
@@ -34,49 +34,47 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
 
 /**
- * Compares today's library with earlier releases, and fails if it lacks one of their dependencies, or if japicmp finds
- * a promised type changed so that a program would no longer compile or link.
+ * Compares today's library with the last release, and fails if it lacks one of its dependencies, or if japicmp finds a
+ * promised type changed so that a program would no longer compile or link, unless that break is listed.
  *
- * <p>Arguments: today's class path, with the library first; then for each release a folder with its module
- * controlplane.
+ * <p>Arguments: today's class path, with the library first; a folder with the release's module controlplane; the list.
  */
 final class Comparison {
-    private static final List<String> PROMISED_PACKAGES =
-            List.of("dev.weft.controlplane", "dev.weft.controlplane.embedded");
+    private static final String TOP_PACKAGE = "dev.weft.controlplane";
+    private static final List<String> PROMISED_PACKAGES = List.of(TOP_PACKAGE, TOP_PACKAGE + ".embedded");
     private static final Pattern OWN_TYPE = Pattern.compile("dev\\.weft(\\.\\w+)+");
     private static final String BROUGHT =
             "/project/dependencies/dependency[not(scope = 'test') and not(optional = 'true')]/artifactId";
 
-    private final String classPath;
     private final List<String> jars;
     private final Path release;
     private final Path sources;
-    private final Set<String> breaks = new LinkedHashSet<>();
+
+    /** How each part has changed, by its name in the list. */
+    private final Map<String, String> breaks = new TreeMap<>();
 
     private Comparison(String classPath, Path release) {
-        this.classPath = classPath;
         this.jars = List.of(classPath.split(File.pathSeparator, -1));
         this.release = release;
         this.sources = release.resolve("controlplane/src/main/java");
     }
 
     public static void main(String[] arguments) throws Exception {
-        boolean isKept = true;
-        for (String folder : List.of(arguments).subList(1, arguments.length)) {
-            isKept &= new Comparison(arguments[0], Path.of(folder)).run();
-        }
-        System.exit(isKept ? 0 : 1);
+        System.exit(new Comparison(arguments[0], Path.of(arguments[1])).run(Path.of(arguments[2])) ? 0 : 1);
     }
 
-    private boolean run() throws Exception {
+    private boolean run(Path list) throws Exception {
         findLostDependencies();
-        // Without them, the release's sources may not compile.
-        if (breaks.isEmpty()) {
-            Set<TypeElement> promised = promisedTypes();
-            compare(compile(promised));
-            System.out.println(release.getFileName() + ": compared " + promised.size() + " types");
+        Set<TypeElement> promised = promisedTypes();
+        compare(compile(promised));
+        System.out.println("compared " + promised.size() + " types");
+        for (String listed : Files.readString(list).replaceAll("#.*", "").split("\\s+", -1)) {
+            Pattern covered = Pattern.compile(Pattern.quote(listed) + "([.($ ].*)?");
+            if (!listed.isEmpty() && !breaks.keySet().removeIf(covered.asMatchPredicate())) {
+                breaks.put(listed, "it is not broken, so take it out of " + list);
+            }
         }
-        breaks.forEach(line -> System.out.println(release.getFileName() + ": " + line));
+        breaks.forEach((name, change) -> System.out.println(name + ": " + change));
         return breaks.isEmpty();
     }
 
@@ -91,7 +89,7 @@ final class Comparison {
         for (int i = 0; i < names.getLength(); i++) {
             String name = names.item(i).getTextContent();
             if (jars.stream().noneMatch(jar -> jar.contains(File.separator + name + File.separator))) {
-                breaks.add("it brought the dependency " + name + ", and today's library does not");
+                breaks.put(name, "the library no longer brings this dependency");
             }
         }
     }
@@ -193,7 +191,7 @@ final class Comparison {
                         new JApiCmpArchive(new File(jars.get(0)), "today"));
         for (JApiClass type : types) {
             if (type.getOldClass().isPresent()) {
-                String name = type.getFullyQualifiedName();
+                String name = type.getFullyQualifiedName().substring(TOP_PACKAGE.length() + 1);
                 note(name, type);
                 note(name, type.getSuperclass());
                 type.getInterfaces().forEach(each -> note(name + " as " + each.getFullyQualifiedName(), each));
@@ -206,9 +204,7 @@ final class Comparison {
 
     private void note(String name, JApiCompatibility part) {
         if (part instanceof JApiBehavior call) {
-            String whole = call.getParameters().stream()
-                    .map(JApiParameter::getType)
-                    .collect(Collectors.joining(", ", name + "(", ")"));
+            String whole = name + "(" + call.getParameters().size() + ")";
             call.getParameters().forEach(parameter -> noteOwn(whole, parameter));
             noteOwn(whole, call);
             if (call instanceof JApiMethod method) {
@@ -224,6 +220,6 @@ final class Comparison {
                 .filter(change -> !change.isBinaryCompatible() || !change.isSourceCompatible())
                 // Every implementation has such a method of its own, which goes on being called.
                 .filter(change -> change.getType() != JApiCompatibilityChangeType.METHOD_ABSTRACT_NOW_DEFAULT)
-                .forEach(change -> breaks.add(name + ": " + change.getType()));
+                .forEach(change -> breaks.put(name, change.getType().toString()));
     }
 }

@@ -38,29 +38,23 @@ public interface ControlPlane extends AutoCloseable {
      * Records the data plane's observations of other members. This node reports to each member the address at which it
      * is seen, and looks for relays to the members it cannot reach. Returns immediately.
      */
-    default void see(DataPath path) {}
+    void see(DataPath path);
 
-    /** Returns the results of the in-tunnel probes by member; empty if this control plane sends none. Never blocks. */
-    default Map<NodeId, TunnelProbe> tunnelProbes() {
-        return Map.of();
-    }
+    /** Returns the results of the in-tunnel probes by member. Never blocks. */
+    Map<NodeId, TunnelProbe> tunnelProbes();
 
     /**
      * Returns each member's latest report on how it reaches the others. Each call also queries the members that have
      * not been queried for a few seconds, so a later call returns more. Without calls, no member is queried.
-     *
-     * @return empty if this control plane does not survey tunnels
      */
-    default CompletableFuture<Map<NodeId, TunnelReport>> surveyTunnels() {
-        return CompletableFuture.completedFuture(Map.of());
-    }
+    CompletableFuture<Map<NodeId, TunnelReport>> surveyTunnels();
 
     /**
      * Names the source of this node's own report for {@link #surveyTunnels}. It has no effect before the start.
      *
      * @param verdicts is called on a thread of its own, and only when somebody asks
      */
-    default void reportTunnels(Supplier<TunnelReport> verdicts) {}
+    void reportTunnels(Supplier<TunnelReport> verdicts);
 
     /**
      * Names the source from which this node answers the owners' questions about its guests. It has no effect before the
@@ -68,29 +62,23 @@ public interface ControlPlane extends AutoCloseable {
      *
      * @param contacts by the guest's key; it must not block
      */
-    default void reportGuests(Supplier<Map<PublicKey32, GuestContact>> contacts) {}
+    void reportGuests(Supplier<Map<PublicKey32, GuestContact>> contacts);
 
     /**
      * Asks the other gateways about their guests, and waits up to a second for their answers.
      *
      * @return by the guest's key; empty unless this node is an owner
      */
-    default CompletableFuture<Map<PublicKey32, GuestContact>> surveyGuests() {
-        return CompletableFuture.completedFuture(Map.of());
-    }
+    CompletableFuture<Map<PublicKey32, GuestContact>> surveyGuests();
 
     /**
      * Returns the members whose agent responds only inside the tunnel even though the tunnel is direct, which means
      * that a firewall blocks the control plane's port. Never blocks.
      */
-    default Set<NodeId> closedPorts() {
-        return Set.of();
-    }
+    Set<NodeId> closedPorts();
 
     /** Returns the members whose name another has too, in the order in which they took it. Never blocks. */
-    default List<NodeId> namesakes() {
-        return List.of();
-    }
+    List<NodeId> namesakes();
 
     /**
      * Issues an invite.
@@ -124,17 +112,10 @@ public interface ControlPlane extends AutoCloseable {
      * @param members those of the {@link #readmissions} that may return
      * @param invites the names of those invites of the {@link #readmissions} that may reopen
      */
-    default CompletableFuture<Snapshot> revoke(
-            NodeId node, OptionalLong cut, Set<NodeId> members, Set<String> invites) {
-        return members.isEmpty() && invites.isEmpty()
-                ? revoke(node, cut)
-                : CompletableFuture.failedFuture(new ControlPlaneException("this control plane restores nothing"));
-    }
+    CompletableFuture<Snapshot> revoke(NodeId node, OptionalLong cut, Set<NodeId> members, Set<String> invites);
 
     /** Returns what a revocation with this cut could restore. Signs nothing. */
-    default CompletableFuture<Readmissions> readmissions(NodeId node, OptionalLong cut) {
-        return CompletableFuture.completedFuture(Readmissions.NONE);
-    }
+    CompletableFuture<Readmissions> readmissions(NodeId node, OptionalLong cut);
 
     /**
      * Signs access rules, replacing those that this node signed earlier.
@@ -143,18 +124,10 @@ public interface ControlPlane extends AutoCloseable {
      * @param trialMillis see {@link SignedRules#trialMillis}
      * @return completes with the snapshot that includes them, once they are stored durably
      */
-    default CompletableFuture<Snapshot> signRules(String text, long trialMillis) {
-        return CompletableFuture.failedFuture(new ControlPlaneException("this control plane carries no access rules"));
-    }
+    CompletableFuture<Snapshot> signRules(String text, long trialMillis);
 
-    /**
-     * Returns the decisions of owners and of the recovery key.
-     *
-     * @throws ControlPlaneException if this control plane has no owners
-     */
-    default Governance governance() {
-        throw new ControlPlaneException("this control plane has no owners");
-    }
+    /** Returns the decisions of owners and of the recovery key. */
+    Governance governance();
 
     /**
      * Leaves the network permanently by storing and spreading a {@code Left} entry.

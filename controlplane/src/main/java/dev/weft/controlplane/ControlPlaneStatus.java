@@ -34,16 +34,4 @@ public record ControlPlaneStatus(
         conflicts = List.copyOf(conflicts);
         limits = List.copyOf(limits);
     }
-
-    /** The constructor of version 0.4. */
-    public ControlPlaneStatus(
-            String kind,
-            long ledgerEntries,
-            String ledgerDigest,
-            String note,
-            String storeTrouble,
-            List<Fork> forks,
-            SortedMap<String, Long> counters) {
-        this(kind, ledgerEntries, ledgerDigest, note, storeTrouble, forks, counters, List.of(), List.of());
-    }
 }

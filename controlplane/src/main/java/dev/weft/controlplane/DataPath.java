@@ -31,7 +31,8 @@ public record DataPath(
     public static final int NESTED_MTU = 1_280;
 
     /** No path information. */
-    public static final DataPath NONE = new DataPath(new TreeMap<>(), new TreeSet<>(), new TreeSet<>());
+    public static final DataPath NONE =
+            new DataPath(new TreeMap<>(), new TreeSet<>(), new TreeSet<>(), 0, Set.of(), Set.of());
 
     public DataPath {
         sessions = Collections.unmodifiableSortedMap(new TreeMap<>(sessions));
@@ -39,26 +40,5 @@ public record DataPath(
         quiet = Collections.unmodifiableSortedSet(new TreeSet<>(quiet));
         onDemand = Set.copyOf(onDemand);
         dead = Set.copyOf(dead);
-    }
-
-    /** Creates an instance that knows of no dead member. */
-    public DataPath(
-            SortedMap<NodeId, Endpoint> sessions,
-            SortedSet<NodeId> unreached,
-            SortedSet<NodeId> quiet,
-            int mtu,
-            Set<NodeId> onDemand) {
-        this(sessions, unreached, quiet, mtu, onDemand, Set.of());
-    }
-
-    /** Creates an instance in which all tunnels are standing. */
-    public DataPath(
-            SortedMap<NodeId, Endpoint> sessions, SortedSet<NodeId> unreached, SortedSet<NodeId> quiet, int mtu) {
-        this(sessions, unreached, quiet, mtu, Set.of());
-    }
-
-    /** Creates an instance with an unknown MTU. */
-    public DataPath(SortedMap<NodeId, Endpoint> sessions, SortedSet<NodeId> unreached, SortedSet<NodeId> quiet) {
-        this(sessions, unreached, quiet, 0);
     }
 }

@@ -29,16 +29,6 @@ public record LedgerCopy(
         outcasts = Map.copyOf(outcasts);
     }
 
-    /** The constructor of version 0.4. */
-    public LedgerCopy(NodeId self, View view, List<Entry> entries, Map<NodeId, Entry> outcasts, Uncounted uncounted) {
-        this(self, view, entries, outcasts, uncounted, null);
-    }
-
-    /** A copy that does not say which entries do not count, nor what has become of the invites. */
-    public LedgerCopy(NodeId self, View view, List<Entry> entries, Map<NodeId, Entry> outcasts) {
-        this(self, view, entries, outcasts, Uncounted.NONE, null);
-    }
-
     /** Returns the node's name, or its short id if it is not a member. */
     public String nameOf(NodeId node) {
         return view.member(node)

@@ -21,11 +21,6 @@ public record MembershipEvent(
         changes = Collections.unmodifiableSortedMap(new TreeMap<>(changes));
     }
 
-    /** The constructor of version 0.6. */
-    public MembershipEvent(Kind kind, Member member) {
-        this(kind, member, null, new TreeMap<>());
-    }
-
     /**
      * The event that a person should be alerted with, if any. A member that has given notice becomes {@code DEAD} only
      * when it is missed, and only one that was missed has {@code RECOVERED}.

@@ -20,11 +20,6 @@ public final class MeshSize {
         return (int) (view.members().size() - view.count(MemberStatus.LEFT) - view.count(MemberStatus.REVOKED));
     }
 
-    /** Whether the mesh has more than {@link #SMALL} members. It stays for programs of versions 0.3 to 0.5. */
-    public static boolean isLarge(View view) {
-        return of(view) > SMALL;
-    }
-
     /**
      * The factor by which the repair of lost entries is put off among so many members: (n / 20)³, from 1 to 16. In a
      * storm each member repairs the entries of each other one, with work that grows with their number too.

@@ -28,34 +28,11 @@ public record Owners(
         boolean isFoundedWithPhrase,
         List<EntryRef> roleChanges,
         boolean refusesReadableRelays) {
-    public static final Owners UNKNOWN = new Owners(null, List.of(), null, false, false, false);
+    public static final Owners UNKNOWN = new Owners(null, List.of(), null, false, false, false, List.of(), false);
 
     public Owners {
         bySeniority = List.copyOf(bySeniority);
         roleChanges = List.copyOf(roleChanges);
-    }
-
-    /** The constructor of versions 0.4 and 0.5. */
-    public Owners(
-            @Nullable NodeId founder,
-            List<NodeId> bySeniority,
-            @Nullable NodeId recoveryKey,
-            boolean isRecoverable,
-            boolean needsLevel,
-            boolean isFoundedWithPhrase,
-            List<EntryRef> roleChanges) {
-        this(founder, bySeniority, recoveryKey, isRecoverable, needsLevel, isFoundedWithPhrase, roleChanges, false);
-    }
-
-    /** The constructor of version 0.3. */
-    public Owners(
-            @Nullable NodeId founder,
-            List<NodeId> bySeniority,
-            @Nullable NodeId recoveryKey,
-            boolean isRecoverable,
-            boolean needsLevel,
-            boolean isFoundedWithPhrase) {
-        this(founder, bySeniority, recoveryKey, isRecoverable, needsLevel, isFoundedWithPhrase, List.of());
     }
 
     public boolean contains(NodeId node) {

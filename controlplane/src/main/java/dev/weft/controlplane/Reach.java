@@ -32,7 +32,15 @@ public record Reach(
         List<Endpoint> sightings,
         Map<NodeId, DirectSign> directSigns) {
     /** No member has reported anything. */
-    public static final Reach NONE = new Reach(List.of(), List.of(), new TreeMap<>(), new TreeSet<>());
+    public static final Reach NONE = new Reach(
+            List.of(),
+            List.of(),
+            new TreeMap<>(),
+            new TreeSet<>(),
+            new TreeSet<>(),
+            new TreeMap<>(),
+            List.of(),
+            Map.of());
 
     public Reach {
         observed = List.copyOf(observed);
@@ -43,47 +51,5 @@ public record Reach(
         packetLimits = Collections.unmodifiableSortedMap(new TreeMap<>(packetLimits));
         sightings = List.copyOf(sightings);
         directSigns = Map.copyOf(directSigns);
-    }
-
-    /** Creates an instance with no signs of direct paths. */
-    public Reach(
-            List<Endpoint> observed,
-            List<Endpoint> observedControl,
-            SortedMap<NodeId, NodeId> relays,
-            SortedSet<NodeId> silent,
-            SortedSet<NodeId> ipv4Only,
-            SortedMap<NodeId, Integer> packetLimits,
-            List<Endpoint> sightings) {
-        this(observed, observedControl, relays, silent, ipv4Only, packetLimits, sightings, Map.of());
-    }
-
-    /** Creates an instance with no sightings. */
-    public Reach(
-            List<Endpoint> observed,
-            List<Endpoint> observedControl,
-            SortedMap<NodeId, NodeId> relays,
-            SortedSet<NodeId> silent,
-            SortedSet<NodeId> ipv4Only,
-            SortedMap<NodeId, Integer> packetLimits) {
-        this(observed, observedControl, relays, silent, ipv4Only, packetLimits, List.of());
-    }
-
-    /** Creates an instance with no packet limits. */
-    public Reach(
-            List<Endpoint> observed,
-            List<Endpoint> observedControl,
-            SortedMap<NodeId, NodeId> relays,
-            SortedSet<NodeId> silent,
-            SortedSet<NodeId> ipv4Only) {
-        this(observed, observedControl, relays, silent, ipv4Only, new TreeMap<>());
-    }
-
-    /** Creates an instance with no IPv4-only members. */
-    public Reach(
-            List<Endpoint> observed,
-            List<Endpoint> observedControl,
-            SortedMap<NodeId, NodeId> relays,
-            SortedSet<NodeId> silent) {
-        this(observed, observedControl, relays, silent, new TreeSet<>());
     }
 }

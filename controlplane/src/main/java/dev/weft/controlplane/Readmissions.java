@@ -13,16 +13,11 @@ import java.util.Set;
  *     {@code route:ROUTER:RANGE}, {@code role:MEMBER} and {@code rules}
  */
 public record Readmissions(Map<NodeId, String> members, Set<String> invites, Set<String> decisions) {
-    public static final Readmissions NONE = new Readmissions(Map.of(), Set.of());
+    public static final Readmissions NONE = new Readmissions(Map.of(), Set.of(), Set.of());
 
     public Readmissions {
         members = Map.copyOf(members);
         invites = Set.copyOf(invites);
         decisions = Set.copyOf(decisions);
-    }
-
-    /** The constructor of version 0.3. */
-    public Readmissions(Map<NodeId, String> members, Set<String> invites) {
-        this(members, invites, Set.of());
     }
 }

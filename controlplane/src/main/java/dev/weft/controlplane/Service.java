@@ -52,7 +52,7 @@ public record Service(String name, int port, Map<String, String> attributes) {
      */
     public static final String MESH_RULES = "rules";
 
-    /** An attribute of {@link #MESH}: the agent's version, for display only. Older agents omit it. */
+    /** An attribute of {@link #MESH}: the agent's version, for display only. */
     public static final String MESH_VERSION = "version";
 
     public static final String RULES_ENFORCED = "enforced";

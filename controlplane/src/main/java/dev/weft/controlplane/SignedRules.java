@@ -22,11 +22,6 @@ public record SignedRules(
         concurrent = Set.copyOf(concurrent);
     }
 
-    /** Creates rules that replace all earlier ones of their author. */
-    public SignedRules(NodeId author, EntryRef entry, Instant since, long trialMillis, String text) {
-        this(author, entry, since, trialMillis, text, Set.of());
-    }
-
     public boolean isTrial() {
         return trialMillis > 0;
     }

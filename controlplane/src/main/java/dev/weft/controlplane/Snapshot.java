@@ -20,16 +20,6 @@ public record Snapshot(
         accounts = Map.copyOf(accounts);
     }
 
-    /** The constructor of version 0.6, for a snapshot without accounts. */
-    public Snapshot(long version, NodeId self, Standing standing, View view, Reach reach) {
-        this(version, self, standing, view, reach, Map.of());
-    }
-
-    /** Creates a snapshot without reachability information. */
-    public Snapshot(long version, NodeId self, Standing standing, View view) {
-        this(version, self, standing, view, Reach.NONE);
-    }
-
     /** What this node has seen of the member; where it keeps no account, what the member's record says. */
     public Account account(Member member) {
         Account kept = accounts.get(member.id());

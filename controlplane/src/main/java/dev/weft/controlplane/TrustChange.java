@@ -33,8 +33,9 @@ public sealed interface TrustChange {
     record State<T>(Topic<T> topic, String key, @Nullable T value) implements TrustChange {}
 
     /**
-     * See {@link ControlPlane#signRules} and, with {@code onlyOwn}, {@link Governance#signOwnRules}.
+     * See {@link ControlPlane#signRules}.
      *
+     * @param onlyOwn whether an owner's rules bind only it and those who joined through it
      * @param seen unless null, signing fails if it would replace rules other than these
      */
     record SignRules(
@@ -84,12 +85,14 @@ public sealed interface TrustChange {
      */
     record FromDevice(NodeId device, String name, List<Entry> earlier) implements TrustChange {}
 
-    /** See {@link Governance#setRecoveryKey}. */
+    /** Gives a network that has no recovery key this one. Only its founder can. */
     record SetRecoveryKey(PublicKey32 key) implements TrustChange {}
 
     /** This machine leaves. */
     record Leave() implements TrustChange {}
 
-    /** See {@link Governance#recover}. */
+    /**
+     * Revokes machines with the recovery key, and makes this one the most senior owner. Works on a revoked machine too.
+     */
     record Recover(RecoveryPhrase phrase, List<Governance.Loss> losses) implements TrustChange {}
 }

@@ -20,16 +20,6 @@ public record TunnelProbe(
     /** A line that loses 30 % each way swallows five probes once in 29 times, and this many once in 3,200. */
     public static final int BLOCKED_PROBES = 12;
 
-    /** Creates an instance for a member that is not dead. */
-    public TunnelProbe(OptionalLong roundTripMillis, int unansweredProbes, OptionalInt packetBytes) {
-        this(roundTripMillis, unansweredProbes, packetBytes, false);
-    }
-
-    /** Creates an instance without a packet size. */
-    public TunnelProbe(OptionalLong roundTripMillis, int unansweredProbes) {
-        this(roundTripMillis, unansweredProbes, OptionalInt.empty());
-    }
-
     /** Whether nothing gets through. */
     public boolean isSilent() {
         return unansweredProbes >= SILENT_PROBES;

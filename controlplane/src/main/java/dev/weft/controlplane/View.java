@@ -38,35 +38,6 @@ public record View(
         rules = List.copyOf(rules);
     }
 
-    /** The constructor of version 0.3, for a view without replacements. */
-    public View(
-            NetworkId network,
-            String networkName,
-            Ipv4Range ipv4Range,
-            Ipv6Range ipv6Range,
-            List<Member> members,
-            List<SignedRules> rules,
-            Owners owners,
-            Facts facts) {
-        this(network, networkName, ipv4Range, ipv6Range, members, rules, owners, facts, Map.of());
-    }
-
-    /** Creates a view that does not say who the owners are. */
-    public View(
-            NetworkId network,
-            String networkName,
-            Ipv4Range ipv4Range,
-            Ipv6Range ipv6Range,
-            List<Member> members,
-            List<SignedRules> rules) {
-        this(network, networkName, ipv4Range, ipv6Range, members, rules, Owners.UNKNOWN, Facts.NONE);
-    }
-
-    /** Creates a view without access rules. */
-    public View(NetworkId network, String networkName, Ipv4Range ipv4Range, Ipv6Range ipv6Range, List<Member> members) {
-        this(network, networkName, ipv4Range, ipv6Range, members, List.of());
-    }
-
     /** Returns a copy with different members or member statuses. */
     public View withMembers(List<Member> others) {
         return new View(network, networkName, ipv4Range, ipv6Range, others, rules, owners, facts, successors);

@@ -14,6 +14,7 @@ import dev.weft.agent.http.view.Views;
 import dev.weft.agent.routing.Statements;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
+import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.account.JournalLine;
@@ -33,6 +34,7 @@ import io.javalin.http.Context;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -227,7 +229,7 @@ final class LedgerRoutes {
 
     private static List<MemberJson> members(LedgerCopy copy, View view) {
         // The state of today's tunnels says nothing about the past.
-        return Views.members(new Snapshot(0, copy.self(), Snapshot.Standing.MEMBER, view))
+        return Views.members(new Snapshot(0, copy.self(), Snapshot.Standing.MEMBER, view, Reach.NONE, Map.of()))
                 .members();
     }
 

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * against the tunnel only while that agent is known to run.
  */
 final class Verdict {
-    private static final TunnelProbe UNPROBED = new TunnelProbe(OptionalLong.empty(), 0);
+    private static final TunnelProbe UNPROBED = new TunnelProbe(OptionalLong.empty(), 0, OptionalInt.empty(), false);
 
     private final Links links;
     private final Member member;

@@ -82,7 +82,8 @@ public record Hints(
                         snapshot.self(),
                         snapshot.standing(),
                         view.withMembers(members),
-                        snapshot.reach());
+                        snapshot.reach(),
+                        Map.of());
     }
 
     private Member translated(Member member) {

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -103,13 +104,21 @@ class DefaultRelayTest {
                         .mapToObj(number -> Worlds.member(number, MemberStatus.ALIVE))
                         .toList(),
                 plain.rules(),
-                new Owners(Worlds.node(1), List.of(), null, true, false, isNew),
-                plain.facts());
+                new Owners(Worlds.node(1), List.of(), null, true, false, isNew, List.of(), false),
+                plain.facts(),
+                Map.of());
         Reach reach = new Reach(
-                seenAt, List.of(), new TreeMap<>(), new TreeSet<>(), new TreeSet<>(), new TreeMap<>(), seenAt);
+                seenAt,
+                List.of(),
+                new TreeMap<>(),
+                new TreeSet<>(),
+                new TreeSet<>(),
+                new TreeMap<>(),
+                seenAt,
+                Map.of());
         return new DefaultRelay(AgentConfigReader.read(file, "host"), () -> forwards)
                 .isOffered(
-                        new Snapshot(1, Worlds.node(1), Snapshot.Standing.MEMBER, view, reach),
+                        new Snapshot(1, Worlds.node(1), Snapshot.Standing.MEMBER, view, reach, Map.of()),
                         List.of(Endpoint.parseAddress(address)),
                         mapping,
                         canFilter);

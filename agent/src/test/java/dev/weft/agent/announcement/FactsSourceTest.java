@@ -9,6 +9,7 @@ import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.LocalFacts;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Service;
 import java.io.IOException;
@@ -56,7 +57,7 @@ class FactsSourceTest {
     void machineSaysWhetherAPhoneCanReachIt() throws IOException {
         List<InetAddress> home = List.of(Endpoint.parseAddress("192.168.1.2"));
         Endpoint outer = Endpoint.parse("203.0.113.7:51820");
-        Reach translated = new Reach(List.of(outer), List.of(), new TreeMap<>(), new TreeSet<>());
+        Reach translated = Plain.reach(List.of(outer), List.of(), new TreeMap<>(), new TreeSet<>());
         PortMapping mapped = new PortMapping(
                 PortMapping.State.MAPPED, Optional.of(outer), Optional.empty(), PortMapping.Guests.NOT_ASKED, "");
 
@@ -155,7 +156,7 @@ class FactsSourceTest {
     @Test
     void observedEndpointsComeBeforeLocalAddresses() throws IOException {
         Path written = Files.writeString(file, "endpoints = [\"203.0.113.7:51820\"]");
-        Reach reach = new Reach(
+        Reach reach = Plain.reach(
                 List.of(Endpoint.parse("192.0.2.1:41820")),
                 List.of(Endpoint.parse("192.0.2.1:41821")),
                 new TreeMap<>(),
@@ -180,7 +181,7 @@ class FactsSourceTest {
         Path written = Files.writeString(file, many);
         Endpoint seen = Endpoint.parse("192.0.2.1:41820");
         LocalFacts facts = new FactsSource(AgentConfigReader.read(written, "node1"), Samples.key(1))
-                .facts(LOCAL, new Reach(List.of(seen), List.of(), new TreeMap<>(), new TreeSet<>()), List.of());
+                .facts(LOCAL, Plain.reach(List.of(seen), List.of(), new TreeMap<>(), new TreeSet<>()), List.of());
         assertThat(facts.endpoints())
                 .hasSize(LocalFacts.MAX_ENDPOINTS)
                 .contains(seen)
@@ -191,7 +192,7 @@ class FactsSourceTest {
     void machineSeenAtItsOwnAddressIsNotBehindNat() throws IOException {
         Path written = Files.writeString(file, "announceLocalAddresses = false");
         Reach reach =
-                new Reach(List.of(Endpoint.parse("198.18.0.1:51820")), List.of(), new TreeMap<>(), new TreeSet<>());
+                Plain.reach(List.of(Endpoint.parse("198.18.0.1:51820")), List.of(), new TreeMap<>(), new TreeSet<>());
 
         assertThat(new FactsSource(AgentConfigReader.read(written, "node1"), Samples.key(1))
                         .facts(LOCAL, reach, List.of())

@@ -19,7 +19,7 @@ import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Fork;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.MemberStatus;
-import dev.weft.controlplane.Reach;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.program.command.ExitCode;
@@ -127,7 +127,8 @@ class OnlineCommandsTest {
                 before.self(),
                 before.standing(),
                 before.view(),
-                new Reach(List.of(Endpoint.parse("192.0.2.1:41820")), List.of(), new TreeMap<>(), new TreeSet<>()));
+                Plain.reach(List.of(Endpoint.parse("192.0.2.1:41820")), List.of(), new TreeMap<>(), new TreeSet<>()),
+                Map.of());
 
         assertThat(succeeds("status").out())
                 .contains("warning    node2 is alive, but its WireGuard does not answer")

@@ -61,7 +61,7 @@ class TrustCommandsTest {
         NodeId lost = new NodeId(1L << 60, 1);
         NodeId victim = new NodeId(2L << 60, 2);
         agent.controlPlane.readmissions =
-                new Readmissions(Map.of(lost, "lost", victim, "victim"), Set.of("0badcafe", "12345678"));
+                new Readmissions(Map.of(lost, "lost", victim, "victim"), Set.of("0badcafe", "12345678"), Set.of());
 
         assertThat(print("revoke", "node2", "--cut", "1", "--dry-run"))
                 .contains("stays closed, unless you name it now with --restore: lost (" + lost + "), victim (" + victim
@@ -80,7 +80,7 @@ class TrustCommandsTest {
     void unknownOrAmbiguousRestoreNameAbortsTheRevocation() {
         NodeId one = new NodeId(1L << 60, 1);
         NodeId two = new NodeId(2L << 60, 2);
-        agent.controlPlane.readmissions = new Readmissions(Map.of(one, "laptop", two, "laptop"), Set.of());
+        agent.controlPlane.readmissions = new Readmissions(Map.of(one, "laptop", two, "laptop"), Set.of(), Set.of());
 
         assertThat(CommandRun.in(folder, "revoke", "node2", "--restore", "lapotp")
                         .err())

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weft.agent.http.AgentServer;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.Samples;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.program.command.ExitCode;
 import java.io.IOException;
@@ -85,7 +86,7 @@ class WhoamiTest {
                     .endsWith(": member\n");
 
             agent.controlPlane.snapshot =
-                    new Snapshot(member.version() + 1, member.self(), Snapshot.Standing.LEFT, member.view());
+                    Plain.snapshot(member.version() + 1, member.self(), Snapshot.Standing.LEFT, member.view());
             assertThat(answer().get("inNetwork").asBoolean()).isFalse();
         }
     }

@@ -37,6 +37,7 @@ import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.LocalFacts;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
@@ -194,7 +195,7 @@ class AgentDaemonTest {
         try (AgentDaemon daemon = start()) {
             Snapshot now = daemon.controlPlane().snapshot();
             for (Snapshot.Standing standing : List.of(Snapshot.Standing.JOINING, Snapshot.Standing.REVOKED)) {
-                controlPlane.change(new Snapshot(now.version() + 1, now.self(), standing, now.view()), List.of());
+                controlPlane.change(Plain.snapshot(now.version() + 1, now.self(), standing, now.view()), List.of());
 
                 assertThat(daemon.rotateKey()).isCompletedExceptionally();
             }
@@ -265,7 +266,7 @@ class AgentDaemonTest {
         try (AgentDaemon daemon = start()) {
             Snapshot now = daemon.controlPlane().snapshot();
             View alone = now.view().withMembers(now.view().members().subList(0, 1));
-            controlPlane.change(new Snapshot(6, now.self(), now.standing(), alone), List.of());
+            controlPlane.change(Plain.snapshot(6, now.self(), now.standing(), alone), List.of());
 
             Eventually.within(10_000, "the peers are gone", () -> peers().isEmpty());
         }

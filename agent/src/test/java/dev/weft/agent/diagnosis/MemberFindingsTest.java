@@ -10,6 +10,7 @@ import dev.weft.agent.testing.SampleFacts;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
@@ -95,9 +96,12 @@ class MemberFindingsTest {
                 List.of(),
                 new TreeMap<>(),
                 new TreeSet<>(),
-                new TreeSet<>(List.of(Samples.node(2), Samples.node(3))));
+                new TreeSet<>(List.of(Samples.node(2), Samples.node(3))),
+                new TreeMap<>(),
+                List.of(),
+                Map.of());
         assertThat(MemberFindings.of(
-                        new Snapshot(all.version(), all.self(), all.standing(), all.view(), reach),
+                        new Snapshot(all.version(), all.self(), all.standing(), all.view(), reach, Map.of()),
                         List.of(),
                         List.of()))
                 .singleElement()
@@ -128,10 +132,10 @@ class MemberFindingsTest {
                 new Service(Service.RELAY, 51820, Map.of(Service.RELAY_PASSES, passes)));
         Snapshot before = Samples.snapshot(
                 Samples.member(1, "node1", MemberStatus.ALIVE), Samples.member(2, "node2", MemberStatus.ALIVE), relay);
-        Reach reach = new Reach(
+        Reach reach = Plain.reach(
                 List.of(), List.of(), new TreeMap<>(Map.of(Samples.node(2), Samples.node(3))), new TreeSet<>());
         return MemberFindings.of(
-                new Snapshot(before.version(), before.self(), before.standing(), before.view(), reach),
+                new Snapshot(before.version(), before.self(), before.standing(), before.view(), reach, Map.of()),
                 List.of(),
                 List.of());
     }

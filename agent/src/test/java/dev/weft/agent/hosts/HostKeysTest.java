@@ -10,6 +10,7 @@ import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NetworkId;
 import java.io.IOException;
@@ -94,7 +95,7 @@ class HostKeysTest {
         keeper.update(snapshot);
         assertThat(Files.readAllLines(known)).contains(inShop, LINE);
 
-        keeper.update(new Snapshot(9, snapshot.self(), Snapshot.Standing.REVOKED, snapshot.view()));
+        keeper.update(Plain.snapshot(9, snapshot.self(), Snapshot.Standing.REVOKED, snapshot.view()));
         assertThat(Files.readAllLines(known)).contains(inShop).doesNotContain(LINE);
         keeper.remove(shop);
         assertThat(folder.resolve("ssh")).isEmptyDirectory();

@@ -6,6 +6,7 @@ import dev.weft.agent.testing.SampleFacts;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
@@ -19,7 +20,8 @@ import org.junit.jupiter.api.Test;
 class HostNamesTest {
     private static HostNames names(Member... members) {
         View view = Samples.snapshot().view();
-        return HostNames.of(new View(view.network(), "office", view.ipv4Range(), view.ipv6Range(), List.of(members)));
+        return HostNames.of(
+                Plain.view(view.network(), "office", view.ipv4Range(), view.ipv6Range(), List.of(members), List.of()));
     }
 
     @Test
@@ -129,11 +131,18 @@ class HostNamesTest {
         Member near = Samples.member(2, "near", MemberStatus.ALIVE);
         Member far = Samples.member(3, "far", MemberStatus.ALIVE);
         Snapshot all = Samples.snapshot(near, far);
-        Reach reach =
-                new Reach(List.of(), List.of(), new TreeMap<>(), new TreeSet<>(), new TreeSet<>(List.of(far.id())));
+        Reach reach = new Reach(
+                List.of(),
+                List.of(),
+                new TreeMap<>(),
+                new TreeSet<>(),
+                new TreeSet<>(List.of(far.id())),
+                new TreeMap<>(),
+                List.of(),
+                Map.of());
         assertThat(String.join(
                         "\n",
-                        HostNames.of(new Snapshot(1, all.self(), all.standing(), all.view(), reach))
+                        HostNames.of(new Snapshot(1, all.self(), all.standing(), all.view(), reach, Map.of()))
                                 .lines()))
                 .contains(near.meshIp6().getHostAddress())
                 .contains(" far.weft")
@@ -142,10 +151,10 @@ class HostNamesTest {
 
     private static String relayed(Member far, Member relay) {
         Snapshot snapshot = Samples.snapshot(relay, far);
-        Reach reach = new Reach(List.of(), List.of(), new TreeMap<>(Map.of(far.id(), relay.id())), new TreeSet<>());
+        Reach reach = Plain.reach(List.of(), List.of(), new TreeMap<>(Map.of(far.id(), relay.id())), new TreeSet<>());
         return String.join(
                 "\n",
-                HostNames.of(new Snapshot(1, snapshot.self(), snapshot.standing(), snapshot.view(), reach))
+                HostNames.of(new Snapshot(1, snapshot.self(), snapshot.standing(), snapshot.view(), reach, Map.of()))
                         .lines());
     }
 

@@ -9,6 +9,7 @@ import dev.weft.agent.testing.SampleLedger;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.program.log.LogFormat;
 import dev.weft.program.log.LogLevel;
@@ -104,15 +105,15 @@ class HostsKeeperTest {
     void joinChangesTheFileOnce() throws IOException {
         MadeUpMesh mesh = new MadeUpMesh("lab", "node1", SampleLedger.START);
         HostsKeeper keeper = keeper();
-        keeper.update(new Snapshot(1, mesh.id(1), Snapshot.Standing.MEMBER, mesh.view()));
+        keeper.update(Plain.snapshot(1, mesh.id(1), Snapshot.Standing.MEMBER, mesh.view()));
         String before = Files.readString(hosts);
         int newcomer = mesh.admit();
-        keeper.update(new Snapshot(1, mesh.id(1), Snapshot.Standing.MEMBER, mesh.view()));
+        keeper.update(Plain.snapshot(1, mesh.id(1), Snapshot.Standing.MEMBER, mesh.view()));
         assertThat(mesh.view().members()).hasSize(2);
         assertThat(hosts).hasContent(before);
 
         mesh.announce(newcomer, "node2");
-        keeper.update(new Snapshot(1, mesh.id(1), Snapshot.Standing.MEMBER, mesh.view()));
+        keeper.update(Plain.snapshot(1, mesh.id(1), Snapshot.Standing.MEMBER, mesh.view()));
         assertThat(hosts).content().contains(" node2.weft ");
     }
 
@@ -132,7 +133,7 @@ class HostsKeeperTest {
     void revokedMemberLosesAllNames() {
         HostsKeeper keeper = keeper();
         keeper.update(snapshot);
-        keeper.update(new Snapshot(9, snapshot.self(), Snapshot.Standing.REVOKED, snapshot.view()));
+        keeper.update(Plain.snapshot(9, snapshot.self(), Snapshot.Standing.REVOKED, snapshot.view()));
 
         assertThat(hosts).hasContent(BEFORE);
     }

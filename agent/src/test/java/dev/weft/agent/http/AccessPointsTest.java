@@ -8,6 +8,7 @@ import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.program.client.HttpReply;
 import java.io.IOException;
 import java.net.Inet4Address;
@@ -135,6 +136,8 @@ class AccessPointsTest {
                 self.endpoints(),
                 self.controlEndpoints(),
                 self.services(),
-                false);
+                false,
+                null,
+                JoinTerms.NONE);
     }
 }

@@ -17,6 +17,7 @@ import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.MembershipEvent;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.naming.DomainName;
 import dev.weft.controlplane.naming.OwnDomain;
@@ -66,8 +67,7 @@ class AgentPageTest extends PageInBrowser {
         agent.findings = List.of();
         agent.controlPlane.change(
                 agent.controlPlane.snapshot,
-                List.of(new MembershipEvent(
-                        MembershipEvent.Kind.RECOVERED, Samples.member(4, "build-2", MemberStatus.ALIVE))));
+                List.of(Plain.event(MembershipEvent.Kind.RECOVERED, Samples.member(4, "build-2", MemberStatus.ALIVE))));
         browser.awaitText("#headline", "No problems");
         browser.picture("agent-well");
         assertThat(browser.console()).isEmpty();
@@ -389,8 +389,7 @@ class AgentPageTest extends PageInBrowser {
         int before = agent.statusRequests.get();
         agent.controlPlane.change(
                 agent.controlPlane.snapshot,
-                List.of(new MembershipEvent(
-                        MembershipEvent.Kind.RECOVERED, Samples.member(4, "build-2", MemberStatus.ALIVE))));
+                List.of(Plain.event(MembershipEvent.Kind.RECOVERED, Samples.member(4, "build-2", MemberStatus.ALIVE))));
         browser.await("await new Promise(done => setTimeout(done, 6000))");
         assertThat(agent.statusRequests).hasValue(before);
         browser.closeTab();

@@ -10,6 +10,7 @@ import dev.weft.agent.testing.SampleLedger;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.JoinTerms;
@@ -218,7 +219,7 @@ class CallerRoutesTest {
     @Test
     void agentOutsideTheNetworkVouchesForNobody() throws IOException {
         for (var standing : List.of(Snapshot.Standing.JOINING, Snapshot.Standing.LEFT, Snapshot.Standing.REVOKED)) {
-            agent.controlPlane.snapshot = new Snapshot(9, mesh.id(1), standing, mesh.view());
+            agent.controlPlane.snapshot = Plain.snapshot(9, mesh.id(1), standing, mesh.view());
             assertRefused(ipv4, "not a member");
         }
     }

@@ -20,6 +20,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -195,8 +196,8 @@ class ConsoleAccessTest {
     void plainMemberGetsNoLinkAndLosesItsSession() throws IOException {
         String session = open(link());
         Snapshot asOwner = agent.controlPlane.snapshot;
-        Snapshot asMember =
-                new Snapshot(asOwner.version(), mesh.id(2), asOwner.standing(), asOwner.view(), asOwner.reach());
+        Snapshot asMember = new Snapshot(
+                asOwner.version(), mesh.id(2), asOwner.standing(), asOwner.view(), asOwner.reach(), Map.of());
         agent.controlPlane.snapshot = asMember;
 
         assertThat(CommandRun.in(folder, "page", "--admin").err()).contains("neither an owner nor an admin");

@@ -12,6 +12,7 @@ import dev.weft.agent.testing.LoopbackMesh;
 import dev.weft.agent.testing.MadeUpMesh;
 import dev.weft.agent.testing.SampleLedger;
 import dev.weft.agent.testing.Samples;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.TrustChange;
@@ -141,7 +142,7 @@ class DeviceConsoleTest {
     }
 
     private void relayReadablyThrough(int relay) {
-        reach = new Reach(
+        reach = Plain.reach(
                 List.of(), List.of(), new TreeMap<>(Map.of(mesh.id(laptop), mesh.id(relay))), new TreeSet<>());
         agent.routing.peer = mesh.wireguardKey(relay);
         publish();

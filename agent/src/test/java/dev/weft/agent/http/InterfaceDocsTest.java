@@ -8,8 +8,8 @@ import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.MemberStatus;
-import dev.weft.controlplane.MembershipEvent;
 import dev.weft.controlplane.MembershipEvent.Kind;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.metrics.PrometheusText;
 import dev.weft.program.json.Json;
@@ -156,8 +156,8 @@ class InterfaceDocsTest {
 
         Snapshot before = agent.controlPlane.snapshot;
         agent.controlPlane.change(
-                new Snapshot(6, before.self(), before.standing(), before.view()),
-                List.of(new MembershipEvent(Kind.DEAD, Samples.member(2, "node2", MemberStatus.DEAD))));
+                Plain.snapshot(6, before.self(), before.standing(), before.view()),
+                List.of(Plain.event(Kind.DEAD, Samples.member(2, "node2", MemberStatus.DEAD))));
         Await.until("it has printed both", () -> text(folder.resolve("output")).contains("member-dead"));
         server.close();
 

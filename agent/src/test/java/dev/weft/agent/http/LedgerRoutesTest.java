@@ -12,6 +12,7 @@ import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.SampleLedger;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Snapshot;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -193,7 +194,7 @@ class LedgerRoutesTest {
         var past = dev.weft.controlplane.ledger.inquiry.PastView.at(copy, SampleLedger.START.plusSeconds(5))
                 .view();
         assertThat(past.count(MemberStatus.SUSPECT)).isEqualTo(1);
-        return new Snapshot(6, copy.self(), Snapshot.Standing.MEMBER, past);
+        return Plain.snapshot(6, copy.self(), Snapshot.Standing.MEMBER, past);
     }
 
     @Test

@@ -29,6 +29,7 @@ import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.MembershipEvent;
 import dev.weft.controlplane.Observation;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Snapshot;
@@ -200,7 +201,7 @@ class OpenApiTest {
     private void checkAReplacedMember() throws IOException {
         Snapshot now = agent.controlPlane.snapshot;
         View view = now.view();
-        agent.controlPlane.snapshot = new Snapshot(
+        agent.controlPlane.snapshot = Plain.snapshot(
                 now.version(),
                 now.self(),
                 now.standing(),
@@ -311,9 +312,9 @@ class OpenApiTest {
                 Code.EXIT_IN_USE.found("all leaves at node2"));
         Snapshot before = agent.controlPlane.snapshot;
         Reach reach =
-                new Reach(List.of(Endpoint.parse("192.0.2.1:41820")), List.of(), new TreeMap<>(), new TreeSet<>());
+                Plain.reach(List.of(Endpoint.parse("192.0.2.1:41820")), List.of(), new TreeMap<>(), new TreeSet<>());
         agent.controlPlane.snapshot =
-                new Snapshot(before.version(), before.self(), before.standing(), before.view(), reach);
+                new Snapshot(before.version(), before.self(), before.standing(), before.view(), reach, Map.of());
     }
 
     /** Method, template, path, body. The agent is a fake, so calls that stop it have no effect. */
@@ -474,9 +475,9 @@ class OpenApiTest {
             checkEvent(client.next());
             for (MembershipEvent.Kind kind : MembershipEvent.Kind.values()) {
                 Snapshot before = agent.controlPlane.snapshot;
-                Snapshot after = new Snapshot(before.version() + 1, before.self(), before.standing(), before.view());
+                Snapshot after = Plain.snapshot(before.version() + 1, before.self(), before.standing(), before.view());
                 agent.controlPlane.change(
-                        after, List.of(new MembershipEvent(kind, Samples.member(2, "node2", MemberStatus.ALIVE))));
+                        after, List.of(Plain.event(kind, Samples.member(2, "node2", MemberStatus.ALIVE))));
                 checkEvent(client.next());
             }
         }

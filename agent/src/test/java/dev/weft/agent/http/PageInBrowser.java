@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
@@ -133,7 +134,9 @@ abstract class PageInBrowser {
                                 number * number * 104_729,
                                 List.of()));
                 if (state.equals(TunnelJson.UP)) {
-                    probes.put(member.id(), new TunnelProbe(OptionalLong.of(1 + number * number % 40), 0));
+                    probes.put(
+                            member.id(),
+                            new TunnelProbe(OptionalLong.of(1 + number * number % 40), 0, OptionalInt.empty(), false));
                 } else if (state.equals(TunnelJson.DOWN)) {
                     unreached.add(member.id());
                 }

@@ -1,6 +1,7 @@
 package dev.weft.agent.http;
 
 import dev.weft.controlplane.LedgerCopy;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
@@ -38,7 +39,7 @@ final class RecordedView {
             StoredEntries.fill(ledger, entries).ifPresent(misfit -> {
                 throw new AssertionError("a recorded entry was rejected: " + misfit);
             });
-            return new LedgerCopy(self, ledger.view(), ledger.feeds().entries(), ledger.outcasts());
+            return Plain.ledger(self, ledger.view(), ledger.feeds().entries(), ledger.outcasts());
         }
     }
 }

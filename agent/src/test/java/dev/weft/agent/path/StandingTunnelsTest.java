@@ -11,6 +11,7 @@ import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.MeshSize;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
@@ -62,9 +63,9 @@ class StandingTunnelsTest {
     @Test
     void machineBehindNatRequestsAllTunnelsStanding() {
         Reach reach =
-                new Reach(List.of(), List.of(Endpoint.parse("198.18.9.9:51821")), new TreeMap<>(), new TreeSet<>());
+                Plain.reach(List.of(), List.of(Endpoint.parse("198.18.9.9:51821")), new TreeMap<>(), new TreeSet<>());
 
-        assertThat(standing(new Snapshot(1, node(1), PLAIN.standing(), PLAIN.view(), reach), 0))
+        assertThat(standing(new Snapshot(1, node(1), PLAIN.standing(), PLAIN.view(), reach, Map.of()), 0))
                 .hasSize(OTHERS);
         assertThat(tunnels.wish()).isEqualTo(StandingWish.ALL);
     }

@@ -6,6 +6,7 @@ import dev.weft.agent.os.network.Link;
 import dev.weft.agent.reconcile.desired.BootAddresses;
 import dev.weft.agent.testing.FakeKernel;
 import dev.weft.agent.testing.KernelText;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.IpPrefix;
 import java.io.IOException;
@@ -98,7 +99,7 @@ class BootAddressesTest {
     @EnumSource(names = {"LEFT", "REVOKED"})
     void formerMemberKeepsNone(Snapshot.Standing standing) {
         TestAgent agent = new TestAgent(kernel.machine(), folder, Set.of());
-        agent.snapshot = new Snapshot(2, Role.SELF, standing, agent.snapshot.view());
+        agent.snapshot = Plain.snapshot(2, Role.SELF, standing, agent.snapshot.view());
         agent.run(1);
 
         assertThat(held()).isEmpty();

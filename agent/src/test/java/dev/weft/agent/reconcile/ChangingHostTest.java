@@ -8,6 +8,7 @@ import dev.weft.agent.testing.FakeKernel;
 import dev.weft.agent.testing.KernelText;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.Entropy;
@@ -143,7 +144,7 @@ class ChangingHostTest {
                 view.member(Role.THIRD).orElseThrow().withEndpoints(List.of(Endpoint.parse("192.168.1.5:51820")));
         List<Member> members = List.of(view.members().get(0), view.members().get(1), inside);
         agent.snapshot = Role.routing(
-                new Snapshot(2, Role.SELF, Snapshot.Standing.MEMBER, view.withMembers(members)),
+                Plain.snapshot(2, Role.SELF, Snapshot.Standing.MEMBER, view.withMembers(members)),
                 Role.SELF,
                 new Offer(Role.OWN_LAN.range(), Role.OWN_LAN.lan(), false));
         agent.run(1);

@@ -10,6 +10,7 @@ import dev.weft.agent.os.InstallHint;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.machine.UserSpaceWireGuard;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
@@ -260,11 +261,11 @@ class FailClosedNamespaceTest extends NamespaceMesh {
         View view = before.view();
         List<SignedRules> rules = new ArrayList<>(view.rules());
         rules.addAll(Worlds.trying(before, ++signed, millis, line).view().rules());
-        return new Snapshot(
+        return Plain.snapshot(
                 signed,
                 before.self(),
                 before.standing(),
-                new View(
+                Plain.view(
                         view.network(), view.networkName(), view.ipv4Range(), view.ipv6Range(), view.members(), rules));
     }
 

@@ -8,6 +8,7 @@ import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.MeshSize;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
@@ -46,7 +47,7 @@ public final class LargeViews {
                         new EntryRef(Worlds.node(wish.getKey()), 9)))
                 .toList();
         View view = Worlds.view();
-        return new Snapshot(
+        return Plain.snapshot(
                 1,
                 Worlds.node(self),
                 Snapshot.Standing.MEMBER,
@@ -58,6 +59,7 @@ public final class LargeViews {
                         List.copyOf(members.values()),
                         List.of(),
                         view.owners(),
-                        new Facts(Map.of(new Facts.Shelf(StandingWish.TOPIC.name(), false), stated))));
+                        new Facts(Map.of(new Facts.Shelf(StandingWish.TOPIC.name(), false), stated)),
+                        Map.of()));
     }
 }

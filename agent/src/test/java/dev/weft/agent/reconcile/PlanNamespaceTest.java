@@ -30,7 +30,12 @@ class PlanNamespaceTest extends NamespaceMesh {
         ReconcilePass pass =
                 node(1).reconcilePass(node(1).config(KEEPALIVE_SECONDS).withRelay(true));
         Snapshot snapshot = new Snapshot(
-                1, Worlds.node(1), Snapshot.Standing.MEMBER, Worlds.view(seen(1), seen(2)), limiting(2, 1_300));
+                1,
+                Worlds.node(1),
+                Snapshot.Standing.MEMBER,
+                Worlds.view(seen(1), seen(2)),
+                limiting(2, 1_300),
+                Map.of());
         String address = Objects.requireNonNull(member(2).meshIp4()).getHostAddress();
         pass.pass(snapshot);
         assertThat(pass.plan(snapshot).describe()).isEmpty();
@@ -64,6 +69,7 @@ class PlanNamespaceTest extends NamespaceMesh {
                 new TreeSet<>(),
                 new TreeSet<>(),
                 new TreeMap<>(Map.of(Worlds.node(number), bytes)),
-                List.of());
+                List.of(),
+                Map.of());
     }
 }

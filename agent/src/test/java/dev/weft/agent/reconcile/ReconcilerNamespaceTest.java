@@ -10,6 +10,7 @@ import dev.weft.agent.wireguard.PeerState;
 import dev.weft.agent.wireguard.WireGuardDump;
 import dev.weft.agent.wireguard.WireGuardState;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Snapshot;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -371,7 +372,7 @@ class ReconcilerNamespaceTest extends NamespaceMesh {
         assertThat(node(1).peer(node(2))).isPresent();
         // The others' word came before the entries that it builds on: the view still knows nothing of it.
         Snapshot reported = snapshot(1, Map.of());
-        first.view(new Snapshot(reported.version(), reported.self(), Snapshot.Standing.REVOKED, reported.view()));
+        first.view(Plain.snapshot(reported.version(), reported.self(), Snapshot.Standing.REVOKED, reported.view()));
         Eventually.within(1_000, "no peer left", () -> node(1).peer(node(2)).isEmpty());
         // The peers go by `wg`, the addresses by `ip`: two calls, one after the other.
         Eventually.within(1_000, "no address left", () -> node(1).addresses().isEmpty());

@@ -6,6 +6,7 @@ import dev.weft.controlplane.Facts;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Owners;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
@@ -15,6 +16,7 @@ import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.Ranges;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
@@ -97,8 +99,8 @@ enum Role {
 
     static Snapshot owned(Snapshot snapshot) {
         View view = snapshot.view();
-        Owners owners = new Owners(SELF, List.of(SELF), null, false, false, false);
-        return new Snapshot(
+        Owners owners = new Owners(SELF, List.of(SELF), null, false, false, false, List.of(), false);
+        return Plain.snapshot(
                 snapshot.version(),
                 SELF,
                 snapshot.standing(),
@@ -110,7 +112,8 @@ enum Role {
                         view.members(),
                         view.rules(),
                         owners,
-                        Facts.NONE));
+                        Facts.NONE,
+                        Map.of()));
     }
 
     static Snapshot routing(Snapshot snapshot, NodeId router, Offer offer) {

@@ -5,12 +5,14 @@ import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.identity.Ipv6Range;
+import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
@@ -19,6 +21,7 @@ import java.net.Inet4Address;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 
 /** Makes views, interfaces and members for tests. */
 public final class Worlds {
@@ -59,7 +62,9 @@ public final class Worlds {
                 List.of(endpoint),
                 List.of(),
                 List.of(),
-                false);
+                false,
+                null,
+                JoinTerms.NONE);
     }
 
     public static Member withAddress(Member member, String meshIp4) {
@@ -72,11 +77,11 @@ public final class Worlds {
     }
 
     public static View view(Member... members) {
-        return new View(NETWORK, "test", Ipv4Range.DEFAULT, IPV6, List.of(members));
+        return Plain.view(NETWORK, "test", Ipv4Range.DEFAULT, IPV6, List.of(members), List.of());
     }
 
     public static Snapshot snapshot(int self, Member... members) {
-        return new Snapshot(1, node(self), Snapshot.Standing.MEMBER, view(members));
+        return Plain.snapshot(1, node(self), Snapshot.Standing.MEMBER, view(members));
     }
 
     /**
@@ -95,12 +100,13 @@ public final class Worlds {
                 new EntryRef(before.self(), number),
                 Instant.now(),
                 trialMillis,
-                String.join("\n", lines));
-        return new Snapshot(
+                String.join("\n", lines),
+                Set.of());
+        return Plain.snapshot(
                 number + 1,
                 before.self(),
                 before.standing(),
-                new View(
+                Plain.view(
                         view.network(),
                         view.networkName(),
                         view.ipv4Range(),

@@ -10,6 +10,7 @@ import dev.weft.controlplane.Facts;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Owners;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
@@ -26,6 +27,7 @@ import dev.weft.controlplane.rules.SignedText;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -46,8 +48,8 @@ class RoutedAccessTest {
         View plain = Worlds.view(IntStream.of(1, 2, 3)
                 .mapToObj(number -> Worlds.member(number, MemberStatus.ALIVE))
                 .toArray(Member[]::new));
-        Owners owners = new Owners(OWNER, List.of(OWNER), null, false, false, false);
-        return new Snapshot(
+        Owners owners = new Owners(OWNER, List.of(OWNER), null, false, false, false, List.of(), false);
+        return Plain.snapshot(
                 1,
                 OWNER,
                 Snapshot.Standing.MEMBER,
@@ -59,7 +61,8 @@ class RoutedAccessTest {
                         plain.members(),
                         List.of(),
                         owners,
-                        Facts.NONE));
+                        Facts.NONE,
+                        Map.of()));
     }
 
     private static Offer offer(String range) {

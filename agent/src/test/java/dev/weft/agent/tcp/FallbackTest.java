@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.path.TcpEndpoints;
 import dev.weft.agent.testing.Samples;
-import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.invite.Contact;
@@ -83,7 +83,7 @@ class FallbackTest {
             fallback.update(
                     TcpOffer.all(snapshot, List.of()),
                     snapshot,
-                    new DataPath(sessions, new TreeSet<>(), new TreeSet<>()),
+                    Plain.dataPath(sessions, new TreeSet<>(), new TreeSet<>()),
                     now);
         }
     }

@@ -42,6 +42,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -72,7 +73,8 @@ public final class FakeAgentNode implements AgentNode {
     public volatile List<String> failures = List.of();
     public volatile Map<PublicKey32, TunnelState> tunnels =
             Map.of(Samples.key(2), SamplePaths.direct(TunnelState.Status.UP));
-    public volatile Map<NodeId, TunnelProbe> probes = Map.of(Samples.node(2), new TunnelProbe(OptionalLong.of(3), 0));
+    public volatile Map<NodeId, TunnelProbe> probes =
+            Map.of(Samples.node(2), new TunnelProbe(OptionalLong.of(3), 0, OptionalInt.empty(), false));
     public volatile Set<NodeId> unreached = Set.of();
     public volatile List<Finding> findings = List.of();
     public volatile List<ExplanationJson.PeerChangeJson> peerChanges = List.of(new ExplanationJson.PeerChangeJson(

@@ -3,22 +3,26 @@ package dev.weft.agent.testing;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.ControlPlaneStatus;
+import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Fork;
 import dev.weft.controlplane.Governance;
+import dev.weft.controlplane.GuestContact;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.MembershipEvent;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.TrustChange;
+import dev.weft.controlplane.TunnelProbe;
 import dev.weft.controlplane.TunnelReport;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.coordinator.Preview;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.identity.RecoveryPhrase;
+import dev.weft.controlplane.identity.PublicKey32;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -30,6 +34,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A control plane that returns values set by the test and records the requests it receives. */
@@ -99,6 +104,35 @@ public final class FakeControlPlane implements ControlPlane {
         return CompletableFuture.completedFuture(tunnelReports);
     }
 
+    @Override
+    public void see(DataPath path) {}
+
+    @Override
+    public Map<NodeId, TunnelProbe> tunnelProbes() {
+        return Map.of();
+    }
+
+    @Override
+    public void reportTunnels(Supplier<TunnelReport> verdicts) {}
+
+    @Override
+    public void reportGuests(Supplier<Map<PublicKey32, GuestContact>> contacts) {}
+
+    @Override
+    public CompletableFuture<Map<PublicKey32, GuestContact>> surveyGuests() {
+        return CompletableFuture.completedFuture(Map.of());
+    }
+
+    @Override
+    public Set<NodeId> closedPorts() {
+        return Set.of();
+    }
+
+    @Override
+    public List<NodeId> namesakes() {
+        return List.of();
+    }
+
     /** From now on, shows this mesh, and previews and signs decisions on its ledger. */
     public void follow(MadeUpMesh followed) {
         follow(followed, 1);
@@ -110,7 +144,7 @@ public final class FakeControlPlane implements ControlPlane {
         number = node;
         ledger = followed.copy();
         change(
-                new Snapshot(snapshot.version() + 1, followed.id(node), Snapshot.Standing.MEMBER, ledger.view()),
+                Plain.snapshot(snapshot.version() + 1, followed.id(node), Snapshot.Standing.MEMBER, ledger.view()),
                 List.of());
     }
 
@@ -187,8 +221,8 @@ public final class FakeControlPlane implements ControlPlane {
                 return FakeControlPlane.this.invite(issue.request());
             } else if (change instanceof TrustChange.Replace replacement) {
                 return revoke(replacement.revocation());
-            } else if (change instanceof TrustChange.Recover recovery) {
-                return recover(recovery.phrase(), recovery.losses(), false);
+            } else if (change instanceof TrustChange.Recover) {
+                return CompletableFuture.completedFuture(recoveries.incrementAndGet());
             }
             return change instanceof TrustChange.Revoke revocation ? revoke(revocation) : sign(change);
         }
@@ -197,8 +231,7 @@ public final class FakeControlPlane implements ControlPlane {
             return state(fact.topic(), fact.key(), fact.value());
         }
 
-        @Override
-        public CompletableFuture<View> revoke(TrustChange.Revoke revocation) {
+        private CompletableFuture<View> revoke(TrustChange.Revoke revocation) {
             Readmissions some = revocation.restored();
             return FakeControlPlane.this
                     .revoke(
@@ -212,12 +245,6 @@ public final class FakeControlPlane implements ControlPlane {
         @Override
         public <T> CompletableFuture<View> state(Topic<T> topic, String key, @Nullable T value) {
             return onMesh(followed -> followed.state(number, topic, key, value));
-        }
-
-        @Override
-        public CompletableFuture<View> recover(RecoveryPhrase phrase, List<Loss> losses, boolean dryRun) {
-            recoveries.addAndGet(dryRun ? 0 : 1);
-            return CompletableFuture.completedFuture(snapshot.view());
         }
 
         @Override
@@ -275,7 +302,7 @@ public final class FakeControlPlane implements ControlPlane {
     public CompletableFuture<Snapshot> leave() {
         left = true;
         onMesh(followed -> followed.leave(number)).join();
-        snapshot = new Snapshot(snapshot.version() + 1, snapshot.self(), Snapshot.Standing.LEFT, snapshot.view());
+        snapshot = Plain.snapshot(snapshot.version() + 1, snapshot.self(), Snapshot.Standing.LEFT, snapshot.view());
         return CompletableFuture.completedFuture(snapshot);
     }
 
@@ -287,7 +314,15 @@ public final class FakeControlPlane implements ControlPlane {
     @Override
     public ControlPlaneStatus status() {
         return new ControlPlaneStatus(
-                "nodeplane", entries.getAsLong(), digest, note, "", forks, new TreeMap<>(counters));
+                "nodeplane",
+                entries.getAsLong(),
+                digest,
+                note,
+                "",
+                forks,
+                new TreeMap<>(counters),
+                List.of(),
+                List.of());
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import java.net.Inet4Address;
+import java.util.Map;
 
 /** Shows a mesh whose members have loopback addresses, so that a test can listen and connect in their place. */
 public final class LoopbackMesh {
@@ -24,7 +25,8 @@ public final class LoopbackMesh {
                 Snapshot.Standing.MEMBER,
                 view.withMembers(
                         view.members().stream().map(LoopbackMesh::moved).toList()),
-                reach);
+                reach,
+                Map.of());
     }
 
     private static Member moved(Member member) {

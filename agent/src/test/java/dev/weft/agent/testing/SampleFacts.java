@@ -61,7 +61,9 @@ public final class SampleFacts {
                         view.members(),
                         view.rules(),
                         view.owners(),
-                        new Facts(shelves)),
-                snapshot.reach());
+                        new Facts(shelves),
+                        Map.of()),
+                snapshot.reach(),
+                Map.of());
     }
 }

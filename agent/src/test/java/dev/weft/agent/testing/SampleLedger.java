@@ -2,6 +2,7 @@ package dev.weft.agent.testing;
 
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.LedgerCopy;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.HybridTime;
@@ -104,7 +105,7 @@ public final class SampleLedger {
 
     /** The ledger's own view, as a node shows it. */
     public static Snapshot snapshot(LedgerCopy ledger) {
-        return new Snapshot(5, ledger.self(), Snapshot.Standing.MEMBER, ledger.view());
+        return Plain.snapshot(5, ledger.self(), Snapshot.Standing.MEMBER, ledger.view());
     }
 
     private void write() {
@@ -124,7 +125,7 @@ public final class SampleLedger {
 
     private LedgerCopy copy(Ledger ledger) {
         NodeId self = NodeId.of(first.publicKey);
-        return new LedgerCopy(self, ledger.view(), ledger.feeds().entries(), ledger.outcasts());
+        return Plain.ledger(self, ledger.view(), ledger.feeds().entries(), ledger.outcasts());
     }
 
     private Ledger ledger() {

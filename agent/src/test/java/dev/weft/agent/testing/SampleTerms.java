@@ -4,6 +4,7 @@ import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.JoinTerms;
 import java.util.List;
+import java.util.Map;
 
 /** Makes the members of a sample look as if they had joined with terms. */
 public final class SampleTerms {
@@ -36,6 +37,7 @@ public final class SampleTerms {
                 snapshot.self(),
                 snapshot.standing(),
                 snapshot.view().withMembers(members),
-                snapshot.reach());
+                snapshot.reach(),
+                Map.of());
     }
 }

@@ -3,12 +3,14 @@ package dev.weft.agent.testing;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.identity.Ipv6Range;
+import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
@@ -51,7 +53,9 @@ public final class Samples {
                 List.of(Endpoint.parse("198.18.0." + number + ":51820")),
                 List.of(Endpoint.parse("198.18.0." + number + ":51821")),
                 List.of(new Service("chat", 51900, Map.of("key", "value"))),
-                false);
+                false,
+                null,
+                JoinTerms.NONE);
     }
 
     /** Returns a copy of the member with these fields replaced. */
@@ -91,7 +95,8 @@ public final class Samples {
                 member.controlEndpoints(),
                 services,
                 member.forked(),
-                inviter);
+                inviter,
+                JoinTerms.NONE);
     }
 
     public static Member with(Member member, Service... services) {
@@ -99,8 +104,9 @@ public final class Samples {
     }
 
     public static Snapshot snapshot(Member... members) {
-        View view = new View(NETWORK, "office", Ipv4Range.DEFAULT, new Ipv6Range(NETWORK), List.of(members));
-        return new Snapshot(5, SELF, Snapshot.Standing.MEMBER, view);
+        View view =
+                Plain.view(NETWORK, "office", Ipv4Range.DEFAULT, new Ipv6Range(NETWORK), List.of(members), List.of());
+        return Plain.snapshot(5, SELF, Snapshot.Standing.MEMBER, view);
     }
 
     /** Three members: this node, one alive, one dead. */

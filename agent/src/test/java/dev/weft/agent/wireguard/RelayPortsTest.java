@@ -8,6 +8,7 @@ import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Service;
+import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +56,7 @@ class RelayPortsTest {
                 List.of(),
                 List.of(services),
                 false,
-                null);
+                null,
+                JoinTerms.NONE);
     }
 }

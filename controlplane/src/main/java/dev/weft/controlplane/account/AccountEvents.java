@@ -42,7 +42,7 @@ public final class AccountEvents {
             Member was = old.get(member.id());
             if (was != null
                     && !ofAccount(before.account(was), after.account(member)).isEmpty()) {
-                events.putIfAbsent(member.id(), new MembershipEvent(Kind.UPDATED, member));
+                events.putIfAbsent(member.id(), new MembershipEvent(Kind.UPDATED, member, null, new TreeMap<>()));
             }
         }
         return events.values().stream()

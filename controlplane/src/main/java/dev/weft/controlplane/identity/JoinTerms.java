@@ -27,7 +27,7 @@ public record JoinTerms(List<String> tags, long ephemeralSeconds) {
 
     private static final Duration MIN_EPHEMERAL = Duration.ofMinutes(1);
     private static final Duration MAX_EPHEMERAL = Duration.ofDays(30);
-    /** A replacement travels as a tag, because version 0.3 accepts any tag, and only from an owner. */
+    /** A replacement travels as a tag, which only an owner may give. */
     private static final String PREDECESSOR = "for-";
 
     private static final Pattern TAG = Pattern.compile("[a-z0-9]([a-z0-9-]{0,30}[a-z0-9])?");
@@ -98,12 +98,6 @@ public record JoinTerms(List<String> tags, long ephemeralSeconds) {
 
     public boolean isNone() {
         return equals(NONE);
-    }
-
-    /** The terms as words to append to a sentence about an invite. It stays for programs of version 0.3. */
-    public String text() {
-        return (tags.isEmpty() ? "" : ", tagged " + String.join(" and ", tags))
-                + (isEphemeral() ? ", ephemeral (" + ephemeralSeconds + " s)" : "");
     }
 
     void encode(CborWriter writer) {

@@ -1,6 +1,7 @@
 package dev.weft.controlplane.ledger;
 
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.Facts;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Owners;
 import dev.weft.controlplane.Service;
@@ -33,7 +34,16 @@ final class Views {
         Ipv6Range ipv6Range = new Ipv6Range(ledger.network());
         Genesis genesis = ledger.genesis().orElse(null);
         if (genesis == null) {
-            return new View(ledger.network(), "", Ipv4Range.DEFAULT, ipv6Range, List.of());
+            return new View(
+                    ledger.network(),
+                    "",
+                    Ipv4Range.DEFAULT,
+                    ipv6Range,
+                    List.of(),
+                    List.of(),
+                    Owners.UNKNOWN,
+                    Facts.NONE,
+                    Map.of());
         }
         Collection<NodeRecord> members = ledger.records();
         Map<NodeId, Inet4Address> addresses = meshAddresses.give(genesis.ipv4Range(), ledger.claims());

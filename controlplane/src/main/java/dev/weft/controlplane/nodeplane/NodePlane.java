@@ -578,7 +578,7 @@ public final class NodePlane implements ControlPlane, MemberCaller {
     public CompletableFuture<Snapshot> revoke(NodeId node, OptionalLong cut, Set<NodeId> members, Set<String> invites) {
         Map<NodeId, String> restored = members.stream().collect(Collectors.toMap(id -> id, NodeId::shortText));
         return governance
-                .sign(new TrustChange.Revoke(node, cut, new Readmissions(restored, invites)))
+                .sign(new TrustChange.Revoke(node, cut, new Readmissions(restored, invites, Set.of())))
                 .thenApply(plan -> snapshot());
     }
 

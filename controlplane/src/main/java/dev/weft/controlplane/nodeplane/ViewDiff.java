@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -39,12 +40,13 @@ public final class ViewDiff {
                     .or(() -> earlier.filter(was -> before.owners().roleOf(was)
                                     != after.owners().roleOf(member))
                             .map(was -> Kind.UPDATED))
-                    .ifPresent(kind -> events.add(new MembershipEvent(kind, member)));
+                    .ifPresent(kind -> events.add(new MembershipEvent(kind, member, null, new TreeMap<>())));
         }
         Set<NodeId> present = after.members().stream().map(Member::id).collect(Collectors.toSet());
         for (Member member : before.members()) {
             if (!present.contains(member.id()) && MemberNames.isCurrent(member)) {
-                events.add(new MembershipEvent(Kind.REVOKED, revoked(member, overruling.apply(member.id()), times)));
+                events.add(new MembershipEvent(
+                        Kind.REVOKED, revoked(member, overruling.apply(member.id()), times), null, new TreeMap<>()));
             }
         }
         events.sort(Comparator.comparing(event -> event.member().id()));

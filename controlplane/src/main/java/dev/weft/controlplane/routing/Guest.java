@@ -9,6 +9,7 @@ import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.AddressBytes;
 import dev.weft.controlplane.identity.Hashes;
 import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.NodeName;
 import dev.weft.controlplane.identity.PublicKey32;
@@ -162,7 +163,8 @@ public record Guest(
                 List.of(),
                 List.of(),
                 false,
-                view.owners().founder());
+                view.owners().founder(),
+                JoinTerms.NONE);
     }
 
     /** Stands for the guest in access rules. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Observation;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.account.JournalLine.Seen;
 import dev.weft.controlplane.account.JournalLine.Signed;
@@ -57,7 +58,7 @@ class JournalTest extends LedgerStory {
     }
 
     private List<String> read(Entry... stored) {
-        Snapshot snapshot = new Snapshot(0, founder.id, Snapshot.Standing.MEMBER, ledger.view());
+        Snapshot snapshot = Plain.snapshot(0, founder.id, Snapshot.Standing.MEMBER, ledger.view());
         List<JournalLine> drafts = journal.draft(
                 new Arrivals(ledger, journal.whole().read(), Set.of(stored), false), List.of(), snapshot, NOW);
         journal.append(drafts, Set.of());

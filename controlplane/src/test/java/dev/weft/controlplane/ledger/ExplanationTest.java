@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.HybridTime;
 import dev.weft.controlplane.identity.IdentityKeys;
@@ -33,7 +34,7 @@ class ExplanationTest extends LedgerStory {
     }
 
     private LedgerCopy copy() {
-        return new LedgerCopy(founder.id, ledger.view(), ledger.feeds().entries(), ledger.outcasts());
+        return Plain.ledger(founder.id, ledger.view(), ledger.feeds().entries(), ledger.outcasts());
     }
 
     private Explanation explain(Author author) {

@@ -3,6 +3,7 @@ package dev.weft.controlplane.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.LedgerCopy;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Uncounted;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.inquiry.Invites;
@@ -18,7 +19,7 @@ class IssuedInvitesTest extends LedgerStory {
         LedgerCopy copy = ledger.copy();
         Instant now = Instant.ofEpochMilli(Author.START_MILLIS);
         List<Invites.Item> replayed =
-                Invites.of(new LedgerCopy(copy.self(), copy.view(), copy.entries(), copy.outcasts()), now);
+                Invites.of(Plain.ledger(copy.self(), copy.view(), copy.entries(), copy.outcasts()), now);
         LedgerCopy bare =
                 new LedgerCopy(copy.self(), copy.view(), List.of(), copy.outcasts(), Uncounted.NONE, copy.invites());
         assertThat(Invites.of(bare, now)).hasSize(1).isEqualTo(replayed);

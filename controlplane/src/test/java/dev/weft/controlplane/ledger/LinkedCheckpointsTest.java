@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.HybridTime;
 import dev.weft.controlplane.ledger.event.Event.Checkpoint;
@@ -134,8 +135,7 @@ class LinkedCheckpointsTest extends LedgerStory {
 
     @Test
     void pastViewReportsSinceWhenItIsComplete() {
-        LedgerCopy copy =
-                new LedgerCopy(founder.id, ledger.view(), ledger.feeds().entries(), ledger.outcasts());
+        LedgerCopy copy = Plain.ledger(founder.id, ledger.view(), ledger.feeds().entries(), ledger.outcasts());
         assertThat(PastView.at(copy, written)).isEqualTo(new PastView(ledger.view(), List.of(), null));
         PastView before =
                 PastView.at(copy, HybridTime.toInstant(mattering.get(0).time()));

@@ -12,6 +12,7 @@ import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.coordinator.CoordinatorAddress;
 import dev.weft.controlplane.coordinator.service.CoordinatorService;
 import dev.weft.controlplane.encoding.MalformedException;
@@ -197,7 +198,7 @@ class PlaneSwitchTest {
             second.planes().use(coordinator);
             LoopbackMesh.get(first.planes()
                     .governance()
-                    .setRecoveryKey(new BouncyCastleCrypto().signingPublicKey(phrase.key())));
+                    .sign(new TrustChange.SetRecoveryKey(new BouncyCastleCrypto().signingPublicKey(phrase.key()))));
             await(second.planes(), snapshot -> snapshot.view().owners().isRecoverable());
             long genuine = LoopbackMesh.get(second.planes().ledger()).entries().stream()
                     .filter(entry -> entry.author().equals(founder))
@@ -209,7 +210,7 @@ class PlaneSwitchTest {
 
             LoopbackMesh.get(second.planes()
                     .governance()
-                    .recover(phrase, List.of(new Governance.Loss(founder, genuine, null)), false));
+                    .sign(new TrustChange.Recover(phrase, List.of(new Governance.Loss(founder, genuine, null)))));
 
             long deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
             while (catchThrowable(() -> second.planes().check(coordinator)) != null && System.nanoTime() < deadline) {

@@ -18,7 +18,8 @@ class RulesInForceTest {
     private final RulesInForce inForce = new RulesInForce();
 
     private static SignedRules signed(long number, long trialMillis, String text) {
-        return new SignedRules(Tree.id("hub"), new EntryRef(Tree.id("hub"), number), Tree.SIGNED_AT, trialMillis, text);
+        return new SignedRules(
+                Tree.id("hub"), new EntryRef(Tree.id("hub"), number), Tree.SIGNED_AT, trialMillis, text, Set.of());
     }
 
     private boolean isOpen(long wallMillis, long monotonicMillis, SignedRules... rules) {

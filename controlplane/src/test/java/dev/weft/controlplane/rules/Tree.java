@@ -2,12 +2,14 @@ package dev.weft.controlplane.rules;
 
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.identity.Ipv6Range;
+import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
@@ -53,7 +55,8 @@ final class Tree {
                 List.of(),
                 List.of(services),
                 false,
-                inviter == null ? null : id(inviter));
+                inviter == null ? null : id(inviter),
+                JoinTerms.NONE);
     }
 
     static Service service(String name, int port) {
@@ -61,7 +64,7 @@ final class Tree {
     }
 
     View view(SignedRules... rules) {
-        return new View(NETWORK, "net", Ipv4Range.DEFAULT, new Ipv6Range(NETWORK), members, List.of(rules));
+        return Plain.view(NETWORK, "net", Ipv4Range.DEFAULT, new Ipv6Range(NETWORK), members, List.of(rules));
     }
 
     /** Adds an author's rules, parsed as that author's agent would parse them. */
@@ -90,7 +93,8 @@ final class Tree {
                         List.of(),
                         old.services(),
                         false,
-                        old.inviter()));
+                        old.inviter(),
+                        JoinTerms.NONE));
         return this;
     }
 

@@ -2,8 +2,8 @@ package dev.weft.simulator.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.nodeplane.reach.Firewalls;
 import dev.weft.simulator.mesh.SimulatedNode;
@@ -31,7 +31,7 @@ class FirewallsTest {
         mesh.tunnel(open, closed, true);
         mesh.tunnel(open, other, true);
         mesh.tunnel(closed, other, true);
-        mesh.nodes.forEach(node -> mesh.see(node, new DataPath(othersOf(node), new TreeSet<>(), new TreeSet<>())));
+        mesh.nodes.forEach(node -> mesh.see(node, Plain.dataPath(othersOf(node), new TreeSet<>(), new TreeSet<>())));
         mesh.run(5_000);
     }
 

@@ -2,11 +2,11 @@ package dev.weft.simulator.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Metered;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Service;
 import dev.weft.simulator.mesh.SimulatedNode;
 import java.util.List;
@@ -103,7 +103,7 @@ class MeteredTest {
         mesh.tunnel(metered, author, true);
         mesh.see(
                 author,
-                new DataPath(
+                Plain.dataPath(
                         new TreeMap<>(Map.of(metered.id, Endpoint.of(metered.address))),
                         new TreeSet<>(),
                         new TreeSet<>()));

@@ -7,6 +7,7 @@ import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.TunnelProbe;
 import dev.weft.controlplane.identity.NodeId;
@@ -111,10 +112,10 @@ class NatTest {
     @Test
     void bothEndsChooseTheSameRelayAndDropItOnceTheyHaveAPath() {
         Map<NodeId, Endpoint> relays = joinWithTwoRelays();
-        mesh.see(one, new DataPath(new TreeMap<>(relays), new TreeSet<>(List.of(two.id)), new TreeSet<>()));
+        mesh.see(one, Plain.dataPath(new TreeMap<>(relays), new TreeSet<>(List.of(two.id)), new TreeSet<>()));
         mesh.run(200);
         assertThat(relay(two, one)).as("not before it has given up, too").isNull();
-        mesh.see(two, new DataPath(new TreeMap<>(relays), new TreeSet<>(List.of(one.id)), new TreeSet<>()));
+        mesh.see(two, Plain.dataPath(new TreeMap<>(relays), new TreeSet<>(List.of(one.id)), new TreeSet<>()));
         mesh.run(2_000);
         NodeId first = relay(one, two);
         assertThat(first).isNotNull().isEqualTo(relay(two, one));
@@ -154,7 +155,7 @@ class NatTest {
                         old.id, Endpoint.of(old.address))));
         mesh.see(
                 one,
-                new DataPath(
+                Plain.dataPath(
                         new TreeMap<>(Map.of(open.id, Endpoint.of(open.address))),
                         new TreeSet<>(List.of(two.id, old.id)),
                         new TreeSet<>()));
@@ -167,8 +168,8 @@ class NatTest {
     @Test
     void deadRelayIsReplacedByAnother() {
         Map<NodeId, Endpoint> relays = joinWithTwoRelays();
-        mesh.see(one, new DataPath(new TreeMap<>(relays), new TreeSet<>(List.of(two.id)), new TreeSet<>()));
-        mesh.see(two, new DataPath(new TreeMap<>(relays), new TreeSet<>(List.of(one.id)), new TreeSet<>()));
+        mesh.see(one, Plain.dataPath(new TreeMap<>(relays), new TreeSet<>(List.of(two.id)), new TreeSet<>()));
+        mesh.see(two, Plain.dataPath(new TreeMap<>(relays), new TreeSet<>(List.of(one.id)), new TreeSet<>()));
         mesh.run(2_000);
         NodeId first = relay(one, two);
         SimulatedNode carrier = mesh.nodes.stream()
@@ -190,8 +191,8 @@ class NatTest {
         DataPath toBoth = sessions(Map.of(one.id, Endpoint.of(outsideOfOne), two.id, Endpoint.of(outsideOfTwo)));
         SortedMap<NodeId, Endpoint> toRelay = new TreeMap<>(Map.of(relay.id, Endpoint.of(relay.address)));
         mesh.see(relay, toBoth);
-        mesh.see(one, new DataPath(toRelay, new TreeSet<>(List.of(two.id)), new TreeSet<>()));
-        mesh.see(two, new DataPath(toRelay, new TreeSet<>(List.of(one.id)), new TreeSet<>()));
+        mesh.see(one, Plain.dataPath(toRelay, new TreeSet<>(List.of(two.id)), new TreeSet<>()));
+        mesh.see(two, Plain.dataPath(toRelay, new TreeSet<>(List.of(one.id)), new TreeSet<>()));
         mesh.run(2_000);
         assertThat(relay(one, two)).isEqualTo(relay.id);
 
@@ -225,7 +226,7 @@ class NatTest {
         assertThat(silent(open)).isEmpty();
 
         mesh.tunnel(open, near, false);
-        mesh.see(open, new DataPath(path.sessions(), new TreeSet<>(), new TreeSet<>(List.of(near.id))));
+        mesh.see(open, Plain.dataPath(path.sessions(), new TreeSet<>(), new TreeSet<>(List.of(near.id))));
         assertThat(mesh.runUntil(() -> !silent(open).isEmpty(), 20_000)).isLessThanOrEqualTo(SILENT_MILLIS);
         assertThat(silent(open)).containsExactly(near.id);
 
@@ -242,7 +243,7 @@ class NatTest {
         bootWithTunnelTo(near, path);
 
         near.halt();
-        mesh.see(open, new DataPath(path.sessions(), new TreeSet<>(), new TreeSet<>(List.of(near.id))));
+        mesh.see(open, Plain.dataPath(path.sessions(), new TreeSet<>(), new TreeSet<>(List.of(near.id))));
         assertThat(mesh.runUntil(() -> mesh.allShow(near, MemberStatus.DEAD), 20_000))
                 .isLessThan(20_000);
         mesh.run(20_000);
@@ -283,7 +284,7 @@ class NatTest {
         mesh.tunnel(open, near, false);
         mesh.see(
                 near,
-                new DataPath(
+                Plain.dataPath(
                         new TreeMap<>(Map.of(relay.id, Endpoint.of(relay.address))),
                         new TreeSet<>(List.of(open.id)),
                         new TreeSet<>()));
@@ -333,7 +334,7 @@ class NatTest {
     }
 
     private static DataPath sessions(Map<NodeId, Endpoint> sessions) {
-        return new DataPath(new TreeMap<>(sessions), new TreeSet<>(), new TreeSet<>());
+        return Plain.dataPath(new TreeMap<>(sessions), new TreeSet<>(), new TreeSet<>());
     }
 
     private static List<Endpoint> observedControl(SimulatedNode node) {

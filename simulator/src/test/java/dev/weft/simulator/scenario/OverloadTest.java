@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
@@ -62,11 +63,11 @@ class OverloadTest {
         SimulatedNode stalling = mesh.nodes.get(15);
         SortedMap<NodeId, Endpoint> session = new TreeMap<>(Map.of(stalling.id, Endpoint.of(stalling.address)));
         mesh.tunnel(caller, stalling, true);
-        mesh.see(caller, new DataPath(session, new TreeSet<>(), new TreeSet<>()));
+        mesh.see(caller, Plain.dataPath(session, new TreeSet<>(), new TreeSet<>()));
         mesh.run(20_000);
         BooleanSupplier isSilent =
                 () -> !caller.core().reachability().reach().silent().isEmpty();
-        DataPath unanswered = new DataPath(session, new TreeSet<>(), new TreeSet<>(session.keySet()));
+        DataPath unanswered = Plain.dataPath(session, new TreeSet<>(), new TreeSet<>(session.keySet()));
 
         mesh.suspend(stalling, 9_000);
         mesh.see(caller, unanswered);

@@ -2,9 +2,9 @@ package dev.weft.simulator.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.simulator.mesh.SimulatedNode;
 import java.time.Duration;
@@ -151,7 +151,7 @@ class PassiveTest {
                 mesh.tunnel(one, other, true);
                 others.put(other.id, Endpoint.of(other.address));
             });
-            mesh.see(one, new DataPath(others, new TreeSet<>(), new TreeSet<>()));
+            mesh.see(one, Plain.dataPath(others, new TreeSet<>(), new TreeSet<>()));
         }
         SimulatedNode deceived = nodes.get(4);
         SimulatedNode late = mesh.admit(nodes.get(0), Duration.ofHours(1), false);

@@ -75,8 +75,8 @@ class RevokedAdminTest {
     }
 
     private void restore(OptionalLong cut, Set<NodeId> members, Set<String> invites) {
-        Readmissions restored =
-                new Readmissions(members.stream().collect(Collectors.toMap(id -> id, NodeId::shortText)), invites);
+        Readmissions restored = new Readmissions(
+                members.stream().collect(Collectors.toMap(id -> id, NodeId::shortText)), invites, Set.of());
         mesh.command(founder, (core, at) -> core.sign(new TrustChange.Revoke(admin.id, cut, restored), at));
         mesh.run(2_000);
     }

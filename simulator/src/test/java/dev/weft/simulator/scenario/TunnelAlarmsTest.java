@@ -2,8 +2,8 @@ package dev.weft.simulator.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.TunnelProbe;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.nodeplane.reach.TunnelProbes;
@@ -53,7 +53,7 @@ class TunnelAlarmsTest {
                 mesh.tunnel(one, other, true);
             }
         }
-        mesh.nodes.forEach(node -> mesh.see(node, new DataPath(othersOf(node), new TreeSet<>(), new TreeSet<>())));
+        mesh.nodes.forEach(node -> mesh.see(node, Plain.dataPath(othersOf(node), new TreeSet<>(), new TreeSet<>())));
         mesh.run(10_000);
         mesh.tunnels().lose(loss, new SplittableRandom(5));
 

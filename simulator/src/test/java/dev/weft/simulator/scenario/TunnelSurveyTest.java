@@ -2,8 +2,8 @@ package dev.weft.simulator.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.TunnelReport;
 import dev.weft.controlplane.TunnelReport.State;
 import dev.weft.controlplane.identity.NodeId;
@@ -38,7 +38,7 @@ class TunnelSurveyTest {
                             .map(other -> other.id)
                             .toList()
                     : List.of(lonely.id);
-            mesh.see(node, new DataPath(sessions, new TreeSet<>(unreached), new TreeSet<>()));
+            mesh.see(node, Plain.dataPath(sessions, new TreeSet<>(unreached), new TreeSet<>()));
         }
     }
 

@@ -2,6 +2,7 @@ package dev.weft.agent.http.console;
 
 import dev.weft.agent.http.connection.TcpListeners;
 import dev.weft.agent.os.Clock;
+import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
@@ -11,6 +12,7 @@ import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -77,7 +79,7 @@ public final class Doorkeeper {
 
     /** The names of the devices whose sessions would work in this network. */
     public Set<String> working(View view, Rulebook rules) {
-        Snapshot then = new Snapshot(0, snapshot.get().self(), Snapshot.Standing.MEMBER, view);
+        Snapshot then = new Snapshot(0, snapshot.get().self(), Snapshot.Standing.MEMBER, view, Reach.NONE, Map.of());
         return sessions.all().stream()
                 .filter(pass -> reasonToEnd(pass, then).isEmpty())
                 .flatMap(pass -> pathOf(pass, then).stream())

@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -120,8 +121,8 @@ class StartupTest {
     void aMachineThatWasRefusedHasNotArrived() {
         FakeAgentNode agent = new FakeAgentNode();
         Snapshot member = agent.controlPlane.snapshot;
-        agent.controlPlane.snapshot =
-                new Snapshot(member.version(), member.self(), Snapshot.Standing.REVOKED, member.view(), member.reach());
+        agent.controlPlane.snapshot = new Snapshot(
+                member.version(), member.self(), Snapshot.Standing.REVOKED, member.view(), member.reach(), Map.of());
         try (AgentServer server = AgentServer.start(agent, socket)) {
             assertThat(server).isNotNull();
             assertThatThrownBy(() -> startup("ActiveState=active\nSubState=running\n", "")
@@ -136,8 +137,8 @@ class StartupTest {
     void aLongFirstSyncShowsItsProgressAndIsGivenUpOnlyOnceItStalls() {
         FakeAgentNode agent = new FakeAgentNode();
         Snapshot member = agent.controlPlane.snapshot;
-        agent.controlPlane.snapshot =
-                new Snapshot(member.version(), member.self(), Snapshot.Standing.JOINING, member.view(), member.reach());
+        agent.controlPlane.snapshot = new Snapshot(
+                member.version(), member.self(), Snapshot.Standing.JOINING, member.view(), member.reach(), Map.of());
         AtomicLong entries = new AtomicLong();
         agent.controlPlane.entries = () -> Math.min(entries.addAndGet(1_000), 30_000);
         try (AgentServer server = AgentServer.start(agent, socket)) {

@@ -10,8 +10,8 @@ import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
-import dev.weft.controlplane.MembershipEvent;
 import dev.weft.controlplane.MembershipEvent.Kind;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.program.http.EventHistory;
 import dev.weft.program.json.Json;
@@ -47,13 +47,13 @@ class EventRoutesTest {
     private void change(Kind kind, MemberStatus status) {
         Snapshot before = agent.controlPlane.snapshot;
         Member changed = Samples.member(3, "node3", status);
-        Snapshot after = new Snapshot(
+        Snapshot after = Plain.snapshot(
                 before.version() + 1,
                 before.self(),
                 before.standing(),
                 Samples.snapshot(Samples.member(1, "node1", MemberStatus.ALIVE), changed)
                         .view());
-        agent.controlPlane.change(after, List.of(new MembershipEvent(kind, changed)));
+        agent.controlPlane.change(after, List.of(Plain.event(kind, changed)));
     }
 
     @Test

@@ -9,8 +9,8 @@ import dev.weft.agent.testing.SamplePaths;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
-import dev.weft.controlplane.MembershipEvent;
 import dev.weft.controlplane.MembershipEvent.Kind;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.metrics.PrometheusText;
 import java.nio.file.Path;
@@ -81,8 +81,8 @@ class MetricsTest {
     @Test
     void changesAreCounted() {
         Member third = Samples.member(3, "node3", MemberStatus.SUSPECT);
-        agent.controlPlane.change(agent.controlPlane.snapshot, List.of(new MembershipEvent(Kind.SUSPECTED, third)));
-        agent.controlPlane.change(agent.controlPlane.snapshot, List.of(new MembershipEvent(Kind.DEAD, third)));
+        agent.controlPlane.change(agent.controlPlane.snapshot, List.of(Plain.event(Kind.SUSPECTED, third)));
+        agent.controlPlane.change(agent.controlPlane.snapshot, List.of(Plain.event(Kind.DEAD, third)));
 
         PrometheusText metrics = metrics();
         assertThat(metrics.value("weft_member_events_total{event=member-dead}")).isEqualTo(1);

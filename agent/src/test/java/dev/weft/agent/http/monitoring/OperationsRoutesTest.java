@@ -7,6 +7,7 @@ import dev.weft.agent.http.AgentServer;
 import dev.weft.agent.http.TestHttp;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.Samples;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.program.client.HttpReply;
 import dev.weft.program.http.ProblemJson;
@@ -64,7 +65,7 @@ class OperationsRoutesTest {
 
     private void standing(Snapshot.Standing standing) {
         Snapshot before = agent.controlPlane.snapshot;
-        agent.controlPlane.snapshot = new Snapshot(6, before.self(), standing, before.view());
+        agent.controlPlane.snapshot = Plain.snapshot(6, before.self(), standing, before.view());
     }
 
     @Test

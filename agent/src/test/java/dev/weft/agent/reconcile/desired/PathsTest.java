@@ -9,6 +9,7 @@ import dev.weft.agent.reconcile.Worlds;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
@@ -80,7 +81,7 @@ class PathsTest {
     }
 
     private static Reach seenAt(String endpoint) {
-        return new Reach(List.of(Endpoint.parse(endpoint)), List.of(), new TreeMap<>(), new TreeSet<>());
+        return Plain.reach(List.of(Endpoint.parse(endpoint)), List.of(), new TreeMap<>(), new TreeSet<>());
     }
 
     private static InterfaceConfig config(int keepaliveSeconds) {
@@ -110,7 +111,7 @@ class PathsTest {
 
     private static DesiredInterface relayed(Map<NodeId, NodeId> relays) {
         Paths paths = new Paths(
-                new Reach(List.of(), List.of(), new TreeMap<>(relays), new TreeSet<>()), new TreeSet<>(), List.of());
+                Plain.reach(List.of(), List.of(), new TreeMap<>(relays), new TreeSet<>()), new TreeSet<>(), List.of());
         return MeshInterface.of(view(), Worlds.node(1), Worlds.config(1), Set.of(), paths);
     }
 

@@ -3,6 +3,7 @@ package dev.weft.agent.rules.edit;
 import dev.weft.agent.testing.MadeUpMesh;
 import dev.weft.agent.testing.SampleLedger;
 import dev.weft.controlplane.FeatureLevel;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.rules.Rulebook;
@@ -26,7 +27,7 @@ final class Team {
     }
 
     Snapshot snapshot(int node) {
-        return new Snapshot(1, mesh.id(node), Snapshot.Standing.MEMBER, mesh.view());
+        return Plain.snapshot(1, mesh.id(node), Snapshot.Standing.MEMBER, mesh.view());
     }
 
     Versions on(int node) {

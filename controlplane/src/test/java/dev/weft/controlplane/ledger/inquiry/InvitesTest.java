@@ -2,7 +2,7 @@ package dev.weft.controlplane.ledger.inquiry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.controlplane.LedgerCopy;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.ledger.Author;
@@ -28,8 +28,7 @@ class InvitesTest extends LedgerStory {
     }
 
     private List<Item> list(Instant now) {
-        return Invites.of(
-                new LedgerCopy(founder.id, ledger.view(), ledger.feeds().entries(), ledger.outcasts()), now);
+        return Invites.of(Plain.ledger(founder.id, ledger.view(), ledger.feeds().entries(), ledger.outcasts()), now);
     }
 
     private Item only() {

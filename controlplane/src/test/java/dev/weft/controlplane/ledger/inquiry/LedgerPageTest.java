@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.EntryRef;
@@ -28,7 +29,7 @@ class LedgerPageTest extends LedgerStory {
     private static final Filter ALL = new Filter(null, null, null, Set.of(), null, null, true, false);
 
     private LedgerCopy copy() {
-        return new LedgerCopy(founder.id, ledger.view(), ledger.feeds().entries(), ledger.outcasts());
+        return Plain.ledger(founder.id, ledger.view(), ledger.feeds().entries(), ledger.outcasts());
     }
 
     private static Query query(@Nullable NodeId author, @Nullable Integer kind, int limit) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.ledger.Author;
 import dev.weft.controlplane.ledger.LedgerStory;
@@ -42,7 +43,7 @@ class OwnPastViewTest extends LedgerStory {
 
     /** The statuses by name, then each dispute as {@code MEMBER<ACCUSERS}. */
     private String seenBy(Author self, double seconds) {
-        LedgerCopy copy = new LedgerCopy(self.id, ledger.view(), ledger.feeds().entries(), ledger.outcasts());
+        LedgerCopy copy = Plain.ledger(self.id, ledger.view(), ledger.feeds().entries(), ledger.outcasts());
         Instant time = Instant.ofEpochMilli(START + Math.round(seconds * 1_000));
         OwnPastView own = OwnPastView.of(copy, PastView.at(copy, time).view(), time);
         return own.view().members().stream()

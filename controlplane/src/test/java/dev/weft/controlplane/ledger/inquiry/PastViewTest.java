@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.HybridTime;
 import dev.weft.controlplane.ledger.Author;
@@ -39,7 +40,7 @@ class PastViewTest extends LedgerStory {
     }
 
     private static LedgerCopy copy(Ledger ledger) {
-        return new LedgerCopy(
+        return Plain.ledger(
                 ledger.founder().orElseThrow(), ledger.view(), ledger.feeds().entries(), ledger.outcasts());
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.Pruning;
@@ -62,8 +63,7 @@ class InviteUsesTest extends LedgerStory {
         assertThat(ledger.inviteesUpTo(early.head())).containsExactly(early.head());
         assertThat(ledger.offer(late.announce("later"))).isEqualTo(Verdict.AUTHOR_REVOKED);
 
-        LedgerCopy copy =
-                new LedgerCopy(founder.id, ledger.view(), ledger.feeds().entries(), ledger.outcasts());
+        LedgerCopy copy = Plain.ledger(founder.id, ledger.view(), ledger.feeds().entries(), ledger.outcasts());
         assertThat(Explanation.ofOutcast(copy, late.id.toString()).orElse(""))
                 .contains("joined earlier and took its last use");
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.Invite;
@@ -266,8 +267,7 @@ class TrustTest extends LedgerStory {
         take(founder.write(new Revoked(anna.id, 2)));
         assertThat(ledger.view().member(emil.id)).isEmpty();
 
-        LedgerCopy copy =
-                new LedgerCopy(founder.id, ledger.view(), ledger.feeds().entries(), ledger.outcasts());
+        LedgerCopy copy = Plain.ledger(founder.id, ledger.view(), ledger.feeds().entries(), ledger.outcasts());
         String cause = "revoked anna, entry " + founder.head().ref().shortText();
         for (Author out : List.of(carl, dora, emil)) {
             assertThat(Explanation.ofOutcast(copy, out.id.toString()).orElse(""))
