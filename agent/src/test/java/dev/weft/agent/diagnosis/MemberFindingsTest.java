@@ -11,6 +11,7 @@ import dev.weft.agent.testing.SampleFacts;
 import dev.weft.agent.testing.SampleLedger;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
@@ -109,9 +110,12 @@ class MemberFindingsTest {
                 List.of(),
                 new TreeMap<>(),
                 new TreeSet<>(),
-                new TreeSet<>(List.of(Samples.node(2), Samples.node(3))));
+                new TreeSet<>(List.of(Samples.node(2), Samples.node(3))),
+                new TreeMap<>(),
+                List.of(),
+                Map.of());
         assertThat(MemberFindings.of(
-                        new Snapshot(all.version(), all.self(), all.standing(), all.view(), reach),
+                        new Snapshot(all.version(), all.self(), all.standing(), all.view(), reach, Map.of()),
                         List.of(),
                         List.of()))
                 .singleElement()

@@ -6,6 +6,7 @@ import dev.weft.agent.testing.SampleFacts;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
@@ -17,7 +18,8 @@ import org.junit.jupiter.api.Test;
 class HostNamesTest {
     private static HostNames names(Member... members) {
         View view = Samples.snapshot().view();
-        return HostNames.of(new View(view.network(), "office", view.ipv4Range(), view.ipv6Range(), List.of(members)));
+        return HostNames.of(
+                Plain.view(view.network(), "office", view.ipv4Range(), view.ipv6Range(), List.of(members), List.of()));
     }
 
     @Test
@@ -115,11 +117,18 @@ class HostNamesTest {
         Member near = Samples.member(2, "near", MemberStatus.ALIVE);
         Member far = Samples.member(3, "far", MemberStatus.ALIVE);
         Snapshot all = Samples.snapshot(near, far);
-        Reach reach =
-                new Reach(List.of(), List.of(), new TreeMap<>(), new TreeSet<>(), new TreeSet<>(List.of(far.id())));
+        Reach reach = new Reach(
+                List.of(),
+                List.of(),
+                new TreeMap<>(),
+                new TreeSet<>(),
+                new TreeSet<>(List.of(far.id())),
+                new TreeMap<>(),
+                List.of(),
+                Map.of());
         assertThat(String.join(
                         "\n",
-                        HostNames.of(new Snapshot(1, all.self(), all.standing(), all.view(), reach))
+                        HostNames.of(new Snapshot(1, all.self(), all.standing(), all.view(), reach, Map.of()))
                                 .lines()))
                 .contains(near.meshIp6().getHostAddress())
                 .contains(" far.weft")
