@@ -9,10 +9,10 @@ on_purpose=tools/library/broken-on-purpose.txt
 quick_java=(-XX:+UseSerialGC -XX:TieredStopAtLevel=1)
 
 unpack_library() {
-    has_version "$previous_version" || fail "version $previous_version is not in this clone's history" "'git fetch --unshallow' brings it"
+    has_previous_version || fail "version $previous_version is not in this clone's history" "'git fetch --unshallow' brings it"
     rm -rf "$unpacked"
     mkdir -p "$unpacked"
-    git -c "safe.directory=$root" archive "${commit_of[$previous_version]}" \
+    git -c "safe.directory=$root" archive "$previous_commit" \
         controlplane/pom.xml controlplane/src/main/java examples/membership/src | tar -x -C "$unpacked"
 }
 

@@ -12,23 +12,18 @@ import org.jspecify.annotations.Nullable;
  * @param bySeniority the owners that have neither left nor been revoked, the most senior first
  * @param recoveryKey the id under which the recovery key signs, once it has; it is no member
  * @param isRecoverable whether the network has a recovery phrase
- * @param needsLevel whether the ledger holds decisions that agents below {@link FeatureLevel#OWNERS} ignore
  * @param isFoundedWithPhrase whether the network's id commits to its recovery phrase, as it does only if version 0.3 or
  *     later founded it
  * @param roleChanges the entries that have set a role, and count
- * @param refusesReadableRelays whether members do so unless their settings differ, as they do if version 0.6 or later
- *     founded the network
  */
 public record Owners(
         @Nullable NodeId founder,
         List<NodeId> bySeniority,
         @Nullable NodeId recoveryKey,
         boolean isRecoverable,
-        boolean needsLevel,
         boolean isFoundedWithPhrase,
-        List<EntryRef> roleChanges,
-        boolean refusesReadableRelays) {
-    public static final Owners UNKNOWN = new Owners(null, List.of(), null, false, false, false, List.of(), false);
+        List<EntryRef> roleChanges) {
+    public static final Owners UNKNOWN = new Owners(null, List.of(), null, false, false, List.of());
 
     public Owners {
         bySeniority = List.copyOf(bySeniority);

@@ -3,6 +3,7 @@ package dev.weft.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.testing.StateOfVersion01;
+import dev.weft.agent.testing.StoredStates;
 import dev.weft.lab.process.LabTool;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,8 +12,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A machine is upgraded from version 0.1 and keeps all its state. */
-@WithLab(nodes = 1, start = TestLab.Start.HOSTS)
+/** node1 is upgraded from version 0.1 and keeps all its state. node2 is restored from a backup of version 0.8. */
+@WithLab(nodes = 2, start = TestLab.Start.HOSTS)
 @Timeout(120)
 class OldStateLabTest {
 
@@ -53,6 +54,19 @@ class OldStateLabTest {
         assertThat(lab.folder().node("node1").states().resolve("network.json")).doesNotExist();
         assertThat(Path.of(lab.folder().node("node1").state().toString(), "network.json"))
                 .exists();
+    }
+
+    @Test
+    void backupBringsBackItsChat() {
+        Path backup = StoredStates.folder("0.8").resolve("backup.tar.gz").toAbsolutePath();
+
+        LabTool.Outcome outcome = lab.attempt(2, List.of("sh", "-c", """
+                weft restore "$0" --no-start --yes || exit
+                weft-chat run --state /run/chat --keep-days 36500 >&2 &
+                timeout 60 sh -c 'until weft-chat log --state /run/chat; do sleep 1; done'
+                kill $!; wait""", backup.toString()));
+
+        assertThat(outcome.output()).as(outcome.errors()).contains("to all from one", "to all from two");
     }
 
     private static String output(String... command) {

@@ -75,7 +75,11 @@ class StoreStateLabTest {
             stopNode2();
             ask();
             Files.deleteIfExists(node(1).state().resolve("recovery-phrase"));
-            sh(1, "WEFT_CHAT_STATE=" + scratch.resolve("chat1") + " weft backup " + scratch.resolve("backup.tar.gz"));
+            // A restore puts the chat where it was, and each node has a /run of its own.
+            sh(
+                    1,
+                    "cp -a %s /run/chat && WEFT_CHAT_STATE=/run/chat weft backup %s"
+                            .formatted(scratch.resolve("chat1"), scratch.resolve("backup.tar.gz")));
             Files.createDirectories(stored);
             Files.write(stored.resolve("backup.tar.gz"), Files.readAllBytes(scratch.resolve("backup.tar.gz")));
             otherPlanes();

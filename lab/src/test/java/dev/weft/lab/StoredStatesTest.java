@@ -123,7 +123,7 @@ class StoredStatesTest {
     @MethodSource("withBackup")
     void backupRestoresTheMachine(String version) throws IOException {
         Path stored = StoredStates.folder(version);
-        CommandRun.print(folder, "restore", stored.resolve("backup.tar.gz").toString());
+        CommandRun.print(folder, "restore", stored.resolve("backup.tar.gz").toString(), "--no-chat");
 
         for (String key : List.of("identity", "control", "wireguard", "guests")) {
             assertThat(state().resolve("keys/" + key + ".key"))

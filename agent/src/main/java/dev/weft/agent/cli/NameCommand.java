@@ -68,10 +68,6 @@ final class NameCommand extends WeftCommand {
                             : new Table.Cell("in use", Style.GREEN));
         }
         table.print(output.screen(command));
-        if (names.tooOld() != null) {
-            command.out().println("These members are too old to know these names: " + names.tooOld());
-        }
-        command.printNotes(names.notes());
     }
 
     /** Gives a name. */

@@ -101,7 +101,7 @@ public final class SettingValues {
     }
 
     /**
-     * The value that a user means, in the plain form that earlier versions read too. The reader judges it afterwards.
+     * The value that a user means, in its plain form. The reader judges it afterwards.
      *
      * @return null for the default
      */

@@ -181,7 +181,7 @@ public final class Decisions {
         }
     }
 
-    /** A device can also leave, or be removed by an admin or an older agent, which withdraw nothing. */
+    /** A device can also leave, or be removed by an admin, which withdraws nothing. */
     private void closeInvitesOfFormerDevices() {
         Snapshot snapshot = plane.snapshot();
         if (snapshot.standing() != Snapshot.Standing.MEMBER

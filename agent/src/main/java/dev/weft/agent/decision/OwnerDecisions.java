@@ -60,7 +60,7 @@ public record OwnerDecisions(Signer agent) {
         return new Decision(List.of(), signed -> RecoveryJson.of(signed.before(), after));
     }
 
-    public Decision recovery(RecoveryRequestJson request) {
+    private Decision recovery(RecoveryRequestJson request) {
         List<TrustChange> recovery = List.of(change(request));
         TakeBack back = new Removals(agent).after(recovery, request.since());
         return new Decision(

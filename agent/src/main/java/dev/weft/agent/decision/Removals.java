@@ -36,24 +36,15 @@ import org.jspecify.annotations.Nullable;
 
 /** The decisions that put members and guests out, or take back what one of them has decided. */
 public record Removals(Signer agent) {
-    private static final int MAX_REVOCATIONS = 1_000;
 
-    /** Only a preview takes several. */
-    public Decision revoke(List<? extends @Nullable RevocationRequestJson> requests) {
-        if (requests.size() > MAX_REVOCATIONS || requests.stream().anyMatch(Objects::isNull)) {
-            throw Problem.ofField("revocations", "give up to " + MAX_REVOCATIONS + " objects, each with a node");
-        }
-        List<Revoking> all = requests.stream()
-                .map(request -> revoking(Objects.requireNonNull(request)))
-                .toList();
-        List<TrustChange> cuts = all.stream().<TrustChange>map(Revoking::change).toList();
-        TakeBack back = all.size() == 1
-                ? after(cuts, Objects.requireNonNull(requests.get(0)).since())
-                : null;
+    public Decision revoke(RevocationRequestJson request) {
+        Revoking asked = revoking(request);
+        List<TrustChange> cut = List.of(asked.change());
+        TakeBack back = after(cut, request.since());
         if (back == null) {
-            return new Decision(cuts, signed -> json(all.get(0), List.of(), signed)).revoking(all);
+            return new Decision(cut, signed -> json(asked, List.of(), signed)).revoking(List.of(asked));
         }
-        Revoking order = back.asPart(all.get(0));
+        Revoking order = back.asPart(asked);
         return new Decision(back.changes(), signed -> json(order, back.notes(), signed))
                 .revoking(List.of(order))
                 .takingBack(back);

@@ -47,7 +47,6 @@ import dev.weft.program.http.ProblemJson;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
-import java.util.List;
 import java.util.function.Function;
 
 /**
@@ -72,7 +71,7 @@ record DecisionRoutes(AgentNode agent, Decisions decisions, Console console, Rou
         DomainControl domains = new DomainControl(agent);
         add(POST, "/invites", asked -> invites.issue(checked(asked, asked.body(InviteRequestJson.class))));
         add(DELETE, "/invites/{name}", asked -> invites.withdraw(asked.name()));
-        add(POST, "/revocations", asked -> removals.revoke(List.of(asked.body(RevocationRequestJson.class))));
+        add(POST, "/revocations", asked -> removals.revoke(asked.body(RevocationRequestJson.class)));
         add(POST, "/removals", asked -> removals.remove(asked.body(RemovalJson.Request.class)));
         add(POST, "/take-backs", asked -> removals.takeBack(asked.body(TakeBackJson.Request.class)));
         add(POST, "/leave", asked -> {

@@ -10,7 +10,7 @@ import java.util.List;
  * to all.
  *
  * @param rows the resulting access
- * @param open members that would not enforce the rules that bind them
+ * @param open always empty; programs of version 0.8 expect the field
  * @param cut this machine's open TCP connections that the rules would end
  * @param notes where the rules would do less, or more, than their lines suggest
  * @param changes who loses access, and then who gains some
@@ -47,7 +47,6 @@ public record RulesCheckJson(
     public List<String> remarks() {
         List<String> all = new ArrayList<>(warnings);
         all.addAll(notes);
-        open.forEach(member -> all.add(member + " stays open, as its agent is older"));
         cut.forEach(connection -> all.add("an open connection would end: " + connection));
         return all;
     }

@@ -104,7 +104,7 @@ class DefaultRelayTest {
                         .mapToObj(number -> Worlds.member(number, MemberStatus.ALIVE))
                         .toList(),
                 plain.rules(),
-                new Owners(Worlds.node(1), List.of(), null, true, false, isNew, List.of(), false),
+                new Owners(Worlds.node(1), List.of(), null, true, isNew, List.of()),
                 plain.facts(),
                 Map.of());
         Reach reach = new Reach(

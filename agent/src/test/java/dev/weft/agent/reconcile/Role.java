@@ -99,7 +99,7 @@ enum Role {
 
     static Snapshot owned(Snapshot snapshot) {
         View view = snapshot.view();
-        Owners owners = new Owners(SELF, List.of(SELF), null, false, false, false, List.of(), false);
+        Owners owners = new Owners(SELF, List.of(SELF), null, false, false, List.of());
         return Plain.snapshot(
                 snapshot.version(),
                 SELF,

@@ -48,7 +48,7 @@ class RoutedAccessTest {
         View plain = Worlds.view(IntStream.of(1, 2, 3)
                 .mapToObj(number -> Worlds.member(number, MemberStatus.ALIVE))
                 .toArray(Member[]::new));
-        Owners owners = new Owners(OWNER, List.of(OWNER), null, false, false, false, List.of(), false);
+        Owners owners = new Owners(OWNER, List.of(OWNER), null, false, false, List.of());
         return Plain.snapshot(
                 1,
                 OWNER,

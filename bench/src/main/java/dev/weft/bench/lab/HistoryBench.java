@@ -165,7 +165,7 @@ final class HistoryBench extends BenchCommand {
     private static List<Request> requests(YearsOfHistory history) {
         Map<String, String> member = Map.of("node", history.member());
         Map<String, String> owner = Map.of("node", history.owner());
-        Map<String, Object> promotion = Map.of("role", Map.of("node", history.member(), "role", "owner"));
+        Map<String, String> promotion = Map.of("node", history.member(), "role", "owner");
         return List.of(
                 new Request("first scrape", MAX_SCRAPE_MILLIS, "/metrics", null),
                 new Request("second scrape", MAX_SCRAPE_MILLIS, "/metrics", null),
@@ -173,9 +173,9 @@ final class HistoryBench extends BenchCommand {
                 new Request("list of invites", null, "/v1/invites", null),
                 new Request("page of the ledger", null, "/v1/ledger?newest=true", null),
                 new Request("page of Activity", null, "/v1/activity?routine=false&limit=50", null),
-                new Request("preview, member revoked", MAX_PREVIEW_MILLIS, "/v1/revocations/preview", member),
-                new Request("preview, owner revoked", MAX_PREVIEW_MILLIS, "/v1/revocations/preview", owner),
-                new Request("preview, member promoted", MAX_PREVIEW_MILLIS, "/v1/previews", promotion),
+                new Request("preview, member revoked", MAX_PREVIEW_MILLIS, "/v1/previews/revocations", member),
+                new Request("preview, owner revoked", MAX_PREVIEW_MILLIS, "/v1/previews/revocations", owner),
+                new Request("preview, member promoted", MAX_PREVIEW_MILLIS, "/v1/previews/roles", promotion),
                 new Request("revoking a member", null, "/v1/revocations", member),
                 new Request("revoking an owner", null, "/v1/revocations", owner));
     }

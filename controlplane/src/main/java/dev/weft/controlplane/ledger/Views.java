@@ -7,7 +7,6 @@ import dev.weft.controlplane.Owners;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.Entry;
-import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.identity.Ipv6Range;
@@ -63,27 +62,20 @@ final class Views {
                                 .toList(),
                         ledger.self()),
                 ledger.rules().stream().map(replacements::inRules).toList(),
-                owners(ledger, replacements),
+                owners(ledger),
                 ledger.facts().all(),
                 replacements.successors());
     }
 
-    private static Owners owners(Ledger ledger, Replacements replacements) {
+    private static Owners owners(Ledger ledger) {
         RecoveryKeys recovery = ledger.recoveryKeys();
-        List<EntryRef> roleChanges = ledger.rights().changes();
         return new Owners(
                 ledger.founder().orElse(null),
                 ledger.rights().owners(),
                 recovery.signer(),
                 recovery.exists(),
-                !roleChanges.isEmpty()
-                        || !replacements.isEmpty()
-                        || !ledger.tombstones().isEmpty()
-                        || ledger.records().stream()
-                                .anyMatch(record -> !record.terms().isNone()),
                 recovery.isCommitted(),
-                roleChanges,
-                recovery.isGenesisMarked());
+                ledger.rights().changes());
     }
 
     /** An entry that takes others off an outage's list does not make the outage younger. */

@@ -234,7 +234,6 @@ class OwnersTest {
 
         assertThat(getsIn.apply(runner.id)).as("by its admission alone").isFalse();
         assertThat(getsIn.apply(founder.id)).isTrue();
-        assertThat(view().owners().needsLevel()).isTrue();
     }
 
     @Test

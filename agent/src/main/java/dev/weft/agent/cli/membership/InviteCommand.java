@@ -87,7 +87,8 @@ public final class InviteCommand extends DecidingCommand {
                     "They leave when their agent is stopped, and are removed after this long an absence: 1m to 30d.")
     private @Nullable Duration ephemeral;
 
-    @Option(names = "--force", description = "Go ahead although some members are too old for such an invite.")
+    // Scripts for version 0.8 may give it.
+    @Option(names = "--force", hidden = true)
     private boolean force;
 
     @Option(

@@ -59,7 +59,8 @@ public final class RecoverCommand extends DecidingCommand {
                     "Its last entry that counts, against a thief who forges times; 'weft ledger --author NODE' lists them.")
     private @Nullable Long cut;
 
-    @Option(names = "--force", description = "Go ahead although some members are too old to follow a recovery.")
+    // Scripts for version 0.8 may give it.
+    @Option(names = "--force", hidden = true)
     private boolean force;
 
     @Option(names = "--new-phrase", description = "Create the phrase of a network that has none.")

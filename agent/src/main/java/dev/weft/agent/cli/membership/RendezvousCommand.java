@@ -67,8 +67,7 @@ public final class RendezvousCommand extends WeftCommand {
         }
         return "The rendezvous is on. Anchors: "
                 + state.anchors().stream().map(NamedNodeJson::name).sorted().collect(Collectors.joining(", "))
-                + ". Bootstrap nodes: " + String.join(", ", state.bootstrap()) + "."
-                + (state.tooOld() == null ? "" : "\nThese members are too old to take part: " + state.tooOld());
+                + ". Bootstrap nodes: " + String.join(", ", state.bootstrap()) + ".";
     }
 
     /** What switching on and off have in common. */

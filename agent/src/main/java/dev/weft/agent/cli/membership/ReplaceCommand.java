@@ -63,7 +63,8 @@ public final class ReplaceCommand extends DecidingCommand {
     @Mixin
     private CutOptions cut;
 
-    @Option(names = "--force", description = "Go ahead although some members are too old to follow a replacement.")
+    // Scripts for version 0.8 may give it.
+    @Option(names = "--force", hidden = true)
     private boolean force;
 
     @Override

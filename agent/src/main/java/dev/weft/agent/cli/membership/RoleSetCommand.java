@@ -32,7 +32,8 @@ final class RoleSetCommand extends DecidingCommand {
     @Parameters(index = "1", paramLabel = "ROLE", description = "owner, admin or member.")
     private String role;
 
-    @Option(names = "--force", description = "Go ahead although some members are too old to follow roles.")
+    // Scripts for version 0.8 may give it.
+    @Option(names = "--force", hidden = true)
     private boolean force;
 
     @Override

@@ -18,9 +18,6 @@ final class Notes {
     static List<String> effects(RulesCheckJson check) {
         List<String> lines = new ArrayList<>();
         check.changes().forEach(change -> lines.add(change.text()));
-        if (!check.open().isEmpty()) {
-            lines.add("Open all the same, as the agent is older there: " + String.join(", ", check.open()));
-        }
         check.notes().forEach(note -> lines.add("Note: " + note + "."));
         check.cut().forEach(connection -> lines.add("An open connection would end: " + connection));
         return lines;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param coordinator whether the token names the coordinator that leads this machine, if one does; true when left out
  * @param owner whether the one machine that joins with it becomes an owner
  * @param replace the name or id of a member to revoke, whose place that machine takes
- * @param force whether to go ahead although some agents are too old to follow these two, or the next two
+ * @param force ignored; programs of version 0.8 may send it
  * @param tags the tags of those who join with it
  * @param ephemeralSeconds after how long an absence they are removed; they are permanent when left out
  * @param cut like {@code since} and {@code restore}: for the member to be replaced, as in {@link RevocationRequestJson}

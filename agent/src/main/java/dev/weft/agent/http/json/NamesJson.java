@@ -6,8 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The names that owners have given to hosts without an agent, and the aliases of members.
  *
- * @param tooOld the members whose agents do not know such names, as text; null if there are none
- * @param notes sentences about what keeps aliases from working
+ * @param tooOld always null, as {@code notes} is empty; programs of version 0.8 expect both fields
  */
 public record NamesJson(List<NameJson> names, @Nullable String tooOld, List<String> notes) {
     /**

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param cut the number of the last entry that counts, for a single machine
  * @param since RFC 3339; what they signed later does not count
  * @param dryRun whether to sign nothing
- * @param force whether to go ahead although some agents are too old to follow
+ * @param force ignored; programs of version 0.8 may send it
  */
 public record RecoveryRequestJson(
         @Nullable String phrase,

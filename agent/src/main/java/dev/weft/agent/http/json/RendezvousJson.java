@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param bootstrap each as HOST:PORT, or the one word {@code public}; empty while the rendezvous is off
  * @param suggested whether it is off although no member announces a public address, a name or a URL
- * @param tooOld the members that ignore it; null if there are none
+ * @param tooOld always null; programs of version 0.8 expect the field
  */
 public record RendezvousJson(
         boolean on,

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param node a name or an id
  * @param role {@code owner}, {@code admin} or {@code member}
- * @param force whether to go ahead although some agents are too old to follow
+ * @param force ignored; programs of version 0.8 may send it
  */
 public record RoleRequestJson(
         @Nullable String node,

@@ -2,7 +2,6 @@ package dev.weft.controlplane.ledger.trust;
 
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.feed.Entry;
-import dev.weft.controlplane.feed.HybridTime;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.Hashes;
 import dev.weft.controlplane.identity.NodeId;
@@ -93,11 +92,6 @@ public final class RecoveryKeys {
     /** Null until the genesis is known. */
     public @Nullable NodeId founder() {
         return genesis == null ? null : genesis.author();
-    }
-
-    /** Whether version 0.6 or later wrote the genesis. Earlier ones leave the counter of its time at 0. */
-    public boolean isGenesisMarked() {
-        return genesis != null && HybridTime.counter(genesis.time()) > 0;
     }
 
     /** Whether the network has a recovery key. */

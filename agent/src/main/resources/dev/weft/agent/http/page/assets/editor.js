@@ -24,13 +24,12 @@ export function accessChanges(changes) {
 export const diff = (lines) => el('pre', 'diff', ...lines.map((line) => el({ '+': 'ins', '-': 'del' }[line[0]] ?? 'span', '', line[0], ' ', isolated(line.slice(1)))));
 
 /** Who gains and who loses access, and what else to know. */
-function effects({ changes, warnings, open, cut, notes: remarks }) {
+function effects({ changes, warnings, cut, notes: remarks }) {
   return [
     accessChanges(changes),
     ...notes([
       ...warnings,
       ...cut.map((connection) => `an open connection would end: ${connection}`),
-      ...(open.length > 0 ? [`${words.some(open)} would not enforce these rules, and stay open`] : []),
       ...remarks]),
   ];
 }

@@ -186,8 +186,6 @@ export function mount(root) {
     redraw(domainBox, domain, () => [domainTable(domain), ...notes(domain.notes, domain.remarks)]);
     redraw(namesBox, given, () => [
       namesTable(given.names, (alias) => setAlias(current, alias)),
-      ...notes(given.names.length > 0 && given.tooOld ? [given.tooOld] : []),
-      ...notes(given.notes),
     ]);
     redraw(dnsBox, dns, () => [serversTable(dns.domains), ...notes(dns.notes, dns.remarks)]);
   };

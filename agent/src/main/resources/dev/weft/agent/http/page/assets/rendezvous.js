@@ -9,7 +9,7 @@ import { openSheet, paragraph } from './sheet.js';
 import { decision, review, reviewAtOnce } from './signing.js';
 import * as words from './words.js';
 
-/** @typedef {{on: boolean, anchors: {name: string}[], bootstrap: string[], suggested: boolean, tooOld: ?string}} Rendezvous */
+/** @typedef {{on: boolean, anchors: {name: string}[], bootstrap: string[], suggested: boolean}} Rendezvous */
 
 const PATH = '/v1/rendezvous';
 
@@ -60,7 +60,6 @@ function section(state) {
     el('div', 'actions', ...buttons),
     state.suggested &&
       paragraph('No member announces a public address, so members in different places may need it.', 'note minor'),
-    ...notes(state.on && state.tooOld ? [`these members are too old to take part: ${state.tooOld}`] : []),
   ];
 }
 
@@ -69,8 +68,8 @@ export function mountRendezvous(root) {
   const box = Object.assign(el('section', 'part'), { id: 'rendezvous' });
   root.append(box);
   return async () => {
-    const { on, anchors, bootstrap, suggested, tooOld } = await read(PATH);
-    const state = { on, anchors, bootstrap, suggested, tooOld };
+    const { on, anchors, bootstrap, suggested } = await read(PATH);
+    const state = { on, anchors, bootstrap, suggested };
     redraw(box, state, () => section(state));
   };
 }

@@ -162,7 +162,7 @@ export const tags = (holder) => (holder.tags ?? []).map((tag) => `tag:${tag}`);
 
 export const offered = (member) => member.services.filter((service) => service.name !== MESH);
 
-/** Older agents do not announce their version. */
+/** Empty if the member announces none. */
 export const version = (member) => member.services.find((service) => service.name === MESH)?.attributes.version ?? '';
 
 /** Who has decided something: its signer, or a device in the signer's console. */
