@@ -2,7 +2,6 @@ package dev.weft.chat.terminal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.weft.chat.terminal.drawing.Glyphs;
 import dev.weft.chat.terminal.drawing.MemberLines;
 import dev.weft.chat.terminal.model.Input;
 import dev.weft.chat.terminal.model.Item;
@@ -34,12 +33,10 @@ final class Commands {
 
     private final ScreenState screenState;
     private final Requests requests;
-    private final Glyphs glyphs;
 
-    Commands(ScreenState screenState, Requests requests, Glyphs glyphs) {
+    Commands(ScreenState screenState, Requests requests) {
         this.screenState = screenState;
         this.requests = requests;
-        this.glyphs = glyphs;
     }
 
     /** If the input is refused, {@code line} is restored to the editor. */
@@ -88,7 +85,7 @@ final class Commands {
         } else if (input instanceof Input.Quiet quiet) {
             quiet(quiet.span(), line);
         } else if (input instanceof Input.Members) {
-            screenState.show(MemberLines.leaf(screenState.members, glyphs));
+            screenState.show(MemberLines.leaf(screenState.members));
         } else if (input instanceof Input.ShowHelp) {
             screenState.show(help());
         } else if (input instanceof Input.Invalid wrong) {

@@ -2,7 +2,6 @@ package dev.weft.chat.terminal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.weft.chat.terminal.drawing.Glyphs;
 import dev.weft.chat.terminal.model.Input;
 import dev.weft.chat.terminal.model.Item;
 import dev.weft.chat.terminal.model.LineEditor;
@@ -36,10 +35,10 @@ final class Session {
 
     private boolean rings;
 
-    Session(ScreenState screenState, Requests requests, Glyphs glyphs) {
+    Session(ScreenState screenState, Requests requests) {
         this.screenState = screenState;
         this.requests = requests;
-        this.commands = new Commands(screenState, requests, glyphs);
+        this.commands = new Commands(screenState, requests);
     }
 
     boolean ended() {
@@ -120,8 +119,7 @@ final class Session {
         requests.get(
                 "/v1/status", Map.of("rules", "true"), json -> screenState.status = Status.read(json), this::failed);
         requests.get("/v1/members", Map.of(), this::members, this::failed);
-        // An older daemon has no rooms.
-        requests.get("/v1/rooms", Map.of(), this::rooms, why -> {});
+        requests.get("/v1/rooms", Map.of(), this::rooms, this::failed);
     }
 
     private void members(JsonNode json) {

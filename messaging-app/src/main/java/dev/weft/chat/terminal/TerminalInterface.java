@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weft.chat.terminal.drawing.Drawing;
 import dev.weft.chat.terminal.drawing.Frame;
-import dev.weft.chat.terminal.drawing.Glyphs;
 import dev.weft.chat.terminal.drawing.Painter;
 import dev.weft.chat.terminal.model.ScreenState;
 import java.io.IOError;
@@ -43,7 +42,6 @@ public final class TerminalInterface {
     private static final String REPORTING_OFF = "\u001b[?1004l\u001b[?2004l";
 
     private final Terminal terminal;
-    private final Glyphs glyphs;
     private final ScreenState screenState = new ScreenState();
     private final DaemonClient client;
     private final Session session;
@@ -56,9 +54,8 @@ public final class TerminalInterface {
 
     private TerminalInterface(Terminal terminal, DaemonAddress address) {
         this.terminal = terminal;
-        this.glyphs = Glyphs.of(System.getenv());
         this.client = new DaemonClient(address);
-        this.session = new Session(screenState, new DaemonRequests(), glyphs);
+        this.session = new Session(screenState, new DaemonRequests());
         this.painter = new Painter(terminal);
         this.title = new WindowTitle(terminal.getType());
         this.size = terminal.getSize();
@@ -131,7 +128,7 @@ public final class TerminalInterface {
         int columns = size.getColumns();
         int rows = size.getRows();
         session.pageLines(rows / 2);
-        Frame frame = Drawing.draw(screenState, columns, rows, ZoneId.systemDefault(), glyphs);
+        Frame frame = Drawing.draw(screenState, columns, rows, ZoneId.systemDefault());
         terminal.writer().write(title.change(screenState.status));
         if (session.takeRing()) {
             terminal.puts(Capability.bell);

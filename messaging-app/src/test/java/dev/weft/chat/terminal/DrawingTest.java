@@ -3,7 +3,6 @@ package dev.weft.chat.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.chat.terminal.drawing.Frame;
-import dev.weft.chat.terminal.drawing.Glyphs;
 import dev.weft.chat.terminal.drawing.MemberLines;
 import dev.weft.chat.web.Scene;
 import java.util.Random;
@@ -74,7 +73,7 @@ class DrawingTest {
         test.apart(true);
         assertThat(test.screen(80, 24)).contains("╎ ● beta 1 new", "╎ ✕ gamma 1◷", "╎ ◐ delta", "╎ ○ epsilon");
         assertThat(test.screen(60, 24)).doesNotContain("╎");
-        test.screenState.show(MemberLines.leaf(test.screenState.members, Glyphs.UNICODE));
+        test.screenState.show(MemberLines.leaf(test.screenState.members));
         assertThat(test.screen(130, 24))
                 .containsOnlyOnce("two histories")
                 .containsPattern("delta .*; has signed two histories: rolled back, copied,");

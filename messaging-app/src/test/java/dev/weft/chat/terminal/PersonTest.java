@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.weft.chat.terminal.drawing.Glyphs;
 import dev.weft.chat.text.Content;
 import dev.weft.chat.web.Scene;
 import java.util.Map;
@@ -14,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** Persons at several machines, in the terminal. */
 class PersonTest implements Requests {
     private final TestTalk test = new TestTalk().apart(true);
-    private final Session session = new Session(test.screenState, this, Glyphs.UNICODE);
+    private final Session session = new Session(test.screenState, this);
     private String posted = "";
 
     @Override

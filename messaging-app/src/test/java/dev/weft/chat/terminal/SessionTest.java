@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.weft.chat.terminal.drawing.Glyphs;
 import dev.weft.chat.terminal.model.Member;
 import dev.weft.chat.text.Content;
 import dev.weft.chat.web.Scene;
@@ -21,7 +20,7 @@ class SessionTest {
 
     private final List<Asked> asked = new ArrayList<>();
     private final TestTalk test = new TestTalk().apart(true);
-    private final Session session = new Session(test.screenState, new Recorder(), Glyphs.UNICODE);
+    private final Session session = new Session(test.screenState, new Recorder());
 
     private final class Recorder implements Requests {
         @Override

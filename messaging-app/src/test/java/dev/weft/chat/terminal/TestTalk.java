@@ -3,7 +3,6 @@ package dev.weft.chat.terminal;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weft.chat.terminal.drawing.Drawing;
 import dev.weft.chat.terminal.drawing.Frame;
-import dev.weft.chat.terminal.drawing.Glyphs;
 import dev.weft.chat.terminal.model.Item;
 import dev.weft.chat.terminal.model.Member;
 import dev.weft.chat.terminal.model.ScreenState;
@@ -39,7 +38,7 @@ final class TestTalk {
     }
 
     Frame frame(int columns, int rows) {
-        return Drawing.draw(screenState, columns, rows, ZoneOffset.UTC, Glyphs.UNICODE);
+        return Drawing.draw(screenState, columns, rows, ZoneOffset.UTC);
     }
 
     List<String> lines(int columns, int rows) {

@@ -30,6 +30,7 @@ public final class Scene {
         return JSON.createObjectNode()
                 .put("chatId", "id-" + name)
                 .put("name", name)
+                .put("label", name)
                 .put("self", name.equals(SELF));
     }
 
@@ -48,7 +49,12 @@ public final class Scene {
 
     public static ObjectNode to(ObjectNode item, String idOrName) {
         String name = idOrName.replaceFirst("^id-", "");
-        item.set("to", JSON.createObjectNode().put("chatId", "id-" + name).put("name", name));
+        item.set(
+                "to",
+                JSON.createObjectNode()
+                        .put("chatId", "id-" + name)
+                        .put("name", name)
+                        .put("label", name));
         return item;
     }
 
@@ -56,7 +62,10 @@ public final class Scene {
         ObjectNode marks = item.putObject("marks").put("stored", stored).put("of", of);
         ArrayNode missing = marks.putArray("missing");
         for (int place = 0; place < missingAndWhy.length; place += 2) {
-            missing.addObject().put("name", missingAndWhy[place]).put("why", missingAndWhy[place + 1]);
+            missing.addObject()
+                    .put("name", missingAndWhy[place])
+                    .put("label", missingAndWhy[place])
+                    .put("why", missingAndWhy[place + 1]);
         }
         return item;
     }
@@ -83,6 +92,7 @@ public final class Scene {
                 .put("chatId", "id-" + name)
                 .put("memberId", "member-" + name)
                 .put("name", name)
+                .put("label", name)
                 .put("self", false)
                 .put("status", status)
                 .put("chat", chat)
@@ -96,7 +106,8 @@ public final class Scene {
         status.putObject("self")
                 .put("chatId", "id-alpha")
                 .put("memberId", "member-alpha")
-                .put("name", SELF);
+                .put("name", SELF)
+                .put("label", SELF);
         status.putObject("network").put("id", "n0").put("name", "workshop");
         status.putObject("agent").put("reachable", true).put("problem", "");
         status.putObject("members").put("total", 3).put("reachable", apart ? 1 : 3);
@@ -206,7 +217,10 @@ public final class Scene {
                 .put("event", event)
                 .put("reason", reason)
                 .put("entry", "k3a9/17");
-        item.putObject("member").put("memberId", "member-" + name).put("name", name);
+        item.putObject("member")
+                .put("memberId", "member-" + name)
+                .put("name", name)
+                .put("label", name);
         return item;
     }
 

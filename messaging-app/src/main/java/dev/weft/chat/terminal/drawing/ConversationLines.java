@@ -18,9 +18,9 @@ final class ConversationLines {
     private int afterAnchor;
     private int newLine = -1;
 
-    ConversationLines(ScreenState screenState, int columns, ZoneId zone, Glyphs glyphs) {
+    ConversationLines(ScreenState screenState, int columns, ZoneId zone) {
         List<Item> items = folded(screenState.items(), zone);
-        ItemLines of = new ItemLines(screenState, items, columns, zone, glyphs);
+        ItemLines of = new ItemLines(screenState, items, columns, zone);
         String day = "";
         int atAnchor = 0;
         for (Item item : items) {
@@ -43,7 +43,7 @@ final class ConversationLines {
         }
         afterAnchor = lines.size() - atAnchor;
         if (items.isEmpty() && screenState.connected) {
-            String words = Words.cut("No messages yet.", columns, glyphs.cut());
+            String words = Words.cut("No messages yet.", columns, Glyphs.CUT);
             lines.add(Paint.text(words, Paint.FAINT));
         }
     }

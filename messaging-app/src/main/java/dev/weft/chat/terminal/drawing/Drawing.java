@@ -31,29 +31,27 @@ public final class Drawing {
     private final int columns;
     private final int rows;
     private final ZoneId zone;
-    private final Glyphs glyphs;
     private final Recipient recipient;
     private int linesBelow;
 
-    private Drawing(ScreenState screenState, int columns, int rows, ZoneId zone, Glyphs glyphs) {
+    private Drawing(ScreenState screenState, int columns, int rows, ZoneId zone) {
         this.screenState = screenState;
         this.recipient = Recipient.of(screenState);
         this.columns = columns;
         this.rows = rows;
         this.zone = zone;
-        this.glyphs = glyphs;
     }
 
     /**
      * Renders the screen. Also clamps {@code screenState.scrolled} to the content and records which items were shown.
      */
-    public static Frame draw(ScreenState screenState, int columns, int rows, ZoneId zone, Glyphs glyphs) {
+    public static Frame draw(ScreenState screenState, int columns, int rows, ZoneId zone) {
         if (columns < MIN_COLUMNS || rows < MIN_ROWS) {
             List<AttributedString> lines = new ArrayList<>();
             lines.add(new AttributedString(Words.cut("too small", Math.max(0, columns), "")));
             return new Frame(filled(lines, rows), 0, 0);
         }
-        return new Drawing(screenState, columns, rows, zone, glyphs).frame();
+        return new Drawing(screenState, columns, rows, zone).frame();
     }
 
     private Frame frame() {
@@ -68,7 +66,7 @@ public final class Drawing {
         int talkColumns = panel ? columns - MEMBER_COLUMNS - 3 : columns;
         List<AttributedString> body = body(talkColumns, bodyRows);
         List<AttributedString> people =
-                panel ? new MemberLines(screenState, glyphs).beside(MEMBER_COLUMNS, bodyRows) : List.of();
+                panel ? new MemberLines(screenState).beside(MEMBER_COLUMNS, bodyRows) : List.of();
         for (int row = 0; row < bodyRows; row++) {
             AttributedString left = row < body.size() ? body.get(row) : AttributedString.EMPTY;
             lines.add(panel ? beside(left, talkColumns, people.get(row)) : left);
@@ -84,7 +82,7 @@ public final class Drawing {
     private AttributedString beside(AttributedString left, int leftColumns, AttributedString right) {
         AttributedStringBuilder line = new AttributedStringBuilder().append(left);
         line.append(" ".repeat(Math.max(0, leftColumns - left.columnLength())));
-        return line.styled(Paint.FAINT, " " + glyphs.bar() + " ").append(right).toAttributedString();
+        return line.styled(Paint.FAINT, " " + Glyphs.BAR + " ").append(right).toAttributedString();
     }
 
     private AttributedString bar() {
@@ -102,7 +100,7 @@ public final class Drawing {
         if (status.isQuiet()) {
             parts.add("notifications paused");
         }
-        return Paint.text(Words.pad(" " + String.join(" | ", parts), columns, glyphs.cut()), Paint.BAR);
+        return Paint.text(Words.pad(" " + String.join(" | ", parts), columns, Glyphs.CUT), Paint.BAR);
     }
 
     private static String reachable(Status status) {
@@ -114,7 +112,7 @@ public final class Drawing {
         AttributedStyle style = Paint.ALARM;
         if (!screenState.connected) {
             text = "weft-chat does not answer (" + SafeText.line(screenState.problem)
-                    + "): what you see may be old, and nothing can be sent. Trying again " + glyphs.cut();
+                    + "): what you see may be old, and nothing can be sent. Trying again " + Glyphs.CUT;
             style = Paint.BAD.inverse();
         } else if (!screenState.status.agentProblem().isEmpty()) {
             text = screenState.status.banner() + " (" + screenState.status.agentProblem() + ")";
@@ -132,7 +130,7 @@ public final class Drawing {
         List<AttributedString> lines = new ArrayList<>();
         for (int row = 0; row < Math.min(parts.size(), MAX_BANNER_ROWS); row++) {
             boolean cut = row == MAX_BANNER_ROWS - 1 && parts.size() > MAX_BANNER_ROWS;
-            lines.add(Paint.text(Words.pad(" " + parts.get(row) + (cut ? glyphs.cut() : ""), columns, ""), style));
+            lines.add(Paint.text(Words.pad(" " + parts.get(row) + (cut ? Glyphs.CUT : ""), columns, ""), style));
         }
         return lines;
     }
@@ -143,7 +141,7 @@ public final class Drawing {
             screenState.scrolled = Math.min(Math.max(0, all.size() - height), Math.max(0, screenState.scrolled));
             return all.subList(screenState.scrolled, Math.min(all.size(), screenState.scrolled + height));
         }
-        return window(new ConversationLines(screenState, width, zone, glyphs), height);
+        return window(new ConversationLines(screenState, width, zone), height);
     }
 
     /** The visible part of the conversation. */
@@ -185,8 +183,7 @@ public final class Drawing {
         List<AttributedString> lines = new ArrayList<>();
         for (String part : parts.subList(0, Math.min(parts.size(), most))) {
             boolean isCut = lines.size() == most - 1 && parts.size() > most;
-            lines.add(Paint.text(
-                    isCut ? Words.cut(part + " " + glyphs.cut(), columns, glyphs.cut()) : part, Paint.DOUBT));
+            lines.add(Paint.text(isCut ? Words.cut(part + " " + Glyphs.CUT, columns, Glyphs.CUT) : part, Paint.DOUBT));
         }
         return lines;
     }
@@ -199,16 +196,16 @@ public final class Drawing {
         } else if (linesBelow > 0) {
             words = linesBelow + " lines below, End shows them; " + words;
         }
-        String whole = glyphs.rule().repeat(2) + " " + words + " ";
-        String line = Words.cut(whole, columns, glyphs.cut());
-        return Paint.text(line + glyphs.rule().repeat(Math.max(0, columns - Words.width(line))), Paint.FAINT);
+        String whole = Glyphs.RULE.repeat(2) + " " + words + " ";
+        String line = Words.cut(whole, columns, Glyphs.CUT);
+        return Paint.text(line + Glyphs.RULE.repeat(Math.max(0, columns - Words.width(line))), Paint.FAINT);
     }
 
     /** Adds the input line, scrolled to keep the cursor visible. */
     private Frame input(List<AttributedString> lines) {
-        String head = (Words.cut(recipient.name(), columns / 3, glyphs.cut()) + " " + glyphs.prompt()).strip() + " ";
+        String head = (Words.cut(recipient.name(), columns / 3, Glyphs.CUT) + " " + Glyphs.PROMPT).strip() + " ";
         int room = columns - Words.width(head) - 1;
-        String shown = glyphs.lineBreak();
+        String shown = Glyphs.LINE_BREAK;
         String before = SafeText.lines(screenState.editor.text().substring(0, screenState.editor.cursor()))
                 .replace("\n", shown);
         String after = SafeText.lines(screenState.editor.text().substring(screenState.editor.cursor()))

@@ -29,9 +29,8 @@ final class ItemLines {
     private final int numberColumns;
     private final ScreenState screenState;
     private final ZoneId zone;
-    private final Glyphs glyphs;
 
-    ItemLines(ScreenState screenState, List<Item> items, int columns, ZoneId zone, Glyphs glyphs) {
+    ItemLines(ScreenState screenState, List<Item> items, int columns, ZoneId zone) {
         this.screenState = screenState;
         this.numberColumns = Integer.toString(items.stream()
                                 .mapToInt(screenState::numberOf)
@@ -41,7 +40,6 @@ final class ItemLines {
                 + 1;
         this.columns = columns;
         this.zone = zone;
-        this.glyphs = glyphs;
         int longest = items.stream()
                 .filter(Item::isTalk)
                 .mapToInt(item -> Words.width(who(item)))
@@ -60,10 +58,9 @@ final class ItemLines {
 
     /** A horizontal rule with a centred label. */
     AttributedString rule(String words, AttributedStyle style) {
-        String middle = " " + Words.cut(words, Math.max(0, columns - 6), glyphs.cut()) + " ";
+        String middle = " " + Words.cut(words, Math.max(0, columns - 6), Glyphs.CUT) + " ";
         int rest = Math.max(0, columns - Words.width(middle));
-        return Paint.text(
-                glyphs.rule().repeat(rest / 2) + middle + glyphs.rule().repeat(rest - rest / 2), style);
+        return Paint.text(Glyphs.RULE.repeat(rest / 2) + middle + Glyphs.RULE.repeat(rest - rest / 2), style);
     }
 
     private String time(Item item) {
@@ -73,12 +70,12 @@ final class ItemLines {
     private String who(Item item) {
         if (item.kind() == Item.Kind.ROOM) {
             String author = item.own() ? "you" : item.author();
-            return author + (item.receiver().startsWith("#") ? " " : glyphs.arrow()) + item.receiver();
+            return author + (item.receiver().startsWith("#") ? " " : Glyphs.ARROW) + item.receiver();
         }
         if (item.kind() != Item.Kind.DIRECT) {
             return item.author();
         }
-        return item.own() ? "you" + glyphs.arrow() + item.receiver() : item.author() + glyphs.arrow() + "you";
+        return item.own() ? "you" + Glyphs.ARROW + item.receiver() : item.author() + Glyphs.ARROW + "you";
     }
 
     private List<AttributedString> talk(Item item) {
@@ -93,11 +90,11 @@ final class ItemLines {
                 .append(" ");
         List<String> texts;
         if (wide) {
-            head.styled(name, Words.pad(who(item), nameColumns, glyphs.cut())).append(" ");
+            head.styled(name, Words.pad(who(item), nameColumns, Glyphs.CUT)).append(" ");
             texts = Words.wrap(item.text(), columns - indent);
         } else {
             head.styled(
-                    name, Words.cut(who(item), Math.max(0, columns - numberColumns - TIME_COLUMNS - 1), glyphs.cut()));
+                    name, Words.cut(who(item), Math.max(0, columns - numberColumns - TIME_COLUMNS - 1), Glyphs.CUT));
             texts = new ArrayList<>(List.of(""));
             texts.addAll(Words.wrap(item.text(), columns - indent));
         }
@@ -130,16 +127,16 @@ final class ItemLines {
     private String mark(Item item) {
         String sign = switch (item.state()) {
             case "" -> "";
-            case "all" -> glyphs.stored();
-            case "some" -> glyphs.partly();
-            default -> glyphs.direct(item.state());
+            case "all" -> Glyphs.STORED;
+            case "some" -> Glyphs.PARTLY;
+            default -> Glyphs.direct(item.state());
         };
         return (sign + " " + item.note()).strip();
     }
 
     private List<AttributedString> happening(Item item) {
         String words = switch (item.kind()) {
-            case GAP -> glyphs.gap() + " " + item.text() + (item.note().isEmpty() ? "" : " (" + item.note() + ")");
+            case GAP -> Glyphs.GAP + " " + item.text() + (item.note().isEmpty() ? "" : " (" + item.note() + ")");
             case MEMBERSHIP ->
                 time(item) + " " + item.author() + " " + Wording.membership(item.state())
                         + (item.note().isEmpty() ? "" : ": " + item.note());

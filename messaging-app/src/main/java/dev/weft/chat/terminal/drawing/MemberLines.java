@@ -13,11 +13,9 @@ import org.jline.utils.AttributedStyle;
 /** The members with their states, beside the conversation or on a page of their own. */
 public final class MemberLines {
     private final ScreenState screenState;
-    private final Glyphs glyphs;
 
-    MemberLines(ScreenState screenState, Glyphs glyphs) {
+    MemberLines(ScreenState screenState) {
         this.screenState = screenState;
-        this.glyphs = glyphs;
     }
 
     /** Renders the side panel in exactly {@code rows} lines. */
@@ -29,7 +27,7 @@ public final class MemberLines {
         if (lines.size() > rows) {
             int hidden = lines.size() - rows + 1;
             lines.subList(rows - 1, lines.size()).clear();
-            lines.add(Paint.text(Words.cut("and " + hidden + " more: /members", columns, glyphs.cut()), Paint.FAINT));
+            lines.add(Paint.text(Words.cut("and " + hidden + " more: /members", columns, Glyphs.CUT), Paint.FAINT));
         }
         while (lines.size() < rows) {
             lines.add(AttributedString.EMPTY);
@@ -39,12 +37,12 @@ public final class MemberLines {
 
     private AttributedString line(Member member, int columns) {
         String counts = (member.unread() > 0 ? " " + member.unread() + " new" : "")
-                + (member.queued() > 0 ? " " + member.queued() + glyphs.queued() : "");
-        String sign = sign(member.standing(), glyphs) + " ";
+                + (member.queued() > 0 ? " " + member.queued() + Glyphs.QUEUED : "");
+        String sign = sign(member.standing()) + " ";
         String name = Words.cut(
                 member.self() ? member.name() + " (you)" : member.name(),
                 columns - Words.width(sign) - Words.width(counts),
-                glyphs.cut());
+                Glyphs.CUT);
         boolean quiet = member.standing() == Member.Standing.GONE || member.standing() == Member.Standing.WITHOUT_CHAT;
         AttributedStyle style = quiet ? Paint.FAINT : Paint.PLAIN;
         return new AttributedStringBuilder()
@@ -55,7 +53,7 @@ public final class MemberLines {
     }
 
     /** An overlay that describes each member's state in words. */
-    public static Overlay leaf(List<Member> members, Glyphs glyphs) {
+    public static Overlay leaf(List<Member> members) {
         List<Overlay.Line> lines = new ArrayList<>();
         int longest = members.stream()
                 .mapToInt(member -> Words.width(member.name()))
@@ -63,7 +61,7 @@ public final class MemberLines {
                 .orElse(0);
         int columns = Math.min(longest, ItemLines.MAX_NAME_COLUMNS);
         for (Member member : members) {
-            String head = sign(member.standing(), glyphs) + " " + Words.pad(member.name(), columns, glyphs.cut());
+            String head = sign(member.standing()) + " " + Words.pad(member.name(), columns, Glyphs.CUT);
             String words = member.words()
                     + (member.queued() > 0 ? "; " + member.queued() + " queued" : "")
                     + (member.givenUp() > 0 ? "; " + member.givenUp() + " not delivered" : "")
@@ -74,13 +72,13 @@ public final class MemberLines {
         return new Overlay("Rooms and members", lines);
     }
 
-    private static String sign(Member.Standing standing, Glyphs glyphs) {
+    private static String sign(Member.Standing standing) {
         return switch (standing) {
             case ROOM, PERSON -> " ";
-            case SELF, THERE -> glyphs.there();
-            case DOUBTFUL -> glyphs.doubtful();
-            case ABSENT -> glyphs.absent();
-            case WITHOUT_CHAT, GONE -> glyphs.gone();
+            case SELF, THERE -> Glyphs.THERE;
+            case DOUBTFUL -> Glyphs.DOUBTFUL;
+            case ABSENT -> Glyphs.ABSENT;
+            case WITHOUT_CHAT, GONE -> Glyphs.GONE;
         };
     }
 }

@@ -135,9 +135,9 @@ public record Member(
                 json.path("muted").asBoolean());
     }
 
-    /** The daemon's unambiguous label for a machine, or its plain name with an older daemon. */
+    /** The daemon's unambiguous label for a machine. */
     public static String nameOf(JsonNode json) {
-        return SafeText.line(json.path("label").asText(json.path("name").asText()));
+        return SafeText.line(json.path("label").asText());
     }
 
     /** The name of the machine's user if known, otherwise the machine's name. */
