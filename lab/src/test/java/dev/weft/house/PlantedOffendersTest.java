@@ -115,6 +115,7 @@ class PlantedOffendersTest {
         "WAIT, Waits",
         "MACHINE, AsksTheMachine",
         "FILE, TouchesFile",
+        "RENAME, TouchesFile",
         "CONSOLE, WritesToConsole",
         "NATIVE, CallsNativeCode",
         "UTIL_LOGGING, LogsByTheJdk"

@@ -3,11 +3,12 @@ package dev.weft.agent.cli;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.http.client.Api;
 import dev.weft.agent.os.SecurityLabel;
+import dev.weft.controlplane.identity.AtomicFile;
 import dev.weft.program.command.CliException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -40,17 +41,13 @@ final class ExportCommand extends WeftCommand {
             out().flush();
             return;
         }
-        Path target = file.toAbsolutePath();
-        Path half = target.resolveSibling("." + target.getFileName() + ".new");
-        try {
-            Files.writeString(half, text);
-            if (Files.exists(target) && !SecurityLabel.copy(target, half)) {
-                Files.delete(half);
+        try (AtomicFile next = AtomicFile.like(file)) {
+            next.write(text.getBytes(StandardCharsets.UTF_8));
+            if (Files.exists(file) && !SecurityLabel.copy(file, next.draft())) {
                 throw new IOException(
                         "its SELinux label cannot be kept; remove the file, or redirect the output to it");
             }
-            // Readers see either the old file or the new one.
-            Files.move(half, target, StandardCopyOption.ATOMIC_MOVE);
+            next.replace(file);
         } catch (IOException e) {
             throw new CliException("cannot write " + file + ": " + e.getMessage());
         }

@@ -2,6 +2,7 @@ package dev.weft.agent.config;
 
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.coordinator.CoordinatorAddress;
+import dev.weft.controlplane.encoding.SavedText;
 import dev.weft.controlplane.identity.NodeName;
 import dev.weft.controlplane.planes.PlaneKind;
 import dev.weft.controlplane.surroundings.Surroundings;
@@ -192,14 +193,19 @@ public final class AgentConfigReader {
         return text(file, bytes(file));
     }
 
+    /** With a line feed for every system's line end. */
     static String text(Path file, byte[] bytes) {
+        return saved(file, bytes).replace("\r\n", "\n").replace('\r', '\n');
+    }
+
+    static String saved(Path file, byte[] bytes) {
         if (bytes.length > MAX_FILE_BYTES) {
             throw wrong(file, "larger than " + MAX_FILE_BYTES + " bytes: too large for a settings file");
         }
         try {
-            return SettingsText.of(bytes);
-        } catch (SettingsText.WrongEncodingException e) {
-            throw new ConfigException(file, List.of(e.fault()));
+            return SavedText.decode(bytes);
+        } catch (IOException e) {
+            throw wrong(file, String.valueOf(e.getMessage()));
         }
     }
 

@@ -2,15 +2,13 @@ package dev.weft.agent.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weft.controlplane.identity.AtomicFile;
 import dev.weft.controlplane.rules.OwnRules;
-import dev.weft.controlplane.surroundings.Surroundings;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
@@ -26,8 +24,6 @@ public final class SettingsFile {
     private static final String ANSIBLE = "# Written by Ansible";
 
     private static final String ANSIBLE_KEYS = ANSIBLE + ", whose inventory sets: ";
-
-    private static final String BYTE_ORDER_MARK = "\ufeff";
 
     private final Path path;
 
@@ -128,9 +124,8 @@ public final class SettingsFile {
         if (edited.equals(text)) {
             return this;
         }
-        String saved = bytes == null ? "" : new String(bytes, StandardCharsets.UTF_8);
-        String whole = (saved.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK : "")
-                + (saved.contains("\r\n") ? edited.replace("\n", "\r\n") : edited);
+        boolean hasCrLf = bytes != null && AgentConfigReader.saved(path, bytes).contains("\r\n");
+        String whole = hasCrLf ? edited.replace("\n", "\r\n") : edited;
         return new SettingsFile(path, whole.getBytes(StandardCharsets.UTF_8));
     }
 
@@ -165,50 +160,28 @@ public final class SettingsFile {
 
     /** Makes this the file's content, at once or not at all. A new file is readable by the service's user. */
     public void save() throws IOException {
-        boolean exists = Files.exists(path);
-        Path target = exists ? path.toRealPath() : path.toAbsolutePath();
-        if (bytes == null) {
-            Files.deleteIfExists(target);
-            return;
-        }
-        Path temporary = beside(target, "new");
-        try {
-            if (exists) {
-                Files.copy(target, temporary, StandardCopyOption.COPY_ATTRIBUTES, StandardCopyOption.REPLACE_EXISTING);
-            }
-            try (FileChannel channel = FileChannel.open(
-                    temporary,
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.WRITE,
-                    StandardOpenOption.TRUNCATE_EXISTING)) {
-                for (ByteBuffer rest = ByteBuffer.wrap(bytes); rest.hasRemaining(); ) {
-                    channel.write(rest);
-                }
-                Surroundings.current().sync(channel);
-            }
-            if (!exists) {
-                Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rw-r--r--"));
-            }
-            Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(temporary);
+        if (bytes != null) {
+            makeFolder(path);
+            AtomicFile.rewrite(path, bytes);
+        } else if (Files.exists(path)) {
+            Files.delete(path.toRealPath());
         }
     }
 
     /** Whoever reads a file to change it locks this one first. Only they can open it, so nobody else can hold it. */
     public static FileChannel openLock(Path file) throws IOException {
+        makeFolder(file);
         return FileChannel.open(
-                beside(file.toAbsolutePath(), "lock"),
+                file.resolveSibling("." + file.getFileName() + ".lock"),
                 Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     }
 
-    private static Path beside(Path file, String ending) throws IOException {
-        Path folder = file.resolveSibling("");
+    private static void makeFolder(Path file) throws IOException {
+        Path folder = file.toAbsolutePath().resolveSibling("");
         if (Files.notExists(folder)) {
             Files.setPosixFilePermissions(
                     Files.createDirectories(folder), PosixFilePermissions.fromString("rwxr-xr-x"));
         }
-        return file.resolveSibling("." + file.getFileName() + "." + ending);
     }
 }

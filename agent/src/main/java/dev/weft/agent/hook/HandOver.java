@@ -1,10 +1,11 @@
 package dev.weft.agent.hook;
 
+import dev.weft.controlplane.identity.AtomicFile;
 import dev.weft.controlplane.surroundings.Surroundings;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 
 /**
  * A non-root agent cannot start a program as another user. Instead it leaves a file with the program's path, the text
@@ -24,9 +25,8 @@ record HandOver(Path program, Path file) implements Starter {
         Path failed = file.resolveSibling(file.getFileName() + ".failed");
         awaitUnit();
         Files.deleteIfExists(failed);
-        Path whole = file.resolveSibling(file.getFileName() + ".new");
-        Files.writeString(whole, program + "\n" + message.text() + "\n" + message.json());
-        Files.move(whole, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        AtomicFile.writePrivate(
+                file, (program + "\n" + message.text() + "\n" + message.json()).getBytes(StandardCharsets.UTF_8));
         awaitUnit();
         if (Files.deleteIfExists(failed)) {
             throw new IOException(program + " has failed; journalctl -u 'weft-event@*' says why");

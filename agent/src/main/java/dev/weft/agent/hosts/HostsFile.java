@@ -2,6 +2,7 @@ package dev.weft.agent.hosts;
 
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.SecurityLabel;
+import dev.weft.controlplane.identity.AtomicFile;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.naming.DomainName;
 import dev.weft.controlplane.surroundings.Surroundings;
@@ -15,13 +16,12 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -90,18 +90,16 @@ final class HostsFile {
         if (isUpToDate(file, block)) {
             return Outcome.UNCHANGED;
         }
-        Path fresh = file.resolveSibling("." + file.getFileName() + ".weft");
+        AtomicFile next;
         try {
-            claim(fresh);
+            next = claim(file.resolveSibling("." + file.getFileName() + ".weft"));
         } catch (FileAlreadyExistsException e) {
             return Outcome.BUSY;
         } catch (FileSystemException e) {
             return Files.isWritable(file) ? inPlace(file, block) : outcomeOf(e);
         }
-        try {
-            return replace(file, fresh, block);
-        } finally {
-            Files.deleteIfExists(fresh);
+        try (next) {
+            return replace(file, next, block);
         }
     }
 
@@ -150,9 +148,9 @@ final class HostsFile {
         }
     }
 
-    private void claim(Path fresh) throws IOException {
+    private AtomicFile claim(Path fresh) throws IOException {
         try {
-            create(fresh);
+            return AtomicFile.at(fresh);
         } catch (FileAlreadyExistsException e) {
             long written =
                     Files.getLastModifiedTime(fresh, LinkOption.NOFOLLOW_LINKS).to(TimeUnit.SECONDS);
@@ -162,33 +160,28 @@ final class HostsFile {
                 throw e;
             }
             Files.deleteIfExists(fresh);
-            create(fresh);
+            return AtomicFile.at(fresh);
         }
     }
 
-    private static void create(Path fresh) throws IOException {
-        FileChannel.open(fresh, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE))
-                .close();
-    }
-
-    private Outcome replace(Path file, Path fresh, Block block) throws IOException {
+    private Outcome replace(Path file, AtomicFile next, Block block) throws IOException {
         byte[] content = changed(read(file), block);
         if (content.length == 0 && kind != BlockKind.HOSTS) {
             // Unlike the hosts file, this one exists only for Weft.
             Files.deleteIfExists(file);
             return Outcome.WRITTEN;
         }
-        write(fresh, content);
+        next.write(content);
         if (Files.exists(file)) {
-            if (!SecurityLabel.copy(file, fresh)) {
+            if (!SecurityLabel.copy(file, next.draft())) {
                 return overwrite(file, content);
             }
-            copyRights(file, fresh);
+            copyRights(file, next.draft());
         } else {
-            Files.setPosixFilePermissions(fresh, java.nio.file.attribute.PosixFilePermissions.fromString("rw-r--r--"));
+            Files.setPosixFilePermissions(next.draft(), PosixFilePermissions.fromString("rw-r--r--"));
         }
         try {
-            Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+            next.replace(file);
             return Outcome.WRITTEN;
         } catch (AccessDeniedException e) {
             throw e;

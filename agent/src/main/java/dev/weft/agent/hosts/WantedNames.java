@@ -1,6 +1,7 @@
 package dev.weft.agent.hosts;
 
 import dev.weft.agent.os.Clock;
+import dev.weft.controlplane.identity.AtomicFile;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.naming.DomainName;
 import java.io.IOException;
@@ -9,8 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,11 +41,8 @@ public final class WantedNames {
     static void write(Path file, String first, List<String> lines) throws IOException {
         StringBuilder text = new StringBuilder(first).append('\n');
         lines.forEach(line -> text.append(line).append('\n'));
-        Path fresh = file.resolveSibling("." + file.getFileName() + ".new");
-        Files.writeString(fresh, text, StandardCharsets.US_ASCII);
         // The folder's permissions control who can read it.
-        Files.setPosixFilePermissions(fresh, PosixFilePermissions.fromString("rw-r--r--"));
-        Path unusedMove = Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+        AtomicFile.rewrite(file, text.toString().getBytes(StandardCharsets.US_ASCII));
         Path unusedSignal = Files.write(file.resolveSibling(SIGNAL), new byte[0]);
     }
 

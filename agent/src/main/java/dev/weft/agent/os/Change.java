@@ -2,13 +2,13 @@ package dev.weft.agent.os;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weft.controlplane.encoding.SavedText;
+import dev.weft.controlplane.identity.AtomicFile;
 import dev.weft.program.json.Json;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -20,6 +20,15 @@ public sealed interface Change {
 
     /** @throws MachineException if it fails */
     void make(CommandRunner runner);
+
+    private static String read(Path file) throws IOException {
+        return Files.exists(file) ? SavedText.decode(Files.readAllBytes(file)) : "";
+    }
+
+    private static void write(Path file, String text) throws IOException {
+        Files.createDirectories(file.getParent());
+        AtomicFile.rewrite(file, text.getBytes(StandardCharsets.UTF_8));
+    }
 
     /** Runs a program. */
     record Run(List<String> command) implements Change {
@@ -53,7 +62,7 @@ public sealed interface Change {
         @Override
         public void make(CommandRunner runner) {
             try {
-                String text = Files.exists(file) ? Files.readString(file) : "";
+                String text = read(file);
                 if (!(Json.tree(text.isBlank() ? "{}" : text) instanceof ObjectNode all)) {
                     throw new IOException("it holds no JSON object");
                 }
@@ -65,22 +74,10 @@ public sealed interface Change {
                                 + wanted + " yourself, if nothing else needs it");
                     }
                 }
-                replace(Json.pretty(all) + "\n");
+                write(file, Json.pretty(all) + "\n");
             } catch (IOException e) {
                 throw new MachineException("cannot change " + file + ": " + e.getMessage(), e);
             }
-        }
-
-        /** Half a file would keep its program from starting. The copy has the owner and mode, for any secrets. */
-        private void replace(String text) throws IOException {
-            Files.createDirectories(file.getParent());
-            Path real = Files.exists(file) ? file.toRealPath() : file;
-            Path fresh = real.resolveSibling(real.getFileName() + ".new");
-            if (Files.exists(real)) {
-                Files.copy(real, fresh, StandardCopyOption.COPY_ATTRIBUTES, StandardCopyOption.REPLACE_EXISTING);
-            }
-            Files.writeString(fresh, text);
-            Files.move(fresh, real, StandardCopyOption.ATOMIC_MOVE);
         }
     }
 
@@ -94,20 +91,12 @@ public sealed interface Change {
         @Override
         public void make(CommandRunner runner) {
             try {
-                if (Files.notExists(file)) {
-                    Files.createDirectories(file.getParent());
-                    Files.createFile(file);
-                    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
-                }
-                String present = Files.readString(file);
+                String present = read(file);
                 String missing = lines.stream()
                         .filter(line -> present.lines().noneMatch(line::equals))
                         .map(line -> line + "\n")
                         .collect(Collectors.joining());
-                Files.writeString(
-                        file,
-                        (present.isEmpty() || present.endsWith("\n") ? "" : "\n") + missing,
-                        StandardOpenOption.APPEND);
+                write(file, present + (present.isEmpty() || present.endsWith("\n") ? "" : "\n") + missing);
             } catch (IOException e) {
                 throw new MachineException("cannot write " + file + ": " + e.getMessage(), e);
             }

@@ -107,7 +107,9 @@ class ConfigCommandsTest {
             String story = "seed " + seed + ", " + command + " on\n" + first + "\ngives\n" + text;
             assertThat((JsonNode) meaning(text)).as(story).isEqualTo(expected);
             assertThat(comments(text)).as(story).isEqualTo(comments(first));
-            assertThat(text.startsWith("\ufeff")).as(story).isEqualTo(first.startsWith("\ufeff"));
+            if (!text.equals(first)) {
+                assertThat(text).as(story).doesNotContain("\ufeff");
+            }
             CommandRun.print(folder, "config", "check");
         }
     }

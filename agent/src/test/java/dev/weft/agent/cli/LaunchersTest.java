@@ -74,7 +74,7 @@ class LaunchersTest {
     /** Windows passes no locale, and a Mac the second. */
     @ParameterizedTest
     @ValueSource(strings = {"", "LC_CTYPE=UTF-8", "LANG=xx_XX", "LANG=xx_XX.ISO8859-1", "LANG=C.utf8 LC_TIME=xx"})
-    void argumentsAreUtf8WithoutAUsableLocale(String locale) throws IOException {
+    void argumentsAreUtf8InAnyLocale(String locale) throws IOException {
         java("runtime", "17", "locale charmap");
 
         assertBothPrint(locale, "UTF-8");

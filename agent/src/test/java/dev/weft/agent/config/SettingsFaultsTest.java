@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -113,20 +112,18 @@ class SettingsFaultsTest {
 
         assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(() -> AgentConfigReader.read(file, "h"))
-                .withMessageStartingWith(file + " line 2: the byte 0xfc is not UTF-8")
-                .withMessageContaining("Latin-1 ('ü' there)");
+                .withMessage(file + ": line 2 is not text in UTF-8: save it as UTF-8");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-16", "UTF-16LE", "UTF-16BE"})
-    void utf16IsNamed(String charset) throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        bytes.write("mtu = 0\n".getBytes(Charset.forName(charset)));
-        Files.write(file, bytes.toByteArray());
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
+    void utf16IsReadAndAChangeSavesItAsUtf8(String charset) throws IOException {
+        Files.writeString(file, "\ufeff# Büro\r\nmtu = 1300\r\n", Charset.forName(charset));
+        assertThat(AgentConfigReader.read(file, "h").mtu()).isEqualTo(1300);
 
-        assertThatExceptionOfType(ConfigException.class)
-                .isThrownBy(() -> AgentConfigReader.read(file, "h"))
-                .withMessageStartingWith(file + " line 1: the file is UTF-16");
+        SettingsFile.read(file).with("mtu", 1400).save();
+
+        assertThat(Files.readString(file)).isEqualTo("# Büro\r\nmtu = 1400\r\n");
     }
 
     @Test

@@ -1,14 +1,9 @@
 package dev.weft.controlplane.identity;
 
-import dev.weft.controlplane.surroundings.Surroundings;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
@@ -36,40 +31,13 @@ public final class SecretFiles {
         }
     }
 
-    /** Writes a temporary file, syncs it, and renames it over {@code file}; the folder is synced too. */
+    /** Replaces the file, at once or not at all. */
     public static void write(Path file, byte[] content) {
-        Path folder = folderOf(file);
-        Path temporary = folder.resolve("." + file.getFileName() + ".new");
         try {
-            Files.deleteIfExists(temporary);
-            try (FileChannel channel = FileChannel.open(
-                    temporary,
-                    Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                    PosixFilePermissions.asFileAttribute(FILE_MODE))) {
-                ByteBuffer buffer = ByteBuffer.wrap(content);
-                while (buffer.hasRemaining()) {
-                    channel.write(buffer);
-                }
-                Surroundings.current().sync(channel);
-            }
-            Path unusedPath = Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-            try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-                Surroundings.current().sync(channel);
-            }
+            AtomicFile.writePrivate(file, content);
         } catch (IOException e) {
-            KeyFileException failed = new KeyFileException(
+            throw new KeyFileException(
                     "cannot write to " + file + ": " + reason(e) + ". Is the disk full or read-only?", e);
-            deletePartial(temporary, failed);
-            throw failed;
-        }
-    }
-
-    /** Deletes a partly written secret, so that it neither lingers nor takes up space on a full disk. */
-    private static void deletePartial(Path temporary, KeyFileException failed) {
-        try {
-            Files.deleteIfExists(temporary);
-        } catch (IOException e) {
-            failed.addSuppressed(e);
         }
     }
 

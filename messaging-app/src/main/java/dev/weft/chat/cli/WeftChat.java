@@ -7,7 +7,6 @@ import dev.weft.chat.cli.command.Invocation;
 import dev.weft.chat.cli.command.PlaceOptions;
 import dev.weft.chat.cli.people.PersonCommand;
 import dev.weft.chat.cli.text.ErrorText;
-import dev.weft.chat.cli.text.TypedArguments;
 import dev.weft.chat.terminal.TerminalInterface;
 import dev.weft.program.command.CliException;
 import dev.weft.program.command.ExitCode;
@@ -92,7 +91,7 @@ public final class WeftChat extends ProgramContext implements Callable<Integer>,
         CommandLine commandLine = commandLine(System.in, System.getenv());
         // Wrap the stream directly: a writer around another writer would not notice that the reader has gone.
         commandLine.setOut(new PrintWriter(System.out, true, StandardCharsets.UTF_8));
-        int exitCode = commandLine.execute(TypedArguments.of(arguments));
+        int exitCode = commandLine.execute(arguments);
         // Flushes any unterminated last line and detects lost output, for example on a full disk.
         boolean isLost = commandLine.getOut().checkError();
         System.exit(exitCode == ExitCode.DONE && isLost ? ExitCode.FAILED : exitCode);
@@ -109,6 +108,7 @@ public final class WeftChat extends ProgramContext implements Callable<Integer>,
                     return ExitCode.FAILED;
                 })
                 .setParameterExceptionHandler(new WrongUsage(Map.of()))
+                .setExecutionStrategy(WrongUsage::runIfText)
                 // "@bob" is a mention, not the argument file 'bob'.
                 .setExpandAtFiles(false)
                 .setUsageHelpWidth(110)

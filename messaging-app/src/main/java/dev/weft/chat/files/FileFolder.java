@@ -2,6 +2,7 @@ package dev.weft.chat.files;
 
 import dev.weft.chat.conversation.FileId;
 import dev.weft.chat.text.FileLink;
+import dev.weft.controlplane.identity.AtomicFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -10,13 +11,13 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
@@ -34,6 +35,7 @@ public final class FileFolder {
 
     private final Path folder;
     private final long leftFree;
+    private final AtomicLong takes = new AtomicLong();
 
     /** @param leftFree bytes of disk space that must stay free */
     public FileFolder(Path folder, long leftFree) {
@@ -125,10 +127,7 @@ public final class FileFolder {
             remove(coming(file), mark(file));
         }
         requireRoom(bytes.length);
-        try (FileChannel channel =
-                FileChannel.open(coming(file), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
-            writeAll(channel, ByteBuffer.wrap(bytes));
-        }
+        Files.write(coming(file), bytes, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 
     /** Verifies a download's hash. On a match, syncs the file and gives it its final name; otherwise deletes it. */
@@ -146,9 +145,8 @@ public final class FileFolder {
                 Files.delete(coming(file));
                 return false;
             }
-            channel.force(true);
         }
-        Files.move(coming(file), path(file), StandardCopyOption.ATOMIC_MOVE);
+        AtomicFile.rename(coming(file), path(file));
         return true;
     }
 
@@ -165,32 +163,21 @@ public final class FileFolder {
     /** Stores a snapshot of a file that the user wants to send. */
     public Found take(InputStream content) throws IOException {
         make();
-        Path taken = Files.createTempFile(folder, TAKEN, "");
-        try {
+        try (AtomicFile taken = AtomicFile.at(folder.resolve(TAKEN + takes.incrementAndGet()))) {
             MessageDigest digest = sha256();
             long size = 0;
-            try (FileChannel channel = FileChannel.open(taken, StandardOpenOption.WRITE)) {
-                byte[] buffer = new byte[BUFFER_BYTES];
-                for (int count = content.read(buffer); count >= 0; count = content.read(buffer)) {
-                    requireRoom(count);
-                    digest.update(buffer, 0, count);
-                    writeAll(channel, ByteBuffer.wrap(buffer, 0, count));
-                    size += count;
-                }
-                channel.force(true);
+            for (byte[] piece = content.readNBytes(BUFFER_BYTES);
+                    piece.length > 0;
+                    piece = content.readNBytes(BUFFER_BYTES)) {
+                requireRoom(piece.length);
+                digest.update(piece);
+                taken.write(piece);
+                size += piece.length;
             }
             FileId file = FileId.fromBytes(digest.digest());
-            Files.move(taken, path(file), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            taken.replace(path(file));
             remove(mark(file));
             return new Found(file, size, true);
-        } finally {
-            Files.deleteIfExists(taken);
-        }
-    }
-
-    private static void writeAll(FileChannel channel, ByteBuffer bytes) throws IOException {
-        while (bytes.hasRemaining()) {
-            channel.write(bytes);
         }
     }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weft.chat.cli.command.DaemonFile;
 import dev.weft.chat.cli.text.PositionArgument;
-import dev.weft.chat.cli.text.TypedArguments;
 import dev.weft.chat.web.FakeDaemon;
 import dev.weft.chat.web.Scene;
 import java.io.ByteArrayInputStream;
@@ -55,12 +54,10 @@ class TypedTest {
     }
 
     @Test
-    void argumentsArriveWholeInAnyLocale() {
-        byte[] commandLine = "java\0-jar\0x.jar\0send\0Zoë 漢\0".getBytes(StandardCharsets.UTF_8);
-        assertThat(TypedArguments.of(new String[] {"send", "Zo?? ???"}, commandLine))
-                .containsExactly("send", "Zoë 漢");
-        byte[] latin = "java\0send\0Zoë\0".getBytes(StandardCharsets.ISO_8859_1);
-        assertThat(TypedArguments.of(new String[] {"send", "Zo?"}, latin)).containsExactly("send", "Zo?");
+    void anArgumentThatWasNotUtf8IsRefused() {
+        String asJavaReadsIt = new String("Zoë".getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+        assertThat(run("send", asJavaReadsIt)).contains("an argument is not text in UTF-8: set the terminal to UTF-8");
+        assertThat(run("send", "Zoë 漢")).contains("no weft-chat daemon runs");
     }
 
     @Test

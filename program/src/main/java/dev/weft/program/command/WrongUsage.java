@@ -5,6 +5,7 @@ import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 
 /** Reports invalid command-line arguments. */
 public final class WrongUsage implements IParameterExceptionHandler {
@@ -13,6 +14,16 @@ public final class WrongUsage implements IParameterExceptionHandler {
     /** @param synonyms the program's commands, by other words that people try for them */
     public WrongUsage(Map<String, String> synonyms) {
         this.synonyms = Map.copyOf(synonyms);
+    }
+
+    /** Runs the command, unless Java has put U+FFFD into an argument, as it does for bytes that are not UTF-8. */
+    public static int runIfText(ParseResult parsed) {
+        if (String.join("", parsed.originalArgs()).indexOf('\uFFFD') >= 0) {
+            throw new ParameterException(
+                    parsed.commandSpec().commandLine(),
+                    "an argument is not text in UTF-8: set the terminal to UTF-8, or convert it with iconv");
+        }
+        return new CommandLine.RunLast().execute(parsed);
     }
 
     @Override

@@ -12,6 +12,7 @@ import dev.weft.controlplane.feed.SqliteFeedStore;
 import dev.weft.controlplane.feed.SqliteLibrary;
 import dev.weft.controlplane.feed.StoreException;
 import dev.weft.controlplane.feed.StoreFile;
+import dev.weft.controlplane.identity.AtomicFile;
 import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.program.command.CliException;
 import dev.weft.program.json.Json;
@@ -212,9 +213,9 @@ final class Backup implements AutoCloseable {
 
     /** The file appears whole or not at all, and is at no time readable by others. */
     void write(Path archive, Map<String, String> environment) throws IOException {
-        Path temporary = Files.createTempFile(archive.resolveSibling(""), ".weft", ".new");
-        try {
-            if (!PosixFilePermissions.toString(Files.getPosixFilePermissions(temporary))
+        // A name of its own, since two backups to one archive may overlap.
+        try (AtomicFile next = AtomicFile.at(archive.resolveSibling(folder.getFileName() + ".new"))) {
+            if (!PosixFilePermissions.toString(Files.getPosixFilePermissions(next.draft()))
                     .endsWith("------")) {
                 throw new CliException(
                         "the file system of " + archive
@@ -236,14 +237,9 @@ final class Backup implements AutoCloseable {
                             "--files-from=" + list));
                 }
             }
-            tar(temporary, words.stream());
-            try (FileChannel written = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
-                Surroundings.current().sync(written);
-            }
-            SudoUser.give(temporary, environment);
-            Files.move(temporary, archive, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(temporary);
+            tar(next.draft(), words.stream());
+            SudoUser.give(next.draft(), environment);
+            next.replace(archive);
         }
     }
 

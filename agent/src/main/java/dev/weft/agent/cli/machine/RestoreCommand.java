@@ -20,6 +20,7 @@ import dev.weft.agent.instance.Service;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.HostName;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.identity.AtomicFile;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.ledger.event.Phrases;
 import dev.weft.controlplane.routing.Guest;
@@ -30,7 +31,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -260,7 +260,7 @@ public final class RestoreCommand extends WeftCommand {
         if (Files.exists(present)) {
             aside.add(PutAside.move(present));
         }
-        Files.move(next, present, StandardCopyOption.ATOMIC_MOVE);
+        AtomicFile.rename(next, present);
     }
 
     private void confirm(Path state) {

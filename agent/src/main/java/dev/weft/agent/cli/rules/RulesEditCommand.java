@@ -91,8 +91,13 @@ final class RulesEditCommand extends SigningCommand {
     }
 
     /** Keeps the draft, and says how to go on. */
-    private String keepDraft() throws IOException {
-        String text = SavedText.decode(Files.readAllBytes(draft));
+    private String keepDraft() {
+        String text;
+        try {
+            text = SavedText.decode(Files.readAllBytes(draft));
+        } catch (IOException e) {
+            return "Your draft " + draft + " cannot be read: " + e.getMessage();
+        }
         if (!Remarks.namesVersion(text)) {
             save(Remarks.version(base) + "\n" + text, base);
         }

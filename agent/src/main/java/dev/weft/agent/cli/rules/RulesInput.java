@@ -5,6 +5,7 @@ import dev.weft.controlplane.encoding.SavedText;
 import dev.weft.program.command.CliException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -43,8 +44,10 @@ public final class RulesInput {
             return SavedText.decode(bytes);
         } catch (NoSuchFileException e) {
             throw new CliException("cannot read " + file + ": there is no such file", e);
+        } catch (AccessDeniedException e) {
+            throw new CliException("cannot read " + file + ": this user may not", e);
         } catch (IOException e) {
-            throw new CliException("cannot read " + file + ": " + e);
+            throw new CliException("cannot read " + file + ": " + e.getMessage(), e);
         }
     }
 }

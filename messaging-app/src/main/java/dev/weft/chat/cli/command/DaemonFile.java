@@ -2,6 +2,7 @@ package dev.weft.chat.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.chat.terminal.DaemonAddress;
+import dev.weft.controlplane.identity.AtomicFile;
 import dev.weft.controlplane.identity.Entropy;
 import dev.weft.controlplane.identity.KeyFileException;
 import dev.weft.controlplane.identity.SecretFiles;
@@ -15,7 +16,6 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -88,7 +88,7 @@ public final class DaemonFile {
             Channels.newOutputStream(channel).write(content);
             channel.truncate(content.length);
         }
-        Files.move(former, folder.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+        AtomicFile.rename(former, folder.resolve(FILE));
     }
 
     /** Says that no daemon runs. The file stays under another name, for a start on a full disk. */
@@ -106,7 +106,7 @@ public final class DaemonFile {
 
     private void retire() throws IOException {
         if (Files.exists(folder.resolve(FILE))) {
-            Files.move(folder.resolve(FILE), folder.resolve(FORMER_FILE), StandardCopyOption.ATOMIC_MOVE);
+            AtomicFile.rename(folder.resolve(FILE), folder.resolve(FORMER_FILE));
         }
     }
 

@@ -1,10 +1,9 @@
 package dev.weft.chat.cli.text;
 
+import dev.weft.controlplane.encoding.SavedText;
 import dev.weft.program.command.CliException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.IllegalCharsetNameException;
 import java.nio.charset.StandardCharsets;
@@ -16,28 +15,9 @@ import org.jspecify.annotations.Nullable;
 public final class TextInput {
     static final int MAX_BYTES = 256 * 1024;
 
-    /** Byte order marks, longest first, because one of them starts with a shorter one. */
-    private static final List<Mark> MARKS = List.of(
-            new Mark("UTF-32LE", 0xff, 0xfe, 0, 0),
-            new Mark("UTF-32BE", 0, 0, 0xfe, 0xff),
-            new Mark("UTF-8", 0xef, 0xbb, 0xbf),
-            new Mark("UTF-16LE", 0xff, 0xfe),
-            new Mark("UTF-16BE", 0xfe, 0xff));
-
-    private record Mark(String encoding, int... bytes) {
-        boolean isAt(byte[] text) {
-            for (int place = 0; place < bytes.length; place++) {
-                if (text.length <= place || (text[place] & 0xff) != bytes[place]) {
-                    return false;
-                }
-            }
-            return true;
-        }
-    }
-
     private TextInput() {}
 
-    /** @param encoding the input's encoding; null to detect it */
+    /** @param encoding that of input without a byte order mark; null for UTF-8 */
     public static String of(List<String> words, @Nullable String encoding, InputStream input) throws IOException {
         if (!words.equals(List.of("-"))) {
             return String.join(" ", words);
@@ -53,39 +33,14 @@ public final class TextInput {
     }
 
     private static String decoded(byte[] bytes, @Nullable String encoding) {
-        if (encoding != null) {
-            return decoded(bytes, 0, named(encoding));
-        }
-        for (Mark mark : MARKS) {
-            if (mark.isAt(bytes)) {
-                return decoded(bytes, mark.bytes().length, Charset.forName(mark.encoding()));
-            }
-        }
         try {
-            String text = strict(bytes, 0, StandardCharsets.UTF_8);
-            if (text.indexOf('\0') >= 0) {
-                throw new CliException("standard input contains NUL bytes, as UTF-16 does: if it is UTF-16, add"
-                        + " --encoding UTF-16LE or UTF-16BE");
-            }
-            return text;
-        } catch (CharacterCodingException e) {
+            return SavedText.decode(bytes, encoding == null ? StandardCharsets.UTF_8 : named(encoding));
+        } catch (IOException e) {
             throw new CliException(
-                    "standard input is not in UTF-8: say which encoding it has, as in --encoding ISO-8859-1", e);
+                    "standard input: " + e.getMessage()
+                            + ", or name its encoding, as in --encoding ISO-8859-1. To send it as a file, use --file -",
+                    e);
         }
-    }
-
-    private static String decoded(byte[] bytes, int from, Charset charset) {
-        try {
-            return strict(bytes, from, charset);
-        } catch (CharacterCodingException e) {
-            throw new CliException("standard input is not in " + charset + ", though it says so", e);
-        }
-    }
-
-    private static String strict(byte[] bytes, int from, Charset charset) throws CharacterCodingException {
-        return charset.newDecoder()
-                .decode(ByteBuffer.wrap(bytes, from, bytes.length - from))
-                .toString();
     }
 
     private static Charset named(String encoding) {

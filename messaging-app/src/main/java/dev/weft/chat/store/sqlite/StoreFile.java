@@ -3,10 +3,10 @@ package dev.weft.chat.store.sqlite;
 import dev.weft.controlplane.feed.SqliteLibrary;
 import dev.weft.controlplane.feed.StoreException;
 import dev.weft.controlplane.feed.UnreadableException;
+import dev.weft.controlplane.identity.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.SQLException;
@@ -45,12 +45,11 @@ final class StoreFile {
 
     /** The file appears with its header or not at all, so that a killed first start does not look like damage. */
     private static void create(Path file) throws IOException, SQLException {
-        Path unfinished = file.resolveSibling(file.getFileName() + ".new");
-        Files.deleteIfExists(unfinished);
-        Files.createFile(unfinished, PosixFilePermissions.asFileAttribute(MODE));
-        SQLiteConfig config = new SQLiteConfig();
-        config.setJournalMode(SQLiteConfig.JournalMode.WAL);
-        config.createConnection("jdbc:sqlite:" + unfinished).close();
-        Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+        try (AtomicFile next = AtomicFile.beside(file)) {
+            SQLiteConfig config = new SQLiteConfig();
+            config.setJournalMode(SQLiteConfig.JournalMode.WAL);
+            config.createConnection("jdbc:sqlite:" + next.draft()).close();
+            next.replace(file);
+        }
     }
 }

@@ -69,6 +69,10 @@ final class Effects {
         String read(Path file) throws IOException {
             return Files.readString(file);
         }
+
+        void rename(Path from, Path to) throws IOException {
+            Files.move(from, to);
+        }
     }
 
     @SuppressWarnings("SystemOut")
