@@ -97,6 +97,13 @@ class TextTest {
     }
 
     @Test
+    void pipedLinesEndWithLineFeeds() {
+        byte[] saved = "one\r\ntwo\rthree\r\n\r\n".getBytes(StandardCharsets.UTF_8);
+        assertThat(alpha.runWith(saved, "send", "-").exitCode()).isZero();
+        alpha.daemon.awaitTexts("one\ntwo\nthree");
+    }
+
+    @Test
     void blankMessageIsRefused() {
         for (String blank : List.of("", " ", "\n\t ", "\u00a0", "\u200b\u3000")) {
             assertThat(alpha.run("send", blank).errors()).contains("cannot send an empty message");

@@ -27,9 +27,10 @@ public final class TextInput {
             throw new CliException("standard input has more than " + MAX_BYTES
                     + " bytes: no message is that long. Send it with --file -");
         }
+        String text = decoded(bytes, encoding).replace("\r\n", "\n").replace('\r', '\n');
         // The trailing line break comes from the program that wrote the input and is not part of the message.
         // Each run of breaks is tried only once, or blank lines would take quadratic time.
-        return decoded(bytes, encoding).replaceFirst("(?<![\\r\\n])[\\r\\n]++\\z", "");
+        return text.replaceFirst("(?<!\\n)\\n++\\z", "");
     }
 
     private static String decoded(byte[] bytes, @Nullable String encoding) {
