@@ -116,6 +116,7 @@ public final class Weft extends ProgramContext implements Runnable, RootCommand 
         subcommands.addTo(weft); // the settings below apply only to commands already added
         return weft.setExecutionExceptionHandler(new Failure())
                 .setParameterExceptionHandler(new WrongUsage(SYNONYMS))
+                .setExecutionStrategy(WrongUsage::runIfText)
                 .registerConverter(Path.class, new PathConverter())
                 // A name or a path that begins with @ does not mean a file with further arguments.
                 .setExpandAtFiles(false)

@@ -47,7 +47,6 @@ class AgentConfigReaderTest {
             false,
             Path.of("/etc/ssh/ssh_host_ed25519_key.pub"),
             false,
-            null,
             false,
             NatSettings.DEFAULT,
             null,

@@ -11,6 +11,7 @@ import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;

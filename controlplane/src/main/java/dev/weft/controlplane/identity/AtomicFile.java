@@ -58,7 +58,11 @@ public final class AtomicFile implements Closeable {
                 Files.copy(file, draft, StandardCopyOption.COPY_ATTRIBUTES);
             } else {
                 at(draft).channel.close();
-                Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-r--r--"));
+                Files.setAttribute(
+                        draft,
+                        "posix:permissions",
+                        PosixFilePermissions.fromString("rw-r--r--"),
+                        LinkOption.NOFOLLOW_LINKS);
             }
             return open(draft, StandardOpenOption.TRUNCATE_EXISTING);
         } catch (IOException e) {

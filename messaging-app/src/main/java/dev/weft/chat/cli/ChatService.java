@@ -1,5 +1,6 @@
 package dev.weft.chat.cli;
 
+import dev.weft.controlplane.identity.AtomicFile;
 import dev.weft.program.command.CliException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -62,7 +63,7 @@ final class ChatService {
 
     void start(String user, Path folder, List<String> options) throws IOException {
         Files.createDirectories(settings.resolveSibling(""));
-        Files.writeString(settings, text(instance, user, folder, options));
+        AtomicFile.rewrite(settings, text(instance, user, folder, options).getBytes(StandardCharsets.UTF_8));
         run("systemctl", "daemon-reload");
         run("systemctl", "add-wants", "multi-user.target", unit);
         run("systemctl", "restart", unit);
