@@ -67,11 +67,9 @@ class MixedVersionsOwnersApartLabTest {
                         .as("role on node%d", node)
                         .containsExactly("member");
             }
-            if (oldOwner != ROUTER) {
-                Eventually.holds(() -> assertThat(
-                                office.attempt(ROUTER, "weft status").output().replaceAll("\\s+", " "))
-                        .contains("the guest phone was changed twice", "the lesser role holds"));
-            }
+            Eventually.holds(() -> assertThat(
+                            office.attempt(ROUTER, "weft status").output().replaceAll("\\s+", " "))
+                    .contains("the guest phone was changed twice", "the lesser role holds"));
         }
     }
 }
