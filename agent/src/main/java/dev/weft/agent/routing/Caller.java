@@ -109,7 +109,7 @@ public record Caller(NodeId id, String name, @Nullable NodeId gateway) {
         }
         return peer.get().equals(expected)
                 ? ""
-                : "its packets arrive under the key of another machine, which could forge them; see 'weft members'";
+                : "its packets arrive under another key, whose holder could forge them; see 'weft members'";
     }
 
     private static String stranger(InetAddress address, View view) {

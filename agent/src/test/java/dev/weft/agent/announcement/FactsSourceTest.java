@@ -91,9 +91,7 @@ class FactsSourceTest {
                 .singleElement()
                 .satisfies(service -> assertThat(service.attributes()).containsEntry("standstillMillis", "4000"));
         uptimeMillis.addAndGet(SlowStart.WARM_UP_MILLIS);
-        assertThat(source.facts(LOCAL, Reach.NONE, List.of()).services())
-                .singleElement()
-                .satisfies(service -> assertThat(service.attributes()).doesNotContainKey("standstillMillis"));
+        assertThat(source.facts(LOCAL, Reach.NONE, List.of()).services()).isEmpty();
     }
 
     @Test

@@ -42,7 +42,7 @@ class GrammarCommandsTest {
         int second = mesh.join("node2");
         int third = mesh.join("node3", new JoinTerms(List.of("ci"), 0));
         mesh.run(FeatureLevel.CURRENT, second);
-        mesh.state(second, Gateway.TOPIC, Gateway.KEY, new Gateway(Samples.key(22), 51825, null));
+        mesh.state(second, Gateway.TOPIC, Gateway.KEY, new Gateway(Samples.key(22), 51825, Samples.EVERY_GUEST));
         mesh.add(new Guest("phone", Samples.key(9), 7, mesh.id(second), null, List.of(), false));
         mesh.route(second, Offer.EXIT);
         mesh.state(third, Offer.OFFERED, Offer.EXIT_KEY, Offer.EXIT);

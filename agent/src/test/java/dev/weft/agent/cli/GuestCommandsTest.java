@@ -54,7 +54,7 @@ class GuestCommandsTest {
 
     private void opensItsPort(int node) {
         mesh.run(FeatureLevel.CURRENT, node);
-        mesh.state(node, Gateway.TOPIC, Gateway.KEY, new Gateway(Samples.key(20 + node), 51825, null));
+        mesh.state(node, Gateway.TOPIC, Gateway.KEY, new Gateway(Samples.key(20 + node), 51825, Samples.EVERY_GUEST));
     }
 
     private CommandRun run(String line) {

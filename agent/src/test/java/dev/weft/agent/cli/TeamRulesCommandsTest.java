@@ -196,7 +196,7 @@ class TeamRulesCommandsTest {
         String expecting = RULES
                 + "tag visitors =\nexpect tag:visitors never reaches node3\nexpect node3 never reaches 192.168.1.20\n";
         mesh.applyRules(expecting);
-        mesh.state(1, Gateway.TOPIC, Gateway.KEY, new Gateway(Samples.key(21), 51_825, null));
+        mesh.state(1, Gateway.TOPIC, Gateway.KEY, new Gateway(Samples.key(21), 51_825, Samples.EVERY_GUEST));
         String phone = "guest add phone --via node1 --endpoint 198.18.0.1 --tag staff";
 
         for (String line : List.of(

@@ -203,7 +203,7 @@ class CallerRoutesTest {
     @Test
     void repliesMustGoToTheHoldersKey() throws IOException {
         agent.routing.peer = Samples.key(3);
-        assertRefused(ipv4, "the key of another machine");
+        assertRefused(ipv4, "another key");
         agent.routing.peer = null;
         assertRefused(ipv4, "no tunnel");
     }

@@ -52,12 +52,11 @@ class StandingTunnelsTest {
         Snapshot snapshot = LargeViews.of(
                 1,
                 Map.of(2, StandingWish.ALL, 3, naming(1), 4, naming(9)),
-                member(5, MemberStatus.ALIVE),
                 LargeViews.current(
                         member(7, MemberStatus.ALIVE),
                         TcpUrl.parse("wss://198.18.0.7").service()));
 
-        assertThat(standing(snapshot, 0)).containsExactly(2, 3, 5, 6, 7);
+        assertThat(standing(snapshot, 0)).containsExactly(2, 3, 6, 7);
     }
 
     @Test

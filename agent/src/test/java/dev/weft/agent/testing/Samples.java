@@ -15,6 +15,7 @@ import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import java.math.BigInteger;
 import java.net.Inet4Address;
 import java.time.Instant;
 import java.util.Arrays;
@@ -30,6 +31,9 @@ public final class Samples {
     /** What every agent announces. */
     public static final Service AGENT =
             new Service(Service.MESH, 51820, Map.of(FeatureLevel.ATTRIBUTE, String.valueOf(FeatureLevel.CURRENT)));
+
+    /** What a gateway states that has a peer for each guest's number. */
+    public static final BigInteger EVERY_GUEST = BigInteger.TWO.pow(255).subtract(BigInteger.TWO);
 
     private Samples() {}
 
