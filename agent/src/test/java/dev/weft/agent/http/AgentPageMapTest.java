@@ -200,7 +200,11 @@ class AgentPageMapTest extends PageInBrowser {
 
     private void guest(String name, int gateway) {
         guests++;
-        mesh.state(gateway, Gateway.TOPIC, Gateway.KEY, new Gateway(Samples.key(100 + gateway), 51825, null));
+        mesh.state(
+                gateway,
+                Gateway.TOPIC,
+                Gateway.KEY,
+                new Gateway(Samples.key(100 + gateway), 51825, Samples.EVERY_GUEST));
         mesh.add(new Guest(name, Samples.key(guests), guests, mesh.id(gateway), null, List.of(), false));
     }
 

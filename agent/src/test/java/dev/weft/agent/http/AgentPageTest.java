@@ -154,7 +154,7 @@ class AgentPageTest extends PageInBrowser {
     @Test
     void aGuestOfAnOfflineGatewaySaysSo() {
         MadeUpMesh mesh = office();
-        mesh.state(4, Gateway.TOPIC, Gateway.KEY, new Gateway(Samples.key(7), 51825, null));
+        mesh.state(4, Gateway.TOPIC, Gateway.KEY, new Gateway(Samples.key(7), 51825, Samples.EVERY_GUEST));
         mesh.add(new Guest("phone", Samples.key(9), 7, mesh.id(4), null, List.of(), false));
         show(mesh, Map.of());
         open("");

@@ -169,7 +169,7 @@ class OpenApiTest {
         check("GET", explain, "node2", http.get(explain.replace("{idOrName}", "node2")));
         checkAnAccount(explain);
         checkAReplacedMember();
-        mesh.state(1, Gateway.TOPIC, Gateway.KEY, new Gateway(Samples.key(7), 51825, null));
+        mesh.state(1, Gateway.TOPIC, Gateway.KEY, new Gateway(Samples.key(7), 51825, Samples.EVERY_GUEST));
         mesh.invite(Role.MEMBER, JoinTerms.replacing(mesh.id(3), List.of("ci")));
         mesh.invite(Role.MEMBER, new JoinTerms(List.of(), 600));
         mesh.applyRules("deny node3 to node2");
