@@ -5,11 +5,17 @@ import dev.weft.agent.hosts.NamePlan;
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.NamesJson;
 import dev.weft.controlplane.Fact;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.ledger.plan.RequestException;
+import dev.weft.controlplane.ledger.plan.TagPlan;
 import dev.weft.controlplane.naming.Alias;
+import dev.weft.controlplane.rules.HostLines;
 import dev.weft.program.http.Problem;
 import java.net.InetAddress;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -35,7 +41,13 @@ public record NameControl(Signer agent) {
             return Decision.of(plan.alias(name, member), NameControl::list);
         }
         List<InetAddress> addresses = RequestException.checked("addresses", () -> GivenNames.addresses(texts));
-        return Decision.of(plan.give(name, addresses), NameControl::list);
+        List<TrustChange> changes = new ArrayList<>(List.of(plan.give(name, addresses)));
+        // Otherwise a line that denies the name would leave its host open.
+        Snapshot snapshot = agent.controlPlane().snapshot();
+        List<IpPrefix> hosts = addresses.stream().map(IpPrefix::host).toList();
+        changes.addAll(new TagPlan(snapshot.view(), agent.rules().rulebook(snapshot))
+                .rules(file -> HostLines.following(file, name, hosts)));
+        return new Decision(changes, signed -> list(signed.after()));
     }
 
     public Decision remove(String typed) {

@@ -21,6 +21,8 @@ import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.routing.Gateway;
+import dev.weft.controlplane.routing.Offer;
+import dev.weft.controlplane.routing.Ranges;
 import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.rules.Rulebook;
 import dev.weft.controlplane.rules.SignedText;
@@ -227,6 +229,25 @@ class TeamRulesCommandsTest {
         type(1, "tag set laptop");
 
         assertThat(reaches(laptop, third)).isFalse();
+    }
+
+    @Test
+    void linesAboutANameFollowItToItsNewAddresses() {
+        mesh.route(second, new Offer(Ranges.parse("192.168.1.0/24"), Ranges.parse("192.168.1.0/24"), true));
+        type(1, "name add nas 192.168.1.20 192.168.1.21");
+        mesh.applyRules("deny node3 to nas port 445 # not for visitors\nexpect node3 never reaches nas port 445");
+
+        type(1, "name add nas 192.168.1.30");
+
+        assertThat(mesh.view().rules())
+                .singleElement()
+                .extracting(SignedRules::text)
+                .asString()
+                .containsOnlyOnce(
+                        "deny " + mesh.id(third) + " to 192.168.1.30 port 445 # given name: nas # not for visitors")
+                .containsOnlyOnce("never reaches 192.168.1.30")
+                .doesNotContain("192.168.1.2");
+        assertThat(control(1).warnings()).noneMatch(warning -> warning.contains("nas"));
     }
 
     @Test

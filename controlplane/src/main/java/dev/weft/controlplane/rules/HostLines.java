@@ -3,20 +3,23 @@ package dev.weft.controlplane.rules;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.rules.RuleFile.Line;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The lines of rules whose receiver is a given name. They are signed with the addresses that the name has at that
- * moment, so they mean the same to every agent, and nothing that happens to the name later opens anything. A comment
- * keeps the name for people, and has no effect on access:
+ * moment, so they mean the same to every agent, and only a signature changes what they open. A comment keeps the name,
+ * and has no effect on access:
  *
  * <pre>
  * allow laptop to 192.168.1.20 port 445 # given name: nas
@@ -62,6 +65,35 @@ public final class HostLines {
                                 Pattern.quote(" " + new Party.Range(marked.address()).text(names)),
                                 " " + marked.name()))
                 .orElseGet(() -> line.text(names));
+    }
+
+    /** The file with its lines about this name at the name's new addresses. */
+    public static RuleFile following(RuleFile file, String name, List<IpPrefix> addresses) {
+        Set<String> written = new HashSet<>();
+        return new RuleFile(file.lines().stream()
+                .flatMap(line -> marked(line)
+                                .filter(marked -> marked.name().equals(name))
+                                .isEmpty()
+                        ? Stream.of(line)
+                        : addresses.stream()
+                                .map(address -> withReceiver(line, new Party.Range(address)))
+                                // A name with several addresses had a line for each.
+                                .filter(moved -> written.add(moved.text(NodeId::toString))))
+                .toList());
+    }
+
+    private static Line withReceiver(Line line, Party to) {
+        Rule rule = Objects.requireNonNull(line.traffic());
+        Expectation expected = line.expectation();
+        return expected == null
+                ? Line.of(new Rule(rule.line(), rule.allows(), rule.from(), to, rule.ports()), line.comment())
+                : new Line(
+                        null,
+                        null,
+                        null,
+                        new Expectation(rule.line(), rule.from(), expected.reaches(), to, rule.ports()),
+                        null,
+                        line.comment());
     }
 
     /** The names in a file that do not stand for what was signed. */

@@ -207,7 +207,7 @@ public record TagPlan(View view, Rulebook rulebook) {
     }
 
     /** Signing an edited copy must not also end a trial, or choose among versions of the rules. */
-    private List<TrustChange> rules(UnaryOperator<RuleFile> edit) {
+    public List<TrustChange> rules(UnaryOperator<RuleFile> edit) {
         List<AuthorRules> network = network(rulebook);
         List<RuleFile> files = files(network);
         // What a trial hides returns when it lapses.
@@ -245,7 +245,7 @@ public record TagPlan(View view, Rulebook rulebook) {
     }
 
     private static ControlPlaneException refusal(String cause) {
-        return new ControlPlaneException("tags are lines of the network's rules, and these " + cause);
+        return new ControlPlaneException("this changes lines of the network's rules, and these " + cause);
     }
 
     /**
