@@ -47,6 +47,7 @@ class DnsLabTest {
     private static final int PHONE = 6;
     private static final List<Integer> MEMBERS = List.of(HUB, LAPTOP, PI);
 
+    private static final String FALL_BACK = "strictDns = false";
     private static final String ACCEPT_ALL = "acceptDomains = [\".\"]";
     private static final String ADS = "ads.test";
     private static final String SITE = "site.test";
@@ -82,8 +83,9 @@ class DnsLabTest {
         sites.lan(OFFICE, "192.168.1.53/24");
         sites.plug(HUB, OFFICE, "192.168.1.1/24");
         office = new Dnsmasq(network, OFFICE, "--address=/" + INTRANET + "/" + WIKI);
-        network.enrol(LAPTOP, HUB, false, ACCEPT_ALL);
-        network.enrol(PI, HUB, false, ACCEPT_ALL, "name = \"pi\"");
+        network.configure(HUB, FALL_BACK);
+        network.enrol(LAPTOP, HUB, false, ACCEPT_ALL, FALL_BACK);
+        network.enrol(PI, HUB, false, ACCEPT_ALL, FALL_BACK, "name = \"pi\"");
         for (int member : MEMBERS) {
             sites.sh(member, "ip route replace default via 198.18.0.4");
             RESOLVED.put(member, new Resolved(network, member));
@@ -245,8 +247,8 @@ class DnsLabTest {
     @Test
     @Order(10)
     @LongForm
-    void strictMemberPrefersNoAnswer() {
-        network.configure(LAPTOP, ACCEPT_ALL, "strictDns = true");
+    void byDefaultNoQueryGoesToTheLocalNetwork() {
+        network.configure(LAPTOP, ACCEPT_ALL);
         await(LAPTOP, ADS, BLOCKED);
 
         piHole.daemon.kill();
@@ -259,7 +261,7 @@ class DnsLabTest {
         }
         assertThat(provider.askersOf("strict." + ADS)).isEmpty();
 
-        network.configure(LAPTOP, ACCEPT_ALL);
+        network.configure(LAPTOP, ACCEPT_ALL, FALL_BACK);
         await(LAPTOP, ADS, BLOCKED);
     }
 
@@ -341,7 +343,7 @@ class DnsLabTest {
     @Order(12)
     @LongForm
     void exitThatUsesThePiHoleDoesNotSendItsQueriesBack() {
-        network.configure(HUB, ACCEPT_ALL);
+        network.configure(HUB, ACCEPT_ALL, FALL_BACK);
         await(HUB, ADS, BLOCKED);
         useExit(PI);
         Eventually.holds(

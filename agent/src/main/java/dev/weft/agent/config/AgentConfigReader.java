@@ -117,7 +117,7 @@ public final class AgentConfigReader {
                 toml.texts(ConfigKey.SHORT_NAMES, label -> NodeName.isValid(label) && !label.equals("localhost")),
                 toml.domains(ConfigKey.ACCEPT_DOMAINS),
                 toml.domains(ConfigKey.DECLINE_DOMAINS),
-                toml.flag(ConfigKey.STRICT_DNS, false),
+                toml.flag(ConfigKey.STRICT_DNS, true),
                 toml.fileOrOff(ConfigKey.SSH_HOST_KEY, Surroundings.current().file(AgentConfig.DEFAULT_SSH_HOST_KEY)),
                 relay,
                 metered,

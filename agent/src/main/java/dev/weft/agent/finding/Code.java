@@ -424,8 +424,8 @@ public enum Code {
     DNS_SERVER_FAILING(
             Symptom.NAMES,
             Severity.WARNING,
-            "One of the network's DNS servers cannot be asked. If a domain has no other, its names are not found;"
-                    + " queries for '.' go to this machine's usual servers, unless 'strictDns' is set.",
+            "One of the network's DNS servers cannot be asked. If a domain has no other, its names are not found."
+                    + " With 'strictDns' off, queries for '.' go to this machine's usual servers.",
             "Check that the server listens on that address, and that a route, the rules and its firewall let this"
                     + " machine reach port 53. With a strict rp_filter in a LAN of the same range, run 'weft route"
                     + " prefer ADDRESS'. A Pi-hole answers only its own subnets until you run 'sudo pihole-FTL --config"

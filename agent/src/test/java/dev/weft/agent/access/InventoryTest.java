@@ -93,7 +93,7 @@ class InventoryTest {
                 .hasSize(2);
         assertThat(network.reaches(ROUTER, SERVER, PORT)).isFalse();
         assertThat(network.attempt(SERVER, "config set mtu 1400").err()).contains("Ansible");
-        network.run(SERVER, "config set strictDns true");
+        network.run(SERVER, "config set strictDns false");
 
         match(SERVER, "host", "{'settings': {'name': 'server'}}");
         assertThat(Files.readString(settings)).contains("metered", "# mine").doesNotContain("mtu");

@@ -21,7 +21,7 @@ public final class PreviousOffer {
 
     /** What is gone on purpose, with all that it had. Each needs a step under "Upgrading" in the changelog. */
     private static final List<String> BREAKS =
-            List.of("POST /v1/previews", "POST /v1/revocations/preview", "readableRelays");
+            List.of("POST /v1/previews", "POST /v1/revocations/preview", "readableRelays", "strictDns");
 
     private static final Path FOLDER = Path.of("../agent/src/test/resources/dev/weft/agent/offer-0.8");
 

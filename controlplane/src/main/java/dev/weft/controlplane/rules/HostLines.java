@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -69,6 +70,14 @@ public final class HostLines {
 
     /** The file with its lines about this name at the name's new addresses. */
     public static RuleFile following(RuleFile file, String name, List<IpPrefix> addresses) {
+        if (file.lines().stream()
+                .flatMap(line -> marked(line).stream())
+                .filter(marked -> marked.name().equals(name))
+                .map(Marked::address)
+                .collect(Collectors.toSet())
+                .equals(Set.copyOf(addresses))) {
+            return file;
+        }
         Set<String> written = new HashSet<>();
         return new RuleFile(file.lines().stream()
                 .flatMap(line -> marked(line)
