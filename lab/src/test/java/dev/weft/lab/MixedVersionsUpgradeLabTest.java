@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Machines of the previous version are upgraded in every role. node1 is a relay, a router and an exit. node2 is a
- * gateway, and enforces an access rule. node3 uses the exit, and reaches node2 only through the relay.
+ * gateway, has a container, and enforces access rules, which leave the others open. node3 uses the exit, and reaches node2 only through the relay.
  */
 @Tag("lab")
 @Timeout(400)
@@ -35,6 +35,7 @@ class MixedVersionsUpgradeLabTest {
     private static final int INTERNET = 4;
     private static final int NAS = 5;
     private static final int PHONE = 6;
+private static final int CONTAINER = 7;
     private static final String SITE = "203.0.113.9";
     private static final int PING_MILLIS = 50;
 
@@ -43,10 +44,10 @@ class MixedVersionsUpgradeLabTest {
     @Test
     void upgradeLosesNoPingAndLeavesNothingBehind(@TempDir Path scratch) throws IOException {
         try (LivingNetwork network =
-                        new LivingNetwork("upgrade", PHONE, scratch, new Launcher(EarlierVersion.previous()));
+                        new LivingNetwork("upgrade", CONTAINER, scratch, new Launcher(EarlierVersion.previous()));
                 Sites sites = new Sites(network)) {
             takeDown(network, 1);
-            buildSurroundings(sites);
+            buildSurroundings(network, sites);
             List<String> untouched = kernelStates(sites);
             List<Traffic> traffic = assumeRoles(network, sites);
 
@@ -62,12 +63,20 @@ class MixedVersionsUpgradeLabTest {
         }
     }
 
-    private static void buildSurroundings(Sites sites) {
+    private static void buildSurroundings(LivingNetwork network, Sites sites) {
         sites.lan(NAS, "192.168.1.20/24");
         sites.plug(1, NAS, "192.168.1.1/24");
         sites.address(INTERNET, "lo", SITE + "/32");
         MEMBERS.forEach(node -> sites.sh(node, "ip route replace default via 198.18.0.4"));
-        // The site answers only the exit.
+        sites.sh(CONTAINER, "ip link delete eth0");
+sites.sh(2, """
+                ip link add docker0 up type bridge; ip address add 172.17.0.1/16 dev docker0
+                ip link add veth0 up master docker0 type veth peer name eth0 netns %d
+                echo 1 >/proc/sys/net/ipv4/ip_forward
+                nft 'table ip engine { chain out { type nat hook postrouting priority srcnat; ip saddr 172.17.0.0/16 masquerade; }; }'
+                """.formatted(Lab.usable(network.lab.node(CONTAINER).host(), "the container").pid()));
+sites.sh(CONTAINER, "ip address add 172.17.0.2/16 dev eth0; ip link set eth0 up; ip route add default via 172.17.0.1");
+// The site answers only the exit.
         sites.sh(INTERNET, "ip route add blackhole 198.18.0.3");
         // Where a route exists, a relayed pair keeps trying the direct path, which may cost a packet at any time.
         sites.sh(2, "ip route add unreachable 198.18.0.3");
@@ -83,7 +92,7 @@ class MixedVersionsUpgradeLabTest {
         routing.offer(1, Offer.EXIT_KEY, true);
         routing.useExit(3, 1);
         network.agent(1)
-                .post("/v1/rules", new RulesRequestJson("deny node1 to node2 port 7002", null, null), RulesJson.class);
+                .post("/v1/rules", new RulesRequestJson("allow all to node2\ndeny node1 to node2 port 7002", null, null), RulesJson.class);
         String configuration = sites.sh(1, "weft guest add phone --via node2 --endpoint 198.18.0.2 --output -");
         sites.connectGuest(PHONE, configuration);
         network.awaitOpen(1, 2, "7001/tcp", "7001/udp");
@@ -96,7 +105,7 @@ class MixedVersionsUpgradeLabTest {
                 new Traffic("relay", 3, node2),
                 new Traffic("router", 2, "192.168.1.20"),
                 new Traffic("exit and its user", 3, SITE),
-                new Traffic("gateway", PHONE, node1));
+                new Traffic("gateway", PHONE, node1), new Traffic("container to its host", CONTAINER, node2), new Traffic("container to a member", CONTAINER, node1));
     }
 
     private static void awaitRelayed(LivingNetwork network, Sites sites) {
