@@ -1,5 +1,6 @@
 package dev.weft.agent.report;
 
+import java.util.HexFormat;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.routing.Ranges;
@@ -7,7 +8,7 @@ import java.net.InetAddress;
 import java.util.regex.Pattern;
 
 /**
- * Replaces the addresses by which a machine could be found. Private ones stay, since many faults lie in their overlap.
+ * Replaces the addresses by which a machine could be found. Private ones stay, since many faults lie in their overlap, unless they contain a hardware address.
  */
 final class PublicAddresses {
     private static final String GROUP = "[0-9a-f]{1,4}";
@@ -17,6 +18,9 @@ final class PublicAddresses {
             "(?i)(?<![0-9a-z])(?:" + GROUP + "(?::" + GROUP + "){7}|" + GROUPS + "::" + GROUPS + ")(?![0-9a-z])");
     private static final Pattern HARDWARE = Pattern.compile(
             "(?i)(?<![\\w:])(?!00:00:00|ff:ff:ff)[0-9a-f]{2}(?::[0-9a-f]{2}){5}(?![\\w:])|(?<=enx|wlx)[0-9a-f]{12}");
+
+    /** An IPv6 address that was made of a hardware address, or the multicast group that repeats an address's end. */
+    private static final Pattern OF_HARDWARE = Pattern.compile(".{22}fffe.{6}|ff020{19}1ff.{6}");
 
     /** The starts of ranges, which belong to nobody. */
     private static final Pattern ROUND = Pattern.compile("\\d+\\.0\\.0\\.0|\\p{XDigit}+::|64:ff9b::");
@@ -41,7 +45,8 @@ final class PublicAddresses {
         boolean isSpecial = host.isIpv4()
                 ? Ranges.UNROUTABLE.stream().anyMatch(range -> range.contains(host))
                 : address.isAnyLocalAddress() || address.isLoopbackAddress() || address.isMulticastAddress();
-        if (isSpecial || Ranges.isPrivate(host) || ROUND.matcher(text).matches()) {
+        if (!OF_HARDWARE.matcher(HexFormat.of().formatHex(address.getAddress())).matches()
+                && (isSpecial || Ranges.isPrivate(host) || ROUND.matcher(text).matches())) {
             return text;
         }
         return labels.of(host.isIpv4() ? "ipv4" : address.isLinkLocalAddress() ? "link-local" : "ipv6", host);

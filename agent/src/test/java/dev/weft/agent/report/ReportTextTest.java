@@ -43,4 +43,13 @@ class ReportTextTest {
                 .endsWith("last …\n")
                 .hasLineCount(Sections.MAX_LINES + 3);
     }
+
+    /** RFC 4291 makes the first two of the hardware address 52:54:00:ab:cd:ef, and the third of its own half. */
+    @Test
+    void addressesThatContainAHardwareAddressAreReplaced() {
+        assertThat(new Pseudonyms()
+                        .replace("fd12:3456:789a:1:5054:ff:feab:cdef/64 [FD12::5054:00FF:FEAB:CDEF]:51820"
+                                + " ff02::1:ffab:cdef fd12:3456:789a:1::/64 fd12::7 ff02::1"))
+                .isEqualTo("<ipv6-1>/64 [<ipv6-2>]:51820 <ipv6-3> fd12:3456:789a:1::/64 fd12::7 ff02::1");
+    }
 }
