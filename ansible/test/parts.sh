@@ -15,6 +15,12 @@ part_first() {
     check "and all are in the network of before" are_in_one_network node1 node2 node3
     check "each reaches the others by name" within 20 ping_each_other node1 node2 node3
     check "another run changes nothing" changes_nothing
+    has_left_the_phrase() {
+        grep -F '/var/lib/weft/weft/recovery-phrase on node1' "$work/play" && inside node1 test -s /var/lib/weft/weft/recovery-phrase &&
+            ! compgen -G "$work/*phrase*"
+    }
+    check "the recovery phrase stays on the founder, and is not beside the inventory" has_left_the_phrase
+    check "a run moves it when it is told where to" play --limit node1 -e "weft_recovery_file=$work/office.recovery-phrase"
 }
 
 part_routes() {

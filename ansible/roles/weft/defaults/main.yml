@@ -10,7 +10,7 @@ weft_member: ""
 weft_prune: false
 weft_at_once: 1
 weft_wait: 60s
-weft_recovery_file: "{{ inventory_dir | default(playbook_dir, true) }}/{{ weft_network }}.recovery-phrase"
+weft_recovery_file: ""
 weft_tarball: ""
 weft_package: ""
 weft_package_state: present

@@ -71,8 +71,8 @@ argument_specs:
       weft_recovery_file:
         type: str
         description: >-
-          The file on the controller into which the recovery phrase is moved; NETWORK.recovery-phrase beside the inventory unless it
-          is set. If it is empty, the phrase stays on the founder.
+          The file on the controller into which the recovery phrase is moved. Choose one outside any repository. Unless it
+          is set, the phrase stays on the founder.
       weft_tarball:
         type: str
         default: ""

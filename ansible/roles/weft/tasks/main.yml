@@ -72,11 +72,17 @@
       ansible.builtin.stat:
         path: "{{ weft_phrase_on_host }}"
       register: weft_phrase_there
-      when: inventory_hostname == weft_founder and weft_recovery_file | length > 0 and not ansible_check_mode
+      when: inventory_hostname == weft_founder and not ansible_check_mode
 
     - name: Move the recovery phrase to the controller
       ansible.builtin.include_tasks: phrase.yml
-      when: weft_phrase_there.stat.exists | default(false)
+      when: weft_phrase_there.stat.exists | default(false) and weft_recovery_file | length > 0
+
+    # No place on the controller is safe by default: an inventory is usually in git, and a job's home folder is thrown away.
+    - name: Say where the recovery phrase waits
+      ansible.builtin.debug:
+        msg: "The recovery phrase is in {{ weft_phrase_on_host }} on {{ inventory_hostname }}. Write it down, then delete the file."
+      when: weft_phrase_there.stat.exists | default(false) and weft_recovery_file | length == 0
 
     - name: Set up the chat
       ansible.builtin.import_tasks: chat.yml
