@@ -24,6 +24,9 @@ public record AgentPaths(Path stateFolder, Path socket, Path configFile) {
     /** Where programs look for the agent; links to the socket of the default instance. */
     public static final Path WELL_KNOWN_SOCKET = Path.of("/run/weft/weft.sock");
 
+    /** The name of {@link #recoveryPhraseFile}. */
+    public static final String PHRASE_FILE = "recovery-phrase";
+
     private static final Path SOCKET_BASE = Path.of("/run/weft");
     private static final Path CONFIG_BASE = Path.of("/etc/weft");
     private static final Pattern INSTANCE = Pattern.compile("[a-z0-9][a-z0-9-]{0,30}");
@@ -99,6 +102,6 @@ public record AgentPaths(Path stateFolder, Path socket, Path configFile) {
 
     /** Where a recovery phrase waits to be written down, if there was no terminal to show it on. */
     public Path recoveryPhraseFile() {
-        return stateFolder.resolve("recovery-phrase");
+        return stateFolder.resolve(PHRASE_FILE);
     }
 }

@@ -12,6 +12,7 @@ import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.identity.SecretFiles;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import java.sql.PreparedStatement;
 import java.sql.Statement;
 import java.util.List;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,11 +78,31 @@ class BackupCommandsTest {
     }
 
     @Test
+    void thePhraseGoesIntoNoBackupAndStaysOnItsMachine() throws IOException {
+        Path file = original.resolve("state/recovery-phrase");
+        String phrase = Files.readString(file).strip();
+
+        String said = CommandRun.print(original, "backup", archive.toString());
+
+        try (InputStream packed = new GZIPInputStream(Files.newInputStream(archive))) {
+            assertThat(new String(packed.readAllBytes(), StandardCharsets.ISO_8859_1).contains(phrase))
+                    .isFalse();
+        }
+        assertThat(said).contains("not hold the recovery phrase", file.toString());
+        CommandRun.print(original, "restore", archive.toString(), "--yes");
+        assertThat(file).hasContent(phrase);
+        assertThat(original.resolve(".state.old/recovery-phrase")).doesNotExist();
+    }
+
+    @Test
     void anArchiveThatWasMadeWithTarIsRestoredToo() throws IOException {
         tar();
         CommandRun.print(successor, "restore", archive.toString());
 
         assertThat(identity(successor)).isEqualTo(identity(original));
+        assertThat(successor.resolve("state/recovery-phrase"))
+                .as("an archive that has the phrase may have its only copy")
+                .hasSameBinaryContentAs(original.resolve("state/recovery-phrase"));
     }
 
     @Test

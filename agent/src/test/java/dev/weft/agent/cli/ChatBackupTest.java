@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.sqlite.SQLiteConfig;
 
 /** One archive for a machine and its chat. {@code src/test/systemd/backup} does it with the services. */
@@ -42,9 +44,11 @@ class ChatBackupTest {
         CommandRun.print(original, "init", "--no-start");
         Files.createDirectories(chat.resolve("files"));
         Files.createDirectory(chat.resolve("office"));
-        for (String name : List.of("identity.key", "seal.key", "token", "lock", "office/identity.key", ATTACHMENT)) {
+        for (String name : List.of("token", "lock", "office/identity.key", ATTACHMENT)) {
             Files.writeString(chat.resolve(name), "my " + name);
         }
+        Files.writeString(chat.resolve("identity.key"), "i".repeat(42) + "A=\n");
+        Files.writeString(chat.resolve("seal.key"), "s".repeat(42) + "A=\n");
         Files.writeString(
                 chat.resolve("network"),
                 Enrolment.network(original.resolve("state")).orElseThrow() + "\n");
@@ -108,6 +112,24 @@ class ChatBackupTest {
         assertThat(restore("--no-start").out()).contains("put aside   " + chat);
         assertThat(stored()).contains("CREATE TABLE message");
         assertThat(chat.resolve("office/identity.key")).exists();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"identity.key, 0", "identity.key, 45", "seal.key, 45", "network, 0", "network, 27"})
+    void aChatThatCouldNotBeRestoredReplacesNoArchive(String file, int zeros) throws IOException {
+        backUp("--force");
+        byte[] good = Files.readAllBytes(archive);
+        byte[] intact = Files.readAllBytes(chat.resolve(file));
+        Files.write(chat.resolve(file), new byte[zeros]);
+
+        CommandRun refused = backUp("--force");
+
+        assertThat(refused.exitCode()).isEqualTo(1);
+        assertThat(refused.err()).contains(file, "--no-chat");
+        assertThat(archive).hasBinaryContent(good);
+        assertThat(folder).isDirectoryNotContaining("glob:**/.*");
+        assertThat(restore("--no-start").exitCode()).isZero();
+        assertThat(chat.resolve(file)).hasBinaryContent(intact);
     }
 
     @Test

@@ -63,6 +63,9 @@ final class Backup implements AutoCloseable {
     /** For the keys, the ledger's log and reserve, and SQLite's library. */
     private static final long SPARE_BYTES = 16 << 20;
 
+    /** The check of a chat needs room for two more. */
+    private static final int CHAT_COPIES = 3;
+
     private final Path folder;
     private Path state;
     private @Nullable ChatBackup chat;
@@ -82,7 +85,8 @@ final class Backup implements AutoCloseable {
      * A disk that is full or has turned read-only is the one that needs a backup most, so the archive's disk stands in.
      */
     static Backup toWrite(AgentPaths paths, Path archive, long chatBytes) throws IOException {
-        long neededBytes = paths.stateFolder().resolve(LEDGER).toFile().length() + chatBytes + SPARE_BYTES;
+        long neededBytes =
+                paths.stateFolder().resolve(LEDGER).toFile().length() + CHAT_COPIES * chatBytes + SPARE_BYTES;
         return new Backup(
                 Files.isWritable(base(paths)) && base(paths).toFile().getUsableSpace() > neededBytes
                         ? base(paths)
@@ -208,11 +212,20 @@ final class Backup implements AutoCloseable {
 
     private static boolean isKept(Path relative) {
         String first = relative.getName(0).toString();
-        return !LEFT_OUT.contains(first) && !first.startsWith(LEDGER) && !first.startsWith(".");
+        // The phrase is not among LEFT_OUT, since an earlier version's archive may hold its only copy.
+        return !LEFT_OUT.contains(first)
+                && !first.equals(AgentPaths.PHRASE_FILE)
+                && !first.startsWith(LEDGER)
+                && !first.startsWith(".");
     }
 
-    /** The file appears whole or not at all, and is at no time readable by others. */
-    void write(Path archive, Map<String, String> environment) throws IOException {
+    /**
+     * The file appears only once it has been read back, and is at no time readable by others.
+     *
+     * @return what a restore finds in it
+     * @throws ChatBackup.UnusableException if a restore would refuse its chat
+     */
+    StoredState write(Path archive, Map<String, String> environment) throws IOException {
         // A name of its own, since two backups to one archive may overlap.
         try (AtomicFile next = AtomicFile.at(archive.resolveSibling(folder.getFileName() + ".new"))) {
             if (!PosixFilePermissions.toString(Files.getPosixFilePermissions(next.draft()))
@@ -221,8 +234,7 @@ final class Backup implements AutoCloseable {
                         "the file system of " + archive
                                 + " lets everybody read its files, and the backup holds private keys: write it elsewhere, and encrypt it");
             }
-            List<String> words = new ArrayList<>(List.of(
-                    "--create", "--gzip", "--exclude=" + STATE + "/lock", "--exclude=" + LEDGER + ".reserve", STATE));
+            List<String> words = new ArrayList<>(List.of("--create", "--gzip", STATE));
             if (Files.exists(paths().configFile())) {
                 words.add(SETTINGS);
             }
@@ -238,9 +250,22 @@ final class Backup implements AutoCloseable {
                 }
             }
             tar(next.draft(), words.stream());
+            StoredState saved = readBack(next.draft());
             SudoUser.give(next.draft(), environment);
             next.replace(archive);
+            return saved;
         }
+    }
+
+    /** Unpacks and checks an archive as a restore does, in place of the files that it was made of. */
+    private StoredState readBack(Path archive) throws IOException {
+        empty();
+        read(archive);
+        StoredState saved = StoredState.ofArchive(this);
+        if (readChat(archive, false).isPresent()) {
+            RestoredChat.requireWhole(chatFolder());
+        }
+        return saved;
     }
 
     private void extract(Path archive, Supplier<Stream<String>> members) throws IOException {
@@ -316,12 +341,17 @@ final class Backup implements AutoCloseable {
                         .toList());
     }
 
-    @Override
-    public void close() throws IOException {
+    private void empty() throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+            for (Path file : files.skip(1).sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
             }
         }
+    }
+
+    @Override
+    public void close() throws IOException {
+        empty();
+        Files.delete(folder);
     }
 }

@@ -1,6 +1,5 @@
 package dev.weft.agent.cli.machine;
 
-import dev.weft.agent.cli.command.Setup;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.diagnosis.BackupMark;
@@ -79,6 +78,8 @@ public final class BackupCommand extends WeftCommand {
                             Remedy.quoted(List.of("weft", "backup", "--force", archive.toString()))
                                     + (noChat ? " --no-chat" : "")));
         }
+        // A restore refuses invalid settings.
+        AgentConfig config = config();
         Snapshot saved;
         Optional<ChatBackup> chat;
         try {
@@ -90,7 +91,7 @@ public final class BackupCommand extends WeftCommand {
         } finally {
             paths().keepOwner(FolderOwner.find());
         }
-        Page page = Page.of(archive, saved, config());
+        Page page = Page.of(archive, saved, config);
         if (chat.isEmpty() && !noChat && ChatBackup.isAnnounced(saved)) {
             err().println(
                             "weft: warning: this machine's chat was not found, and is not in the backup. Name its folder in $WEFT_CHAT_STATE");
@@ -101,9 +102,11 @@ public final class BackupCommand extends WeftCommand {
         }
         out().println("Wrote " + archive + ", with the identity and the settings of " + page.name()
                 + chat.map(found -> ", and the chat of " + found.user()).orElse("")
-                + ". It holds private keys"
-                + (Files.exists(paths().recoveryPhraseFile()) ? " and the recovery phrase" : "")
-                + ", so lock it away.");
+                + ". It holds private keys, so lock it away.");
+        if (Files.exists(paths().recoveryPhraseFile())) {
+            out().println("It does not hold the recovery phrase: write that down from " + paths().recoveryPhraseFile()
+                    + ", then delete the file.");
+        }
         lines(Remedy.on(
                         "its successor",
                         "If this machine is lost",
@@ -121,11 +124,10 @@ public final class BackupCommand extends WeftCommand {
                 .orElse(0L);
         try (Backup backup = Backup.toWrite(paths(), archive, chatBytes)) {
             backup.take(paths(), paths().stateFolder());
-            // Opening the copy shows that it can be restored.
-            Snapshot saved = Setup.lastKnown(backup.paths(), config());
             chat.ifPresent(found -> add(found, backup));
-            backup.write(archive, weft().environment());
-            return saved;
+            return backup.write(archive, weft().environment()).snapshot();
+        } catch (ChatBackup.UnusableException e) {
+            throw withoutChat(e);
         }
     }
 
@@ -133,9 +135,13 @@ public final class BackupCommand extends WeftCommand {
         try {
             backup.take(chat);
         } catch (IOException | StoreException e) {
-            throw new CliException(
-                    "cannot save the chat, so no backup was written: " + e.getMessage(),
-                    Remedy.here("To do without the chat", again().steps().get(0).command() + " --no-chat"));
+            throw withoutChat(e);
         }
+    }
+
+    private CliException withoutChat(Exception cause) {
+        return new CliException(
+                "cannot save the chat, so no backup was written: " + cause.getMessage(),
+                Remedy.here("To do without the chat", again().steps().get(0).command() + " --no-chat"));
     }
 }

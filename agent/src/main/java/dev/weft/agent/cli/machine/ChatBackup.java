@@ -6,6 +6,7 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.nodeplane.Enrolment;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ record ChatBackup(String user, String folder, @Nullable List<String> options) {
     static final String FILES = "files";
     private static final String NETWORK = "network";
     static final List<String> KEYS = List.of(IDENTITY, "seal.key", NETWORK);
+    private static final int MAX_KEY_BYTES = 256;
 
     /** The whole files, and the marks of those that the user has removed. */
     static final String ATTACHMENT = FILES + "/[0-9a-f]{64}(\\.unwanted)?";
@@ -35,6 +37,15 @@ record ChatBackup(String user, String folder, @Nullable List<String> options) {
     static final String IN_HOME = ".local/state/weft-chat";
 
     private static final Pattern QUOTED = Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*+)\"");
+
+    /** A chat cannot be saved or restored. The machine can, without it. */
+    static final class UnusableException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        UnusableException(String cause) {
+            super(cause);
+        }
+    }
 
     /** That of the service, or else the one in this network that the calling user has used last. */
     static Optional<ChatBackup> find(WeftCommand command) throws IOException {
@@ -78,16 +89,29 @@ record ChatBackup(String user, String folder, @Nullable List<String> options) {
                 .flatMap(base -> Stream.of(base, base.resolve(command.instanceName())));
     }
 
+    /** A chat that can no longer name its network may be this one's, and must not drop out of a backup unnoticed. */
     private static boolean isIn(Path folder, AgentPaths paths) {
         try {
             return Files.isRegularFile(folder.resolve(NETWORK))
-                    && Enrolment.network(paths.stateFolder())
-                            .map(NetworkId::toString)
-                            .equals(Optional.of(
-                                    Files.readString(folder.resolve(NETWORK)).strip()));
+                    && (!isReadable(folder, NETWORK)
+                            || Enrolment.network(paths.stateFolder())
+                                    .map(NetworkId::toString)
+                                    .equals(Optional.of(line(folder.resolve(NETWORK)))));
         } catch (IOException e) {
             return false;
         }
+    }
+
+    /** Whether one of the {@link #KEYS} has the form that the chat's daemon reads. */
+    static boolean isReadable(Path chat, String name) throws IOException {
+        Path file = chat.resolve(name);
+        return Files.isRegularFile(file)
+                && Files.size(file) <= MAX_KEY_BYTES
+                && line(file).matches(name.equals(NETWORK) ? "[a-z2-7]{26}" : "[A-Za-z0-9+/]{43}=?");
+    }
+
+    private static String line(Path file) throws IOException {
+        return Files.readString(file, StandardCharsets.ISO_8859_1).strip();
     }
 
     /** Copies the keys and the store, while the daemon may run. */

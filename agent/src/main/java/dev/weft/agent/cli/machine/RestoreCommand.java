@@ -9,6 +9,7 @@ import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.ConfigException;
 import dev.weft.agent.config.ConfigKey;
 import dev.weft.agent.config.SettingsFile;
+import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.diagnosis.BackupMark;
 import dev.weft.agent.diagnosis.RestoreMark;
 import dev.weft.agent.diagnosis.Risks;
@@ -85,7 +86,7 @@ public final class RestoreCommand extends WeftCommand {
     /** The output of {@code --json}. */
     record Page(String file, String network, String name, String id, String made, List<RestorePreview.Line> preview) {}
 
-    private record Plan(Page page, Snapshot restored, SettingsFile settings) {}
+    private record Plan(Page page, Snapshot restored, SettingsFile settings, boolean isSameMember) {}
 
     @Override
     protected void run() {
@@ -195,7 +196,8 @@ public final class RestoreCommand extends WeftCommand {
         return new Plan(
                 new Page(page.file(), page.network(), page.name(), page.id(), made.toString(), preview.lines()),
                 restored,
-                settings);
+                settings,
+                state.isSameMember());
     }
 
     /** An agent cannot see that it has moved if its settings have the address, or a provider translates it. */
@@ -250,7 +252,13 @@ public final class RestoreCommand extends WeftCommand {
         boolean hasSettings = Files.exists(backup.paths().configFile());
         Path next = hasSettings ? settings.resolveSibling("." + settings.getFileName() + ".restored") : settings;
         plan.settings().at(next).save();
+        boolean keepsPhrase = plan.isSameMember() && Files.exists(paths().recoveryPhraseFile());
         replace(state, backup.paths().stateFolder());
+        if (keepsPhrase) {
+            // It may be the only copy. In the folder that was put aside, nothing would remind anybody of it.
+            AtomicFile.rename(
+                    aside.get(aside.size() - 1).resolve(AgentPaths.PHRASE_FILE), paths().recoveryPhraseFile());
+        }
         if (hasSettings) {
             replace(settings, next);
         }

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -54,14 +55,17 @@ final class RestoredChat {
         if (!user.owns(folder)) {
             throw refusal(
                     "the chat of " + user.name() + " belongs in " + folder + ", which is not theirs", Remedy.PERSON);
-        } else if (!isWhole()) {
-            throw refusal("the chat in the backup is damaged", Remedy.PERSON);
         }
         Path identity = folder.resolve(ChatBackup.IDENTITY);
-        isKept = keepsNewer
-                && Files.isRegularFile(identity)
-                && Files.mismatch(identity, unpacked.resolve(ChatBackup.IDENTITY)) < 0
-                && isIntact(folder);
+        try {
+            requireWhole(unpacked);
+            isKept = keepsNewer
+                    && Files.isRegularFile(identity)
+                    && Files.mismatch(identity, unpacked.resolve(ChatBackup.IDENTITY)) < 0
+                    && damagedPart(folder, unpacked).isEmpty();
+        } catch (ChatBackup.UnusableException e) {
+            throw refusal("cannot restore the backup's chat: " + e.getMessage(), Remedy.PERSON);
+        }
         isService = ChatBackup.isService(command);
     }
 
@@ -72,28 +76,42 @@ final class RestoredChat {
                         "To do without the chat", command.again().steps().get(0).command() + " --no-chat")));
     }
 
-    private boolean isWhole() throws IOException {
+    /** @throws ChatBackup.UnusableException unless the chat of an unpacked archive can be restored */
+    static void requireWhole(Path unpacked) throws IOException {
+        Optional<String> damaged;
         try (Stream<Path> files = Files.walk(unpacked)) {
-            return files.skip(1)
-                            .map(file -> unpacked.relativize(file).toString())
-                            .allMatch(name -> PARTS.contains(name) || name.matches(ChatBackup.ATTACHMENT))
-                    && isIntact(unpacked);
+            damaged = files.skip(1)
+                    .map(file -> unpacked.relativize(file).toString())
+                    .filter(name -> !PARTS.contains(name) && !name.matches(ChatBackup.ATTACHMENT))
+                    .findFirst()
+                    .map(foreign -> "folder");
+        }
+        if (damaged.isEmpty()) {
+            damaged = damagedPart(unpacked, unpacked);
+        }
+        if (damaged.isPresent()) {
+            throw new ChatBackup.UnusableException("its " + damaged.get() + " is damaged");
         }
     }
 
-    private boolean isIntact(Path chat) throws IOException {
+    /** @param beside the store is tried in a folder beside this one */
+    private static Optional<String> damagedPart(Path chat, Path beside) throws IOException {
+        for (String name : ChatBackup.KEYS) {
+            if (!ChatBackup.isReadable(chat, name)) {
+                return Optional.of("file " + name);
+            }
+        }
         Path trial =
-                Files.createTempDirectory(unpacked.resolveSibling(""), "trial").resolve(ChatBackup.STORE);
+                Files.createTempDirectory(beside.resolveSibling(""), "trial").resolve(ChatBackup.STORE);
         if (trial.resolveSibling("").toFile().getUsableSpace()
                 < 2 * chat.resolve(ChatBackup.STORE).toFile().length()) {
-            throw refusal("the disk has no room to check the chat", Remedy.PERSON);
+            throw new ChatBackup.UnusableException("the disk has no room to check it");
         }
         try {
             Backup.copyStore(chat.resolve(ChatBackup.STORE), trial, "");
-            return ChatBackup.KEYS.stream()
-                    .allMatch(name -> chat.resolve(name).toFile().length() > 0);
+            return Optional.empty();
         } catch (StoreException e) {
-            return false;
+            return Optional.of("file " + ChatBackup.STORE);
         } finally {
             Files.deleteIfExists(trial);
         }

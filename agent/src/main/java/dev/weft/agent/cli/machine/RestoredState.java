@@ -42,6 +42,7 @@ final class RestoredState {
     private StoredState result;
     private boolean isCompared;
     private boolean replacesAnother;
+    private boolean isSame;
 
     RestoredState(Backup backup, StoredState saved, AgentPaths here, RestorePreview preview) {
         this.backup = backup;
@@ -54,6 +55,11 @@ final class RestoredState {
     /** Whether this machine is in another network now, whose names mean nothing in the backup's. */
     boolean replacesAnotherNetwork() {
         return replacesAnother;
+    }
+
+    /** Whether this machine is the backup's member already. */
+    boolean isSameMember() {
+        return isSame;
     }
 
     /** Changes only the unpacked backup, and returns what that holds afterwards. */
@@ -85,7 +91,7 @@ final class RestoredState {
         Optional<StoredState> intact = read(here);
         // A ledger outlasts the loss of a key, and the backup's keys open it if it is this member's.
         StoredState present = (intact.isPresent() ? intact : read(backup.paths())).orElse(null);
-        boolean isSame = present == null
+        isSame = present == null
                 ? isUnchanged(IdentityKeys.FOLDER + "/" + IdentityKeys.SIGNING_FILE)
                 : present.snapshot().self().equals(saved.snapshot().self());
         preview.add(
