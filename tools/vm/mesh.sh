@@ -6,7 +6,7 @@ nodes=(node1 node2 node3)
 settle_seconds=600 # emulated machines are slow, and so is whatever runs beside them
 
 ask() { # node, path: the agent's answer, without the start of another Java
-    on "$1" "busybox wget -q -O- http://127.0.0.1:51822$2"
+    on "$1" "/usr/lib/weft/ask /run/weft/weft/weft.sock $2"
 }
 member() { # node, member, expression of jq
     ask "$1" /v1/members 2>/dev/null | jq -r ".members[] | select(.name == \"$2\" and .status != \"left\") | $3"

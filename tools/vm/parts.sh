@@ -158,8 +158,7 @@ repaired() { # what, command that breaks it on node2, command that is true when 
     figure "$1: after" "$(elapsed)" s ""
 }
 runs_of_wg() {
-    on node2 'exec 3<>/dev/tcp/127.0.0.1/51822; printf "GET /metrics HTTP/1.0\r\nHost: localhost\r\n\r\n" >&3; cat <&3' |
-        grep '^weft_command_seconds_count.*"wg"'
+    ask node2 /metrics | grep '^weft_command_seconds_count.*"wg"'
 }
 
 part_drift() {

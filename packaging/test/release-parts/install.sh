@@ -44,7 +44,7 @@ check "the chat runs on the tarball's" start_chat new
 check "and sends" chat new 'send hello'
 check "what the other machine receives" within 30 says hello chat old log
 serves_pages() { inside new python3 -c 'from urllib.request import urlopen
-for path in "", "v1/page", "v1/status", "metrics": urlopen("http://127.0.0.1:51822/" + path).read()'; }
+for path in "", "v1/members", "metrics": urlopen("http://127.0.0.1:51822/" + path).read()'; }
 check "the agent serves its page and its metrics" serves_pages
 check "commands start from an archive of classes" inside new test -s /usr/lib/weft/weft.jsa
 check "the manual is beside the jar" inside new test -s /usr/lib/weft/manual/index.html

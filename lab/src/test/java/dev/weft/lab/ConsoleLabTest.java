@@ -337,6 +337,8 @@ class ConsoleLabTest {
         browser.awaitText("#session", "Owner for");
         assertThat(network.weft(1, "page", "--end")).contains("Ended 1 session");
         browser.awaitText("#ended", "The admin session has ended");
+        browser.open(sites.sh(1, "weft page 2>/dev/null").strip());
+        browser.awaitText("#session", "Read-only");
         console.view("names");
         lookUp(network.identity(ROUTER).meshIp6(), "was revoked");
         browser.awaitText("#names", "node2 (no longer a member)");

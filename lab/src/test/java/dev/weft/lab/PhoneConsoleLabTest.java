@@ -91,7 +91,7 @@ class PhoneConsoleLabTest {
             console.press("End the session of cloud");
             browser.awaitText("#sessions", "no other session");
             console.submit("End this session");
-            browser.awaitText("#freshness", "session has ended");
+            browser.awaitText("#freshness", "'sudo weft page --for phone' prints a link");
             picture(console, "ended");
             awaitNoListener();
         }

@@ -61,7 +61,7 @@ class PrometheusLabTest {
         Path metrics = lab.folder().node("node2").path().resolve("metrics");
         Files.writeString(
                 metrics,
-                lab.attempt(2, List.of("curl", "-sf", "http://127.0.0.1:51822/metrics"))
+                lab.attempt(2, List.of("curl", "-sf", "--unix-socket", "/run/weft/weft.sock", "http://weft/metrics"))
                         .output());
 
         LabTool.Outcome outcome = LabTool.attempt(

@@ -1,22 +1,25 @@
 package dev.weft.agent.cli;
 
+import dev.weft.agent.cli.command.SudoUser;
 import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.cli.machine.Login;
 import dev.weft.agent.cli.text.DurationConverter;
 import dev.weft.agent.cli.text.Screen;
 import dev.weft.agent.cli.text.Table;
 import dev.weft.agent.cli.text.TimeText;
 import dev.weft.agent.http.client.Api;
-import dev.weft.agent.http.client.NoPermissionException;
 import dev.weft.agent.http.console.ConsoleJson;
-import dev.weft.agent.http.json.PageJson;
 import dev.weft.agent.instance.FolderOwner;
 import dev.weft.agent.os.ProcessRunner;
 import dev.weft.agent.routing.QrCode;
-import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.identity.SecretFiles;
 import dev.weft.program.command.CliException;
-import dev.weft.program.json.Json;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,15 +27,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** Prints the URL of the agent's page, or opens it. */
+/** Prints a link to the agent's page, or opens it. */
 @Command(
         name = "page",
         description = "Show this network in a browser, or run it from there.",
         footer = {
             "",
-            "Prints the page's address. The page works in browsers on this machine, needs no login, and changes nothing.",
+            "Prints a link that lets one browser on this machine read the page. It works once, and is a secret until then.",
             "With --admin, the link lets one browser do what this machine's role allows: invite, revoke, add phones,",
-            "approve routes and sign rules. It works once, and is a secret until then.",
+            "approve routes and sign rules.",
             "With --for, an owner's page opens through the mesh on that member or guest, and on no other.",
             "",
             "Examples:",
@@ -45,9 +48,14 @@ import picocli.CommandLine.ParameterException;
         })
 final class BrowserCommand extends WeftCommand {
     private static final String OPENER = "xdg-open";
+    /** In the home folder and not hidden, since a browser in a sandbox reads nothing else. */
+    private static final String LINK_FILE = "weft-page-link.html";
+
     private static final String ALL = "all";
 
-    @Option(names = "--open", description = "Open it in this user's browser, by " + OPENER + ".")
+    @Option(
+            names = "--open",
+            description = "Open it in the browser of this user, or of whoever has typed sudo, by " + OPENER + ".")
     private boolean open;
 
     @Option(names = "--admin", description = "Print a link that makes one browser an admin's for a limited time.")
@@ -71,7 +79,7 @@ final class BrowserCommand extends WeftCommand {
             paramLabel = "TIME",
             converter = DurationConverter.class,
             description =
-                    "How long the session lasts once the link is opened: up to 12h (default: 1h), with --for up to 30d (default: 7d).")
+                    "How long the session lasts once the link is opened: up to 30d (default: 7d), with --admin on this machine up to 12h (default: 1h).")
     private @Nullable Duration valid;
 
     @Option(names = "--sessions", description = "List the sessions and the unused links.")
@@ -90,40 +98,34 @@ final class BrowserCommand extends WeftCommand {
 
     @Override
     protected void run() {
-        boolean isLink = admin || device != null;
-        if (isLink && open) {
-            throw new ParameterException(
-                    commandLine(),
-                    "--open would show the link to other users in the list of processes: leave it out, and paste the link");
-        } else if (Stream.of(isLink, open, lists, ended != null)
-                                .filter(given -> given)
-                                .count()
-                        > 1
-                || (valid != null && !isLink)
+        boolean isLink = !lists && ended == null;
+        if ((lists && ended != null)
+                || (!isLink && (admin || open || device != null || valid != null))
+                || (open && device != null)
                 || (trust != null && !(admin && device != null))) {
             throw new ParameterException(
                     commandLine(),
-                    "--valid is for --admin or --for, --trust is for both together, and --sessions and --end stand alone");
+                    "--open is for this machine, --trust is for --admin with --for, and --sessions and --end stand alone");
         }
-        if (isLink) {
-            printLink();
-        } else if (ended != null) {
+        if (ended != null) {
             endSessions(ended);
         } else if (lists) {
             listSessions();
         } else if (open) {
-            openBrowser(url());
+            openBrowser();
         } else {
-            PageJson page = new PageJson(url());
-            out().println(json ? Json.pretty(page) : page.url());
+            printLink();
         }
     }
 
+    private ConsoleJson.NewLink link() {
+        return ask(Api.link(new ConsoleJson.LinkRequest(
+                valid == null ? null : valid.toSeconds(), device, admin ? null : true, trust)));
+    }
+
     private void printLink() {
-        ConsoleJson.LinkRequest request = new ConsoleJson.LinkRequest(
-                valid == null ? null : valid.toSeconds(), device, admin ? null : true, trust);
-        ConsoleJson.NewLink link = ask(Api.link(request));
-        LinkAdvice advice = new LinkAdvice(this, link);
+        ConsoleJson.NewLink link = link();
+        LinkAdvice advice = new LinkAdvice(this, link, admin);
         if (json) {
             printJson(link);
         } else {
@@ -171,27 +173,33 @@ final class BrowserCommand extends WeftCommand {
         }
     }
 
-    private void openBrowser(String url) {
-        if (FolderOwner.isRoot()) {
-            throw new CliException("a browser should not run as root: open " + url + " in yours, or run '"
-                    + commandWithoutSudo() + " page --open' without sudo");
+    /** The link travels in a private file, since other users can read a program's arguments. */
+    private void openBrowser() {
+        Map<String, String> environment = new HashMap<>(weft().environment());
+        String paste =
+                "open the link that 'sudo " + commandWithoutSudo() + " page" + (admin ? " --admin" : "") + "' prints";
+        Login user = Login.of(
+                        FolderOwner.isRoot()
+                                ? environment.getOrDefault("SUDO_USER", "root")
+                                : System.getProperty("user.name"))
+                .filter(found -> found.uid() != 0)
+                .orElseThrow(() -> new CliException("a browser should not run as root: " + paste));
+        if (!ProcessRunner.local().has(OPENER)) {
+            throw new CliException(OPENER + " is not installed: " + paste);
         }
-        int error = ProcessRunner.become(List.of(OPENER, url), weft().environment());
-        throw new CliException(
-                OPENER + " could not be started (error " + error + "): open " + url + " in a browser of this machine");
-    }
-
-    /** Users without access to the agent's socket may still read the page; for them the URL comes from the settings. */
-    private String url() {
-        try {
-            return ask(Api.page()).url();
-        } catch (NoPermissionException e) {
-            Endpoint local = config().httpListen();
-            if (local == null) {
-                throw new CliException(
-                        "this machine has no port for browsers: httpListen is \"off\" in its settings", e);
-            }
-            return PageJson.at(local).url();
-        }
+        Path file = user.home().resolve(LINK_FILE);
+        SecretFiles.write(
+                file,
+                ("<!doctype html><meta http-equiv=\"refresh\" content=\"0; url=" + link().url() + "\">\n")
+                        .getBytes(StandardCharsets.UTF_8));
+        SudoUser.give(file, environment);
+        // What sudo has taken away, and by which a running browser is found.
+        environment.putAll(Map.of("HOME", user.home().toString(), "USER", user.name(), "LOGNAME", user.name()));
+        environment.putIfAbsent("XDG_RUNTIME_DIR", "/run/user/" + Integer.toUnsignedString(user.uid()));
+        int error = ProcessRunner.become(
+                Stream.concat(user.prefix().stream(), Stream.of(OPENER, file.toString()))
+                        .toList(),
+                environment);
+        throw new CliException(OPENER + " could not be started (error " + error + "): " + paste);
     }
 }

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** Says how to open a link to the console, and what is in its way. */
-record LinkAdvice(WeftCommand command, ConsoleJson.NewLink link) {
+record LinkAdvice(WeftCommand command, ConsoleJson.NewLink link, boolean isAdmin) {
     /** For ssh's end of a forward. On a member, the page's own port belongs to that machine's agent. */
     private static final String FORWARDED = "127.0.0.1:8822";
 
@@ -37,8 +37,8 @@ record LinkAdvice(WeftCommand command, ConsoleJson.NewLink link) {
         String user = command.weft().environment().getOrDefault("SUDO_USER", "");
         return List.of(
                 "Open this link" + terms,
-                "For a phone or another member, run this on an owner: sudo " + command.commandWithoutSudo()
-                        + " page --admin --for DEVICE",
+                "For a phone or another member, run this on an owner: sudo " + command.commandWithoutSudo() + " page"
+                        + (isAdmin ? " --admin" : "") + " --for DEVICE",
                 "Or run this on another member: ssh -N -o ExitOnForwardFailure=yes -L " + FORWARDED + ":" + page + " "
                         + (user.isEmpty() ? "" : user + "@")
                         + (self.name() == null ? self.meshIp6() : self.name() + "." + HostNames.DOMAIN),

@@ -2,10 +2,13 @@ package dev.weft.agent.http;
 
 import dev.weft.agent.config.ConfigException;
 import dev.weft.agent.decision.Decisions;
+import dev.weft.agent.http.connection.AccessCheck;
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.console.Console;
 import dev.weft.agent.http.event.EventRoutes;
 import dev.weft.agent.http.json.EmptyBodyJson;
+import dev.weft.agent.http.json.MembersJson;
+import dev.weft.agent.http.json.PresenceJson;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.http.json.TunnelReportsJson;
 import dev.weft.agent.http.monitoring.OperationsRoutes;
@@ -51,7 +54,7 @@ final class Routes {
     void register(RoutesConfig routes) {
 
         Answers.read(routes, "/v1/status", context -> Answers.json(context, Views.status(agent, snapshot())));
-        Answers.read(routes, "/v1/members", context -> Answers.json(context, Views.members(agent)));
+        Answers.read(routes, "/v1/members", this::members);
         Answers.read(routes, "/v1/members/{idOrName}", this::member);
         Answers.read(
                 routes,
@@ -115,6 +118,11 @@ final class Routes {
 
     private Snapshot snapshot() {
         return agent.controlPlane().snapshot();
+    }
+
+    private void members(Context context) throws IOException {
+        MembersJson members = Views.members(agent);
+        Answers.json(context, AccessCheck.isWithoutRight(context) ? PresenceJson.Members.of(members) : members);
     }
 
     private void member(Context context) throws IOException {

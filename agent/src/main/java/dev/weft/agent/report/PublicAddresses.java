@@ -1,14 +1,15 @@
 package dev.weft.agent.report;
 
-import java.util.HexFormat;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.routing.Ranges;
 import java.net.InetAddress;
+import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /**
- * Replaces the addresses by which a machine could be found. Private ones stay, since many faults lie in their overlap, unless they contain a hardware address.
+ * Replaces the addresses by which a machine could be found. Private ones stay, since many faults lie in their overlap,
+ * unless they contain a hardware address.
  */
 final class PublicAddresses {
     private static final String GROUP = "[0-9a-f]{1,4}";

@@ -54,7 +54,7 @@ class AccessPointsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "GET, /v1/status, 127.0.0.1:51822, 200",
+        "GET, /v1/status, 127.0.0.1:51822, 403",
         "GET, /, 127.0.0.1:51822, 200",
         "GET, /v1/members, localhost:51822, 200",
         "GET, /v1/members, [::1]:51822, 200",
@@ -114,7 +114,7 @@ class AccessPointsTest {
 
     private static boolean answers(InetSocketAddress address) {
         try {
-            return ask(address, request("GET", "/v1/status", "localhost")).status() == 200;
+            return ask(address, request("GET", "/healthz", "localhost")).status() == 200;
         } catch (IOException e) {
             return false;
         }

@@ -436,4 +436,17 @@ class AgentPageTest extends PageInBrowser {
         browser.picture("agent-explained-phone");
         assertThat(browser.console()).isEmpty();
     }
+
+    @Test
+    void withoutASessionThePageNamesTheCommandThatOpensIt() {
+        show(office(), Map.of());
+
+        browser.open(url);
+
+        browser.awaitText("#facts", "Run 'sudo weft page' on this machine");
+        assertThat(browser.run("return document.body.innerText").asText()).doesNotContain("office", "printer");
+        open("");
+        browser.awaitText("#session", "Read-only");
+        browser.awaitText("#network", "office");
+    }
 }

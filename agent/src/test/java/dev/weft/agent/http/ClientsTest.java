@@ -62,7 +62,8 @@ class ClientsTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"/readyz", "/healthz", "/metrics", "/v1/status", "/v1/members/nobody", "/openapi.json", "/none"})
+            strings = {"/readyz", "/healthz", "/metrics", "/v1/members", "/v1/members/nobody", "/openapi.json", "/none"
+            })
     void headAnswersAsGetWould(String path) throws IOException, InterruptedException {
         agent.interfaceProblem = "no such device";
 
@@ -130,9 +131,9 @@ class ClientsTest {
         "/v1/events, Origin, null, 403",
         "/v1/events, Sec-Fetch-Site, cross-site, 403",
         "/v1/events, Sec-Fetch-Site, same-site, 403",
-        "/v1/status, Sec-Fetch-Site, cross-site, 403",
-        "/v1/status, Sec-Fetch-Site, none, 200",
-        "/v1/status, Sec-Fetch-Site, same-origin, 200",
+        "/v1/members, Sec-Fetch-Site, cross-site, 403",
+        "/v1/members, Sec-Fetch-Site, none, 200",
+        "/v1/members, Sec-Fetch-Site, same-origin, 200",
     })
     void crossSitePageGetsNoDataAndHoldsNoStream(String path, String header, String value, int status)
             throws IOException, InterruptedException {
@@ -144,7 +145,7 @@ class ClientsTest {
     void followedLinkWorksExceptToTheEventStream() throws IOException, InterruptedException {
         String[] followed = {"Sec-Fetch-Site", "cross-site", "Sec-Fetch-Dest", "document"};
 
-        assertThat(ask("GET", "/v1/status", followed).statusCode()).isEqualTo(200);
+        assertThat(ask("GET", "/v1/members", followed).statusCode()).isEqualTo(200);
         assertThat(ask("GET", "/v1/events", followed).statusCode()).isEqualTo(403);
     }
 }

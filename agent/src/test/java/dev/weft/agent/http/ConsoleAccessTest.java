@@ -103,12 +103,42 @@ class ConsoleAccessTest {
         assertThat(nameHost(session)).isEqualTo(200);
     }
 
+    private String readersSession() throws IOException {
+        return open(CommandRun.in(folder, "page").out().strip().replaceFirst(".*#", ""));
+    }
+
+    @Test
+    void plainMembersPageReadsAndChangesNothing() throws IOException {
+        agent.controlPlane.follow(mesh, 2);
+        String session = readersSession();
+        server.close();
+        server = AgentServer.start(agent, new ListenAddresses(folder.resolve("run/weft.sock"), local, 0));
+
+        assertThat(ask("GET /v1/ledger", session, "").status()).isEqualTo(200);
+        assertThat(TestHttp.text(ask("GET /v1/members", session, ""))).contains("wireguardKey");
+        assertThat(ask("GET /v1/console/sessions", session, "").status()).isEqualTo(403);
+        for (String route : changes()) {
+            assertThat(ask(route, session, "{}").status()).as(route).isEqualTo(route.equals(SESSION) ? 200 : 403);
+        }
+    }
+
+    @Test
+    void readersOnThisMachineEndNoOtherSession() throws IOException {
+        String admins = open(link());
+
+        for (int page = 0; page < 17; page++) {
+            assertThat(nameHost(readersSession())).isEqualTo(403);
+        }
+
+        assertThat(nameHost(admins)).isEqualTo(200);
+    }
+
     @Test
     void sessionsAreListedOnlyInASession() throws IOException {
         String session = open(link());
 
         assertThat(ask("GET /v1/console/sessions", "", "").status()).isEqualTo(403);
-        assertThat(ask("GET /v1/console/sessions", link(), "").status()).isEqualTo(403);
+        assertThat(ask("GET /v1/console/sessions", link(), "").status()).isEqualTo(401);
         assertThat(ask("GET /v1/console/sessions", session, "").status()).isEqualTo(200);
     }
 
@@ -206,8 +236,7 @@ class ConsoleAccessTest {
     }
 
     @Test
-    void commandKeepsTheLinkOutOfProcessListsAndWithinItsLimit() {
-        assertThat(CommandRun.in(folder, "page", "--admin", "--open").err()).contains("list of processes");
+    void commandKeepsTheLinkWithinItsLimit() {
         assertThat(CommandRun.in(folder, "page", "--admin", "--valid", "13h").err())
                 .contains("12 h");
     }

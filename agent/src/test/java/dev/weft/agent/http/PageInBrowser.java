@@ -1,7 +1,7 @@
 package dev.weft.agent.http;
 
+import dev.weft.agent.cli.CommandRun;
 import dev.weft.agent.http.connection.ListenAddresses;
-import dev.weft.agent.http.json.PageJson;
 import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.path.TunnelState;
 import dev.weft.agent.testing.FakeAgentNode;
@@ -15,7 +15,6 @@ import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.TunnelProbe;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
-import dev.weft.program.json.Json;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -52,6 +51,9 @@ abstract class PageInBrowser {
     AgentServer server;
     String url;
 
+    /** It works once, and the browser then has its session. */
+    private String link = "";
+
     @BeforeAll
     static void startBrowser() throws IOException {
         browser = Browser.start(folder);
@@ -71,8 +73,8 @@ abstract class PageInBrowser {
         }
         Path socket = folder.resolve("run/weft.sock");
         server = AgentServer.start(agent, new ListenAddresses(socket, local, 0));
-        url = Json.read(new TestHttp(socket).get("/v1/page").body(), PageJson.class)
-                .url();
+        url = "http://127.0.0.1:" + local.getPort() + "/";
+        link = CommandRun.in(folder, "page").out().strip();
         browser.window(WIDE, 860, false);
         browser.dark(false);
         browser.console();
@@ -149,7 +151,8 @@ abstract class PageInBrowser {
     }
 
     void open(String path) {
-        browser.open(url + path);
+        browser.open(url + path + link.replace(url, ""));
+        link = "";
         browser.awaitText("#freshness", "Live");
     }
 }

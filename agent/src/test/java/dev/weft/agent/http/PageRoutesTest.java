@@ -73,7 +73,7 @@ class PageRoutesTest {
                 String etag = answer.headers().firstValue("ETag").orElseThrow();
                 assertThat(get(page.resolve(path), etag).statusCode()).isEqualTo(304);
             }
-            assertThat(CommandRun.in(folder, "page").out()).isEqualTo(page + "\n");
+            assertThat(CommandRun.in(folder, "page").out()).startsWith(page + "#");
             assertThat(get(page.resolve("/assets/..%2findex.html"), "none").statusCode())
                     .isNotEqualTo(200);
             assertThat(server).isNotNull();

@@ -11,10 +11,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A user of this machine. */
-record Login(String name, int uid, int gid, Path home) {
+public record Login(String name, int uid, int gid, Path home) {
     private static final int HOME_FIELD = 5;
 
-    static Optional<Login> of(String name) {
+    /** Empty if there is no such user. */
+    public static Optional<Login> of(String name) {
         try {
             String[] fields = ProcessRunner.local()
                     .run(List.of("getent", "passwd", "--", name))
@@ -41,15 +42,19 @@ record Login(String name, int uid, int gid, Path home) {
     /** Runs a program with no more than this user's rights, since links in their folders may lead anywhere. */
     void run(List<String> command, List<Path> files) {
         ProcessRunner.local()
-                .withPrefix(
-                        FolderOwner.isRoot()
-                                ? List.of(
-                                        "setpriv",
-                                        "--reuid=" + Integer.toUnsignedString(uid),
-                                        "--regid=" + Integer.toUnsignedString(gid),
-                                        "--init-groups")
-                                : List.of())
+                .withPrefix(prefix())
                 .run(Stream.concat(command.stream(), files.stream().map(Path::toString))
                         .toList());
+    }
+
+    /** What makes a command of root's run as this user; empty for anybody else. */
+    public List<String> prefix() {
+        return FolderOwner.isRoot()
+                ? List.of(
+                        "setpriv",
+                        "--reuid=" + Integer.toUnsignedString(uid),
+                        "--regid=" + Integer.toUnsignedString(gid),
+                        "--init-groups")
+                : List.of();
     }
 }

@@ -20,7 +20,6 @@ import dev.weft.agent.http.json.LookupJson;
 import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.MembersJson;
 import dev.weft.agent.http.json.NamesJson;
-import dev.weft.agent.http.json.PageJson;
 import dev.weft.agent.http.json.PlanJson;
 import dev.weft.agent.http.json.RecoveryJson;
 import dev.weft.agent.http.json.RecoveryKeyRequestJson;
@@ -138,10 +137,6 @@ public final class Api {
 
     public static Call<PlaneCheckJson> checkPlane(PlaneRequestJson request) {
         return new Call<>("POST", "/plane/check", request, PlaneCheckJson.class);
-    }
-
-    public static Call<PageJson> page() {
-        return new Call<>("GET", "/page", null, PageJson.class);
     }
 
     public static Call<ConsoleJson.NewLink> link(ConsoleJson.LinkRequest request) {

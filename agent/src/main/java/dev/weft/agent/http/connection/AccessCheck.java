@@ -12,6 +12,18 @@ public final class AccessCheck {
     /** The event stream; each listener holds one of a few slots for as long as it is connected. */
     public static final String EVENTS = "/v1/events";
 
+    /** What is the same on every machine, and what a browser loads before it can send a secret. */
+    private static final Pattern FILES = Pattern.compile("(GET|HEAD) (/|/assets/[^/]+|/manual(/.*)?)");
+
+    /**
+     * All else that the local port answers without a session: health, who is up, and what Prometheus and proxies ask. A
+     * route that could tell more asks {@link #isWithoutRight}.
+     */
+    private static final Pattern OPEN = Pattern.compile(
+            "(GET|HEAD) /(healthz|readyz|metrics|openapi\\.json|v1/(members|events|sd/prometheus|auth(/.*)?))");
+
+    private static final String WITHOUT_RIGHT = AccessCheck.class.getName();
+
     private static final Set<String> READING = Set.of("GET", "HEAD");
     private static final Set<String> MESH_PATHS = Set.of("/metrics", "/healthz", "/readyz");
     /** A web page can point its own domain at this machine (DNS rebinding), but not an IP address or localhost. */
@@ -22,8 +34,11 @@ public final class AccessCheck {
 
     /** Judges the requests that need a session. */
     public interface Sessions {
-        /** Whether a change that has arrived at the local port belongs to an admin's session. */
-        boolean admitsLocalChange(Context context);
+        /** Whether a request at the local port belongs to a session. */
+        boolean hasLocal(Context context);
+
+        /** Throws unless a request at the local port belongs to a session that may make it. */
+        void checkLocal(Context context);
 
         /** Throws unless a request that has arrived through the mesh may be answered. */
         void checkDevice(Context context, InetAddress source);
@@ -41,6 +56,16 @@ public final class AccessCheck {
         return AccessPoint.of(context.req()) == AccessPoint.SOCKET;
     }
 
+    /** Whether any program of this machine could have asked, so that the answer may tell only who is up. */
+    public static boolean isWithoutRight(Context context) {
+        return Boolean.TRUE.equals(context.attribute(WITHOUT_RIGHT));
+    }
+
+    /** Whether the request, in the form {@code GET /v1/status}, is one of these. */
+    public static boolean matches(Pattern routes, Context context) {
+        return routes.matcher(context.method().name() + " " + context.path()).matches();
+    }
+
     /** Throws unless the request may go on to its route. */
     public static void check(Context context, Sessions sessions) {
         AccessPoint accessPoint = AccessPoint.of(context.req());
@@ -55,18 +80,31 @@ public final class AccessCheck {
         if (isFromAnotherSite(context, host)) {
             throw new Problem(403, "a page of another site may not use this interface");
         }
-        if (accessPoint == AccessPoint.DEVICE) {
-            sessions.checkDevice(context, (InetAddress) context.req().getAttribute(Connectors.SOURCE));
-            return;
+        if (accessPoint == AccessPoint.MESH) {
+            checkMember(context);
+        } else if (!matches(FILES, context)) {
+            checkSession(context, sessions);
         }
-        if (accessPoint == AccessPoint.MESH && !MESH_PATHS.contains(context.path())) {
+    }
+
+    private static void checkSession(Context context, Sessions sessions) {
+        if (isFromDevice(context)) {
+            sessions.checkDevice(context, (InetAddress) context.req().getAttribute(Connectors.SOURCE));
+        } else if (matches(OPEN, context)) {
+            // A wrong token is no error here, since a proxy passes on its caller's. A stream would outlast its session.
+            context.attribute(WITHOUT_RIGHT, context.path().equals(EVENTS) || !sessions.hasLocal(context));
+        } else {
+            sessions.checkLocal(context);
+        }
+    }
+
+    private static void checkMember(Context context) {
+        if (!MESH_PATHS.contains(context.path())) {
             throw new Problem(
                     403,
                     "other members may read "
                             + String.join(", ", MESH_PATHS.stream().sorted().toList()) + " here, and nothing else");
-        }
-        if (!READING.contains(context.method().name())
-                && !(accessPoint == AccessPoint.LOCAL && sessions.admitsLocalChange(context))) {
+        } else if (!READING.contains(context.method().name())) {
             throw new Problem(
                     403, "this port is for reading; " + context.method() + " works on the agent's Unix socket");
         }

@@ -6,7 +6,7 @@ import jakarta.servlet.http.HttpServletRequest;
 enum AccessPoint {
     /** The Unix socket: full access for anyone who can open it. */
     SOCKET,
-    /** The TCP port for programs on this machine: read-only, except in an admin's session. */
+    /** The TCP port for programs on this machine: health and who is up, and more in a session. */
     LOCAL,
     /** The TCP port on the mesh addresses: metrics and health only. */
     MESH,

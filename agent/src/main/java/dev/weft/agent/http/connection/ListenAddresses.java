@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * Where the agent listens.
  *
  * @param socket the Unix socket, with full access
- * @param local the read-only TCP address; null if disabled
+ * @param local the TCP address for the programs and browsers of this machine; null if disabled
  * @param meshMetricsPort TCP port on the mesh addresses, for metrics and health; 0 if disabled
  */
 public record ListenAddresses(Path socket, @Nullable InetSocketAddress local, int meshMetricsPort) {

@@ -135,7 +135,7 @@ public final class TcpListeners {
     }
 
     /**
-     * The read-only endpoint for local programs.
+     * The endpoint for local programs and browsers.
      *
      * @throws Problem when it is unavailable, with the reason
      */

@@ -22,7 +22,7 @@ record Admission(Doorkeeper keeper, RoutingMachine machine, Supplier<RulesContro
     static final String DEVICE = Device.class.getName();
 
     static final String ENDED = "the link was used, has expired or is for another machine, or the session has ended;"
-            + " 'sudo weft page --admin' prints a new link";
+            + " 'sudo weft page' prints a new link, and 'sudo weft page --admin' one for changes";
 
     /**
      * All that an admin's session may change, or preview. What concerns the machine itself, the recovery phrase or
@@ -35,37 +35,40 @@ record Admission(Doorkeeper keeper, RoutingMachine machine, Supplier<RulesContro
             + "|PUT /v1/(previews/)?members/[^/]+/tags"
             + "|DELETE /v1/(console(/sessions/[^/]+)?|(previews/)?(invites|guests|names)/[^/]+)");
 
-    /** What is the same on every machine, and what a browser loads before it can send a secret. */
-    private static final Pattern FILES = Pattern.compile("(GET|HEAD) (/|/assets/[^/]+|/manual(/.*)?)");
-
     /** A stream would outlast its session. */
     private static final Pattern READS = Pattern.compile("(GET|HEAD) /v1/(?!events).*|POST " + SESSION);
 
     @Override
-    public boolean admitsLocalChange(Context context) {
-        if (TokenAccess.tokenOf(context).isEmpty() || !matches(CHANGES, context)) {
-            return false;
-        }
-        requireLocal(context);
-        return true;
+    public boolean hasLocal(Context context) {
+        return findLocal(context).isPresent();
     }
 
-    /** Requires the secret of a session that was opened on this machine. */
-    void requireLocal(Context context) {
-        review();
-        guard(
-                        context,
-                        find(context)
-                                .filter(pass -> pass.terms().device() == null)
-                                .isPresent())
-                .check(context);
+    @Override
+    public void checkLocal(Context context) {
+        if (TokenAccess.tokenOf(context).isEmpty()) {
+            throw new Problem(
+                    403,
+                    "without a session, this port tells only who is up: use the agent's Unix socket, or open the link"
+                            + " that 'sudo weft page' prints");
+        }
+        Optional<Pass> found = findLocal(context);
+        guard(context, found.isPresent()).check(context);
+        if (found.orElseThrow().terms().isAdmin()) {
+            review();
+        }
+        permit(found.orElseThrow(), context);
+    }
+
+    private Optional<Pass> findLocal(Context context) {
+        if (TokenAccess.tokenOf(context).isEmpty()) {
+            return Optional.empty();
+        }
+        keeper.review();
+        return find(context).filter(pass -> pass.terms().device() == null);
     }
 
     @Override
     public void checkDevice(Context context, InetAddress source) {
-        if (matches(FILES, context)) {
-            return;
-        }
         Snapshot now = review();
         Optional<Pass> found = find(context);
         Optional<DevicePath> path = found.flatMap(pass -> keeper.pathOf(pass, now))
@@ -78,7 +81,12 @@ record Admission(Doorkeeper keeper, RoutingMachine machine, Supplier<RulesContro
         if (!path.get().isOpenUnder(rules.get().rulebook(now), keeper.ports.consolePort())) {
             throw new Problem(403, "the rules keep this device from this page");
         }
-        if (!matches(READS, context) && !(pass.terms().isAdmin() && matches(CHANGES, context))) {
+        permit(pass, context);
+    }
+
+    private static void permit(Pass pass, Context context) {
+        if (!AccessCheck.matches(READS, context)
+                && !(pass.terms().isAdmin() && AccessCheck.matches(CHANGES, context))) {
             throw new Problem(
                     403,
                     pass.terms().isAdmin()
@@ -117,9 +125,5 @@ record Admission(Doorkeeper keeper, RoutingMachine machine, Supplier<RulesContro
     private static TokenAccess guard(Context context, boolean isValid) {
         context.header("Cache-Control", "no-store");
         return new TokenAccess(token -> isValid, "X-Weft-Console", "a session", ENDED);
-    }
-
-    private static boolean matches(Pattern routes, Context context) {
-        return routes.matcher(context.method().name() + " " + context.path()).matches();
     }
 }

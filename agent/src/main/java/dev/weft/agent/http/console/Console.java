@@ -34,8 +34,8 @@ import org.slf4j.LoggerFactory;
 public final class Console {
     private static final Duration DEFAULT_SESSION = Duration.ofHours(1);
     private static final Duration MAX_SESSION = Duration.ofHours(12);
-    private static final Duration DEFAULT_DEVICE_SESSION = Duration.ofDays(7);
-    private static final Duration MAX_DEVICE_SESSION = Duration.ofDays(30);
+    private static final Duration DEFAULT_LONG_SESSION = Duration.ofDays(7);
+    private static final Duration MAX_LONG_SESSION = Duration.ofDays(30);
     private static final int MAX_BODY_BYTES = 8 * 1024;
     private static final Logger LOG = LoggerFactory.getLogger(Console.class);
 
@@ -82,32 +82,33 @@ public final class Console {
     private void link(Context context) throws IOException {
         ConsoleJson.LinkRequest request = RequestBody.read(context, ConsoleJson.LinkRequest.class, MAX_BODY_BYTES);
         String device = request.device();
+        boolean isAdmin = !Boolean.TRUE.equals(request.readOnly());
+        boolean isShort = device == null && isAdmin;
         Duration length = Duration.ofSeconds(Objects.requireNonNullElse(
-                request.sessionSeconds(), (device == null ? DEFAULT_SESSION : DEFAULT_DEVICE_SESSION).toSeconds()));
-        if (length.toSeconds() < 1 || length.compareTo(device == null ? MAX_SESSION : MAX_DEVICE_SESSION) > 0) {
+                request.sessionSeconds(), (isShort ? DEFAULT_SESSION : DEFAULT_LONG_SESSION).toSeconds()));
+        if (length.toSeconds() < 1 || length.compareTo(isShort ? MAX_SESSION : MAX_LONG_SESSION) > 0) {
             throw Problem.ofField(
                     "sessionSeconds",
-                    "a session lasts from 1 s to " + MAX_SESSION.toHours() + " h, and on another device up to "
-                            + MAX_DEVICE_SESSION.toDays() + " days");
+                    "a session lasts from 1 s to " + MAX_SESSION.toHours()
+                            + " h, and on another device or for reading up to " + MAX_LONG_SESSION.toDays() + " days");
         }
         Answers.json(
                 context,
                 device == null
-                        ? localLink(request, length)
+                        ? localLink(isAdmin, length)
                         : new DeviceLinks(keeper, machine, rules.get()).make(device, request, length));
     }
 
-    private ConsoleJson.NewLink localLink(ConsoleJson.LinkRequest request, Duration length) {
-        if (Boolean.TRUE.equals(request.readOnly())) {
-            throw Problem.ofField("readOnly", "on this machine, the page can be read without a link");
-        } else if (Doorkeeper.roleIn(keeper.review()) == Role.MEMBER) {
+    private ConsoleJson.NewLink localLink(boolean isAdmin, Duration length) {
+        if (isAdmin && Doorkeeper.roleIn(keeper.review()) == Role.MEMBER) {
             throw new Problem(
                     409,
                     "this machine is neither an owner nor an admin, so its page can change nothing; 'weft role' lists those that are");
         }
         String page = PageJson.at(keeper.ports.local()).url();
         return new ConsoleJson.NewLink(
-                page + "#" + sessions.link(new Pass.Terms(length, true, null)).secret(),
+                page + "#"
+                        + sessions.link(new Pass.Terms(length, isAdmin, null)).secret(),
                 Sessions.LINK_LIFETIME.toSeconds(),
                 length.toSeconds(),
                 null);

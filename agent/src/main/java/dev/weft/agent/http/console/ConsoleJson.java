@@ -11,7 +11,7 @@ public final class ConsoleJson {
      * What a link is for.
      *
      * @param sessionSeconds how long the session lasts once the link is opened; when left out an hour, and for a device
-     *     seven days
+     *     or for reading seven days
      * @param device the member or guest that opens it through the mesh; left out for a browser on this machine
      * @param trust the gateway that may be able to take the session over
      */
@@ -45,7 +45,7 @@ public final class ConsoleJson {
     /**
      * An open session.
      *
-     * @param token a secret, to be sent with each change, and by a device with each request
+     * @param token a secret, to be sent with each request
      * @param role this machine's, {@code admin} or {@code owner}, or else {@code reader}
      */
     record Session(

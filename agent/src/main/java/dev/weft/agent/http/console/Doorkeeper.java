@@ -90,7 +90,9 @@ public final class Doorkeeper {
 
     private Optional<String> reasonToEnd(Pass pass, Snapshot now) {
         boolean isForDevice = pass.terms().device() != null;
-        if (isForDevice ? roleIn(now) != Role.OWNER : roleIn(now) == Role.MEMBER) {
+        if (pass.terms().isLocalReader()) {
+            return Optional.empty();
+        } else if (isForDevice ? roleIn(now) != Role.OWNER : roleIn(now) == Role.MEMBER) {
             return Optional.of("this machine has lost its role");
         } else if (!isForDevice) {
             return Optional.empty();

@@ -25,7 +25,16 @@ record Pass(String hash, boolean isLink, long endEpochSeconds, Terms terms) {
      * @param length of the session
      * @param device null for a browser on this machine
      */
-    record Terms(Duration length, boolean isAdmin, @Nullable Device device) {}
+    record Terms(Duration length, boolean isAdmin, @Nullable Device device) {
+        boolean isLocalReader() {
+            return !isAdmin && device == null;
+        }
+
+        /** Version 0.8 would take a local "read" for an admin's session, and refuses a word that it does not know. */
+        private String word() {
+            return isAdmin ? "admin" : isLocalReader() ? "view" : "read";
+        }
+    }
 
     /** What lists show, and by which it is ended. It is no secret. */
     String id() {
@@ -40,7 +49,7 @@ record Pass(String hash, boolean isLink, long endEpochSeconds, Terms terms) {
                 hash,
                 Long.toString(endEpochSeconds),
                 Long.toString(terms.length().toSeconds()),
-                terms.isAdmin() ? "admin" : "read");
+                terms.word());
         Device device = terms.device();
         if (device == null) {
             return line;
@@ -61,7 +70,7 @@ record Pass(String hash, boolean isLink, long endEpochSeconds, Terms terms) {
     /** @throws IllegalArgumentException if it is no {@link #line} */
     static Pass parse(String line) {
         String[] words = line.split(" ", -1);
-        if (!line.matches("(link|session) [0-9a-f]{64} [0-9]{1,12} [0-9]{1,8} (admin|read)( .+)?")
+        if (!line.matches("(link|session) [0-9a-f]{64} [0-9]{1,12} [0-9]{1,8} (admin|read|view)( .+)?")
                 || (words.length != WORDS_WITHOUT_DEVICE && words.length != WORDS_WITH_DEVICE)) {
             throw new IllegalArgumentException("a line is neither a link nor a session");
         }

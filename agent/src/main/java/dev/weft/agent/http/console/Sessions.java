@@ -25,7 +25,9 @@ final class Sessions {
     /** Long enough to fetch a phone, or to set up an ssh forward. */
     static final Duration LINK_LIFETIME = Duration.ofMinutes(10);
 
-    /** Of links, and of sessions; one more ends the oldest. */
+    /**
+     * Of links, and of sessions; one more ends the oldest. Readers on this machine count apart, and so end no other.
+     */
     static final int MAX_TOKENS = 16;
 
     private static final int TOKEN_BYTES = 32;
@@ -123,7 +125,9 @@ final class Sessions {
     }
 
     private Issued issue(boolean isLink, Pass.Terms terms) {
-        List<Pass> same = all().stream().filter(pass -> pass.isLink() == isLink).toList();
+        List<Pass> same = all().stream()
+                .filter(pass -> pass.isLink() == isLink && pass.terms().isLocalReader() == terms.isLocalReader())
+                .toList();
         if (same.size() >= MAX_TOKENS) {
             passes.remove(same.get(0));
         }

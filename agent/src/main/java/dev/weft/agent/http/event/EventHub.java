@@ -1,6 +1,7 @@
 package dev.weft.agent.http.event;
 
 import dev.weft.agent.http.json.EventJson;
+import dev.weft.agent.http.json.PresenceJson;
 import dev.weft.agent.http.json.ResetJson;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.MembershipEvent;
@@ -40,6 +41,9 @@ public final class EventHub implements AutoCloseable {
 
     private final Executor worker;
     private final EventHistory history;
+    /** The same events under the same ids, as a listener without a right gets them. */
+    private final EventHistory presences;
+
     private final BlockingQueue<Change> changes = new ArrayBlockingQueue<>(MAX_CHANGES);
     private final AtomicBoolean drainDue = new AtomicBoolean();
     private final AtomicBoolean overrun = new AtomicBoolean();
@@ -53,6 +57,7 @@ public final class EventHub implements AutoCloseable {
 
     public EventHub(String run, Snapshot current, Executor worker) {
         this.history = new EventHistory(run);
+        this.presences = new EventHistory(run);
         this.current = current;
         this.worker = worker;
     }
@@ -93,22 +98,26 @@ public final class EventHub implements AutoCloseable {
         for (Change change : taken) {
             current = change.snapshot();
             for (EventJson event : EventJson.of(change.events(), change.snapshot())) {
-                broadcast(history.add(event.event(), Json.text(event)));
+                broadcast(
+                        history.add(event.event(), Json.text(event)),
+                        presences.add(event.event(), Json.text(PresenceJson.Event.of(event))));
             }
         }
         if (missed) {
             history.skip();
-            broadcast(reset("overrun"));
+            presences.skip();
+            broadcast(reset("overrun", false), reset("overrun", true));
         }
     }
 
-    private byte[] reset(String reason) {
-        return history.outside("reset", Json.text(ResetJson.of(reason, current)));
+    private byte[] reset(String reason, boolean isWithoutRight) {
+        ResetJson whole = ResetJson.of(reason, current);
+        return history.outside("reset", Json.text(isWithoutRight ? PresenceJson.Reset.of(whole) : whole));
     }
 
-    private void broadcast(byte[] bytes) {
+    private void broadcast(byte[] whole, byte[] presence) {
         for (EventStream stream : List.copyOf(streams)) {
-            if (!stream.offer(bytes)) {
+            if (!stream.offer(stream.isWithoutRight() ? presence : whole)) {
                 // Otherwise its unread events would be held forever, or it would miss some without knowing.
                 streams.remove(stream);
                 dropped.incrementAndGet();
@@ -119,7 +128,7 @@ public final class EventHub implements AutoCloseable {
 
     /** Keeps connections alive and detects dead ones. */
     public void heartbeat() {
-        broadcast(HEARTBEAT);
+        broadcast(HEARTBEAT, HEARTBEAT);
     }
 
     /** Reserves a listener slot; returns false if none is free. */
@@ -135,8 +144,9 @@ public final class EventHub implements AutoCloseable {
     void join(EventStream stream, @Nullable String lastEventId) {
         run(() -> {
             drain();
-            List<byte[]> first =
-                    history.after(lastEventId).orElseGet(() -> List.of(reset(lastEventId == null ? "first" : "gone")));
+            List<byte[]> first = (stream.isWithoutRight() ? presences : history)
+                    .after(lastEventId)
+                    .orElseGet(() -> List.of(reset(lastEventId == null ? "first" : "gone", stream.isWithoutRight())));
             streams.add(stream);
             stream.offer(concatenate(first));
         });

@@ -50,7 +50,7 @@ public final class EventRoutes {
         context.future(() -> {
             request.getAsyncContext().setTimeout(0);
             AsyncResponse asyncResponse = new AsyncResponse(out, MAX_QUEUED);
-            EventStream stream = new Stream(asyncResponse, request);
+            EventStream stream = new Stream(asyncResponse, request, AccessCheck.isWithoutRight(context));
             asyncResponse.done().whenComplete((nothing, failure) -> hub.leave(stream));
             hub.join(stream, lastEventId);
             out.setWriteListener(asyncResponse);
@@ -62,7 +62,8 @@ public final class EventRoutes {
         context.status(200).contentType("text/event-stream; charset=utf-8").header("Cache-Control", "no-cache");
     }
 
-    private record Stream(AsyncResponse asyncResponse, HttpServletRequest request) implements EventStream {
+    private record Stream(AsyncResponse asyncResponse, HttpServletRequest request, boolean isWithoutRight)
+            implements EventStream {
         @Override
         public boolean offer(byte[] bytes) {
             return asyncResponse.offer(bytes);

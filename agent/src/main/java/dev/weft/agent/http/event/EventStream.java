@@ -2,6 +2,9 @@ package dev.weft.agent.http.event;
 
 /** One listener, as the hub sees it. */
 interface EventStream {
+    /** Whether it may learn only who is up. */
+    boolean isWithoutRight();
+
     /** Queues bytes to send; returns false if the listener has fallen behind. */
     boolean offer(byte[] bytes);
 

@@ -1,6 +1,7 @@
 package dev.weft.agent.http.monitoring;
 
 import dev.weft.agent.announcement.OwnServices;
+import dev.weft.agent.http.connection.AccessCheck;
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.json.HealthJson;
 import dev.weft.agent.http.view.AgentNode;
@@ -17,12 +18,18 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The routes for supervisors and monitoring. */
 public final class OperationsRoutes {
     private static final int MAX_PORT = 65_535;
     private static final Set<String> TARGET_PARAMETERS = Set.of("service", "port");
+
+    /** The lines of the metrics that tell no more than the agent's health, and who is up. */
+    private static final Pattern OPEN_METRICS = Pattern.compile(
+            "(# \\w+ )?weft_(healthy|ready|warnings|enforcement_failed|members|member_missed|tunnel_up)[ {].*");
 
     private final AgentNode agent;
     private final Metrics metrics;
@@ -48,11 +55,19 @@ public final class OperationsRoutes {
     }
 
     private void metrics(Context context) throws IOException {
-        Answers.write(context, 200, MetricsText.CONTENT_TYPE, metrics.text().getBytes(StandardCharsets.UTF_8));
+        String text = metrics.text();
+        if (AccessCheck.isWithoutRight(context)) {
+            text = text.lines().filter(OPEN_METRICS.asMatchPredicate()).collect(Collectors.joining("\n", "", "\n"));
+        }
+        Answers.write(context, 200, MetricsText.CONTENT_TYPE, text.getBytes(StandardCharsets.UTF_8));
     }
 
     private static void health(Context context, List<String> reasons) throws IOException {
-        Answers.write(context, reasons.isEmpty() ? 200 : 503, Answers.JSON, Json.bytes(HealthJson.of(reasons)));
+        // A reason may name addresses, routes and files.
+        List<String> told = !reasons.isEmpty() && AccessCheck.isWithoutRight(context)
+                ? List.of("'sudo weft status' says why")
+                : reasons;
+        Answers.write(context, reasons.isEmpty() ? 200 : 503, Answers.JSON, Json.bytes(HealthJson.of(told)));
     }
 
     private void targets(Context context) throws IOException {
@@ -65,6 +80,14 @@ public final class OperationsRoutes {
         String port = context.queryParam("port");
         if (service != null && port != null) {
             throw Problem.ofField("port", "a service has its own port: give service or port, not both");
+        }
+        // Their attributes hold public endpoints and the state of the rules.
+        if (service != null
+                && !service.equals(OwnServices.METRICS)
+                && OwnServices.FOLLOWING_SETTINGS.contains(service)
+                && AccessCheck.isWithoutRight(context)) {
+            throw new Problem(
+                    403, "'" + service + "' is the agents' own service: ask for it on the agent's Unix socket");
         }
         String offered = service == null && port == null ? OwnServices.METRICS : service;
         Answers.json(context, PrometheusTargets.of(agent.controlPlane().snapshot(), offered, port(port)));

@@ -1,4 +1,4 @@
-// How this browser reaches the agent: on the same machine, or through the mesh, where every request needs a session.
+// How this browser reaches the agent: on the same machine, or through the mesh. Either way it needs a session.
 
 import { Session } from './session.js';
 
@@ -14,8 +14,7 @@ export const server = { name: 'this machine' };
 export const SELF = isOnMesh ? 'serves this page' : 'this machine';
 
 /** @returns {Record<string, string>} */
-export const headersToRead = () =>
-  isOnMesh && session.token !== null ? { Authorization: `Bearer ${session.token}` } : {};
+export const headersToRead = () => (session.token === null ? {} : { Authorization: `Bearer ${session.token}` });
 
 /** Why nothing comes back. Once its session has ended, a device finds the port closed. */
 export const SILENCE = isOnMesh

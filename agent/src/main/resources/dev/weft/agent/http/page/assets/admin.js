@@ -1,4 +1,4 @@
-// An admin's session, which 'weft page --admin' opens. The agent decides what it may do; the page only hides what would be refused.
+// The session that 'weft page' opens, an admin's with --admin. The agent decides what it may do; the page only hides what would be refused.
 
 import { isOnMesh, server, session } from './access.js';
 import { button, byId, el, say } from './dom.js';
@@ -15,7 +15,7 @@ let explanation = null;
 /** The `id` and the `device` of the last session. */
 let own = {};
 
-const linkCommand = () => `sudo weft page --admin${isOnMesh ? ` --for ${own.device ?? 'DEVICE'}` : ''}`;
+const linkCommand = (option = ' --admin') => `sudo weft page${option}${isOnMesh ? ` --for ${own.device ?? 'DEVICE'}` : ''}`;
 
 /** `admin` or `owner` in a session, and else `none`. */
 export const role = () => byId('app').dataset.role;
@@ -43,7 +43,7 @@ export function resume() {
     const isLink = session.takeToken();
     if (session.token === null || await holds()) return;
     session.keep(isLink ? before : null);
-    if (session.token === null || !await holds()) showEnded(isLink ? 'That link was used before, has expired, or is for another machine.' : 'The admin session has ended.');
+    if (session.token === null || !await holds()) showEnded(isLink ? 'That link was used before, has expired, or is for another machine.' : `The ${role() === 'none' ? '' : 'admin '}session has ended.`);
   });
   return resuming;
 }
@@ -54,10 +54,10 @@ async function holds() {
     const answer = await session.request('POST', '/v1/console/session', { signal: AbortSignal.timeout(ANSWER_WITHIN_MILLIS) });
     const { token, secondsLeft, role: granted, id, device } = await answer.json();
     const given = granted === 'reader' ? 'none' : granted;
+    const isNew = given !== role() || id !== own.id;
     own = { id, device };
     session.keep(token);
     if (explanation?.isShown && given !== 'none') explanation.close();
-    const isNew = given !== role();
     byId('app').dataset.role = given;
     if (isNew) dispatchEvent(new Event('session'));
     say(byId('session'), given === 'none' ? 'Read-only' : `${given === 'owner' ? 'Owner' : 'Admin'} for ${words.span(secondsLeft)}`);
@@ -71,9 +71,19 @@ async function holds() {
 function showEnded(why) {
   session.keep(null);
   byId('app').dataset.role = 'none';
-  say(byId('session'), 'Read-only');
+  showClosed();
   byId('ended').hidden = why === '';
   byId('ended').replaceChildren(why, ' ', button('plain', explainSession, 'Get a new link'));
+}
+
+/** Without a session the agent tells the page nothing. */
+export function showClosed() {
+  say(byId('session'), 'No session');
+  say(byId('freshness'), `'${linkCommand('')}' prints a link`);
+  byId('app').classList.add('stale');
+  byId('verdict').className = 'verdict doubt';
+  say(byId('headline'), 'This page needs a link');
+  say(byId('facts'), `Run '${linkCommand('')}' on ${server.name}, and open the link that it prints.`);
 }
 
 const end = (id) => send('DELETE', `/v1/console/sessions/${id}`);
@@ -82,7 +92,7 @@ const end = (id) => send('DELETE', `/v1/console/sessions/${id}`);
 export function explainSession() {
   if (role() === 'none') {
     explanation = openSheet('Make changes from this page',
-      paragraph(`This page is read-only. To invite machines, add phones, approve routes and sign rules, run this on ${server.name}, which must be an owner${isOnMesh ? '' : ' or an admin'}:`),
+      paragraph(`To invite machines, add phones, approve routes and sign rules, run this on ${server.name}, which must be an owner${isOnMesh ? '' : ' or an admin'}:`),
       pasteable(linkCommand()),
       paragraph('Then open the link that it prints. The link works once, and the session ends by itself.'));
     return;

@@ -1,8 +1,8 @@
 // Puts the page together: what the agent tells goes to each part of it.
 
-import { isOnMesh, server } from './access.js';
+import { server, session } from './access.js';
 import * as activity from './activity.js';
-import { resume } from './admin.js';
+import { resume, showClosed } from './admin.js';
 import { Detail } from './detail.js';
 import { byId, say } from './dom.js';
 import { duties } from './duties.js';
@@ -83,8 +83,8 @@ async function restore() {
   if (member !== null) explain(member);
 }
 
-// On the mesh, even reading needs the session that the link opens.
-if (isOnMesh) await resume();
+// Even reading needs the session that the link opens.
+await resume();
 
 follow({
   fresh(toldMembers, toldStatus, rules, toldGuests, routes) {
@@ -120,6 +120,10 @@ follow({
   },
   stale(error) {
     byId('app').classList.add('stale');
+    if (session.token === null) {
+      showClosed();
+      return;
+    }
     const since = lastNews === null ? '' : ` Last updated ${words.time(lastNews)}.`;
     say(byId('freshness'), `Out of date: ${error.message}.${since}`);
     if (!past.view) showNoVerdict();

@@ -1,6 +1,6 @@
 // Asks the agent, and is told by it, as long as somebody looks. A page in the background costs the agent nothing.
 
-import { headersToRead, isOnMesh, SILENCE } from './access.js';
+import { headersToRead, isOnMesh, session, SILENCE } from './access.js';
 
 const PAUSE_MILLIS = 5_000;
 const PAUSE_AFTER_FAILURE_MILLIS = 2_000;
@@ -48,6 +48,7 @@ export function follow({ fresh, stale }) {
     }
     asking = true;
     try {
+      if (session.token === null) throw new Error('this browser has no session');
       const [{ members, hostNames, guests = [] }, status, rules, routes] = await Promise.all([read('/v1/members'), read('/v1/status'),
         read('/v1/rules').catch(() => null), read('/v1/routes')]);
       fresh(members.map((member) => ({ ...member, hostName: hostNames[member.id] })), status, rules, guests, routes);
@@ -62,14 +63,14 @@ export function follow({ fresh, stale }) {
   }
 
   function listen() {
-    // A stream could not send the session's secret.
+    // A stream cannot send the session's secret. On this machine it tells who is up without one, which is enough to look again.
     if (isOnMesh || document.hidden || (stream !== null && stream.readyState !== EventSource.CLOSED)) return;
     stream = new EventSource('/v1/events');
     for (const name of EVENTS) stream.addEventListener(name, () => schedule(PAUSE_AFTER_EVENT_MILLIS));
     stream.addEventListener('error', () => schedule(0));
   }
 
-  addEventListener('signed', () => schedule(0));
+  for (const name of ['signed', 'session']) addEventListener(name, () => schedule(0));
   document.addEventListener('visibilitychange', () => {
     if (document.hidden) {
       stream?.close();
