@@ -6,7 +6,7 @@ source "$root/tools/package.sh"
 
 container_seconds=1200 # on a busy machine; else some 3 minutes
 
-container() { # nothing, or --from and a weft_….deb to upgrade from, or --joins, --boot or --evening
+container() { # nothing, or --from and a weft_….deb to upgrade from, with the chat's beside it, or --joins, --boot or --evening
     local base from=
     if [[ ${1:-} == --joins && $# -le 2 ]]; then
         joins "${@:2}"
@@ -108,9 +108,11 @@ upgrades() { # the package to begin with, or nothing: what the container install
     cp "$packages"/weft-chat_*.deb "$folder/chat.deb"
     if [[ -n $1 ]]; then
         cp "$1" "$folder/first.deb"
+        cp "${1%/*}/weft-chat_${1##*/weft_}" "$folder/first-chat.deb" # today's needs today's agent
         cp "$built" "$folder/next.deb"
     else
         cp "$built" "$folder/first.deb"
+        cp "$folder/chat.deb" "$folder/first-chat.deb"
         repack "$built" next "$folder"
     fi
     repack "$built" spoilt "$folder" usr/lib/weft/weft.jar

@@ -3,6 +3,7 @@ package dev.weft.agent.daemon;
 import dev.weft.agent.hosts.WantedNames;
 import dev.weft.agent.instance.FolderOwner;
 import dev.weft.agent.instance.SocketLocation;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -28,12 +29,20 @@ public record AgentPaths(Path stateFolder, Path socket, Path configFile) {
     public static final String PHRASE_FILE = "recovery-phrase";
 
     private static final Path SOCKET_BASE = Path.of("/run/weft");
+    private static final Path CHAT_SOCKETS = Path.of("/run/weft-chat");
     private static final Path CONFIG_BASE = Path.of("/etc/weft");
     private static final Pattern INSTANCE = Pattern.compile("[a-z0-9][a-z0-9-]{0,30}");
 
     /** Where an agent that may not write the hosts file leaves the members' names: beside its socket. */
     public Path wantedNames() {
         return socket.resolveSibling(WantedNames.FILE);
+    }
+
+    /** The socket for the chat's service, where the package has made the folder that lets that in. */
+    Optional<Path> chatSocket() {
+        return instance()
+                .filter(name -> Files.isDirectory(CHAT_SOCKETS))
+                .map(name -> CHAT_SOCKETS.resolve(name + ".sock"));
     }
 
     /** The paths of the default instance. */

@@ -16,9 +16,6 @@ import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Loops;
-import java.io.IOException;
-import java.nio.channels.ServerSocketChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
@@ -44,9 +41,8 @@ public final class AgentServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AgentServer.class);
 
     private final AgentNode agent;
-    private final ListenAddresses listen;
     private final long requestWithinMillis;
-    private final ServerSocketChannel socket;
+    private final List<SocketFile.Open> sockets;
     private final MembershipTimes times = new MembershipTimes(Clock.system());
     private final Loops.Loop maintenance = Loops.ofProcess().open("http-ports");
     private final ScheduledExecutorService worker = Surroundings.current().worker("http-worker");
@@ -60,10 +56,10 @@ public final class AgentServer implements AutoCloseable {
     /** Null until the first connection. */
     private volatile @Nullable HttpServer server;
 
-    private AgentServer(AgentNode agent, ListenAddresses listen, ServerSocketChannel socket, long requestWithinMillis) {
+    private AgentServer(
+            AgentNode agent, ListenAddresses listen, List<SocketFile.Open> sockets, long requestWithinMillis) {
         this.agent = agent;
-        this.listen = listen;
-        this.socket = socket;
+        this.sockets = sockets;
         this.requestWithinMillis = requestWithinMillis;
         this.ports = new TcpListeners(listen, activation);
         this.keeper =
@@ -77,7 +73,7 @@ public final class AgentServer implements AutoCloseable {
                 Long.toString(Clock.system().epochSeconds(), Character.MAX_RADIX),
                 agent.controlPlane().snapshot(),
                 worker);
-        activation.watch(socket);
+        sockets.forEach(socket -> activation.watch(socket.channel()));
         maintain();
         hub.listenTo(agent.controlPlane());
         timesSubscription = agent.controlPlane().subscribe((snapshot, events) -> {
@@ -101,7 +97,7 @@ public final class AgentServer implements AutoCloseable {
     }
 
     static AgentServer start(AgentNode agent, ListenAddresses listen, long requestWithinMillis) {
-        AgentServer server = new AgentServer(agent, listen, SocketFile.listen(listen.socket()), requestWithinMillis);
+        AgentServer server = new AgentServer(agent, listen, SocketFile.listen(listen), requestWithinMillis);
         server.activation.start();
         return server;
     }
@@ -118,8 +114,7 @@ public final class AgentServer implements AutoCloseable {
     }
 
     private HttpServer httpServer() {
-        return new HttpServer(
-                agent, socket, listen.socket(), ports, keeper, decisions, hub, times, requestWithinMillis);
+        return new HttpServer(agent, sockets, ports, keeper, decisions, hub, times, requestWithinMillis);
     }
 
     /**
@@ -181,7 +176,7 @@ public final class AgentServer implements AutoCloseable {
         worker.shutdownNow();
     }
 
-    /** Stops listening and removes the socket. */
+    /** Stops listening and removes the sockets. */
     @Override
     public void close() {
         activation.close();
@@ -192,12 +187,7 @@ public final class AgentServer implements AutoCloseable {
         if (serving != null) {
             serving.stop();
         }
-        try {
-            ports.close();
-            socket.close();
-            Files.deleteIfExists(listen.socket());
-        } catch (IOException e) {
-            throw new SocketException("cannot remove " + listen.socket() + ": " + e, e);
-        }
+        ports.close();
+        sockets.forEach(SocketFile.Open::close);
     }
 }

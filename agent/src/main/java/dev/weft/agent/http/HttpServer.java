@@ -3,6 +3,7 @@ package dev.weft.agent.http;
 import dev.weft.agent.decision.Decisions;
 import dev.weft.agent.http.connection.Connectors;
 import dev.weft.agent.http.connection.SlowClients;
+import dev.weft.agent.http.connection.SocketFile;
 import dev.weft.agent.http.connection.TcpListeners;
 import dev.weft.agent.http.connection.Transport;
 import dev.weft.agent.http.console.Console;
@@ -18,8 +19,6 @@ import dev.weft.program.http.ProblemErrorHandler;
 import io.javalin.Javalin;
 import io.javalin.config.JavalinConfig;
 import io.javalin.util.JavalinException;
-import java.nio.channels.ServerSocketChannel;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -52,14 +51,12 @@ final class HttpServer {
     /**
      * Builds the server without starting it.
      *
-     * @param listening the Unix socket, on which this process is already listening
-     * @param socket that socket's path
+     * @param sockets the Unix sockets
      * @param ports the additional TCP ports
      */
     HttpServer(
             AgentNode agent,
-            ServerSocketChannel listening,
-            Path socket,
+            List<SocketFile.Open> sockets,
             TcpListeners ports,
             Doorkeeper keeper,
             Decisions decisions,
@@ -71,12 +68,12 @@ final class HttpServer {
         this.slowClients = new SlowClients(clock, requestWithinMillis);
         this.javalin = Javalin.create(config -> {
             configure(config);
-            config.jetty.addConnector((server, configuration) -> {
+            sockets.forEach(socket -> config.jetty.addConnector((server, configuration) -> {
                 http = configuration;
-                var connector = Connectors.socket(server, configuration, listening, socket);
+                var connector = Connectors.socket(server, configuration, socket);
                 connector.addEventListener(slowClients.connections());
                 return connector;
-            });
+            }));
             Console console = new Console(keeper, agent.controlPlane(), agent.routing(), agent::rules);
             // Longer responses are compressed for clients that support it.
             config.routes.before(context -> context.header("Vary", "Accept-Encoding"));

@@ -8,6 +8,7 @@ import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Service;
 import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.program.client.HttpReply;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -95,6 +97,34 @@ class AccessPointsTest {
             TestHttp.problem(ask(address, request("POST", "/healthz", "10.86.0.17")), 403, "Unix socket");
             assertThat(server).isNotNull();
         }
+    }
+
+    @Test
+    void theChatReadsTheMembersAndAnnouncesItselfAndNothingElse() throws IOException {
+        TestHttp chat = new TestHttp(socket.resolveSibling("chat.sock"));
+        List<String> needed = List.of(
+                "GET /v1/status",
+                "GET /v1/members",
+                "GET /v1/events",
+                "GET /v1/members/{idOrName}/explain",
+                "GET /v1/access");
+        try (AgentServer server = AgentServer.start(agent, new ListenAddresses(socket, chat.socket(), null, 0))) {
+            assertThat(chat.send("PUT", "/v1/services/chat", "{\"port\":51824}").status())
+                    .isEqualTo(200);
+            for (String route : WithoutARightTest.routes(new TestHttp(socket))) {
+                String[] words = route.replaceAll("\\{\\w+}", "node2").split(" ", -1);
+                if (!needed.contains(route)) {
+                    TestHttp.problem(chat.send(words[0], words[1], "{}"), 403, "the chat's socket");
+                } else if (!route.endsWith("/events")) {
+                    assertThat(chat.get(words[1]).status())
+                            .as(route)
+                            .isEqualTo(new TestHttp(socket).get(words[1]).status());
+                }
+            }
+            assertThat(agent.services).extracting(Service::name).containsExactly("chat");
+            assertThat(server).isNotNull();
+        }
+        assertThat(chat.socket()).doesNotExist();
     }
 
     @Test

@@ -90,7 +90,7 @@ final class AgentHttp {
             case NO_PERMISSION ->
                 "no permission to use the agent's socket " + socket + ": only root and the group '"
                         + SocketFailure.group(socket)
-                        + "' have it. 'sudo weft-chat setup' runs the daemon with that group";
+                        + "' have it. 'sudo weft-chat setup' runs the daemon with the access that it needs";
             case NO_AGENT ->
                 "no agent listens on " + socket + ": start it (weft up), or name its socket with --agent-socket";
             case OTHER -> SocketFailure.describe(socket, e);

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The system unit that runs one user's daemon. Unlike a user unit, it can give the daemon the group of the agent's
+ * The system unit that runs one user's daemon. Unlike a user unit, it can give the daemon the group of the chat's
  * socket without a new login, and starts with the machine.
  */
 final class ChatService {
@@ -69,7 +69,10 @@ final class ChatService {
         run("systemctl", "restart", unit);
     }
 
-    /** The unit is written for a user's own manager, so this replaces what depends on that. */
+    /**
+     * The unit is written for a user's own manager, so this replaces what depends on that. The package's system.conf
+     * gives it its group.
+     */
     static String text(String instance, String user, Path folder, List<String> options) {
         String arguments = Stream.concat(
                         Stream.of("--instance", instance, "--state", folder.toString()), options.stream())
@@ -83,7 +86,6 @@ final class ChatService {
 
                 [Service]
                 User=%s
-                SupplementaryGroups=weft
                 ExecStartPre=
                 ExecStart=
                 ExecStart=/usr/bin/weft-chat run %s

@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Needs no privileges, only access to the agent's socket, which the group weft has. 'weft-chat setup' runs it",
-            "as a service instead. Waits for an agent that is not running yet. Ends cleanly on SIGTERM.",
+            "as a service instead, with fewer rights. Waits for an agent that is not running yet. Ends cleanly on SIGTERM.",
             "The address that it prints lets a browser on this machine in; anyone who knows it can read and write.",
             "",
             "Examples:",
@@ -47,7 +47,8 @@ final class RunCommand extends ChatCommand {
     @Option(
             names = "--agent-socket",
             paramLabel = "FILE",
-            description = "Where the agent listens (default: $WEFT_SOCKET, else that of the instance).")
+            description =
+                    "Where the agent listens (default: $WEFT_CHAT_SOCKET, $WEFT_SOCKET, else that of the instance).")
     private @Nullable Path agentSocket;
 
     @Option(
@@ -172,6 +173,10 @@ final class RunCommand extends ChatCommand {
     private Path socket() {
         if (agentSocket != null) {
             return agentSocket;
+        }
+        String ofUnit = parent().environment().getOrDefault("WEFT_CHAT_SOCKET", "");
+        if (!ofUnit.isEmpty()) {
+            return Path.of(ofUnit);
         }
         String named = parent().environment().getOrDefault("WEFT_SOCKET", "");
         String instance = instance();

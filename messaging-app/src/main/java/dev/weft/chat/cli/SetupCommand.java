@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Needs root. The user keeps their identity and history, and a daemon that runs is taken over with its options.",
-            "The daemon gets the group weft, and with it that user can change whatever this machine may in the network.",
+            "The daemon gets the group weft-chat, with which it reads the members and announces itself.",
             "",
             "Examples:",
             "  sudo weft-chat setup",

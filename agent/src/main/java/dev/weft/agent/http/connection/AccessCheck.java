@@ -22,6 +22,10 @@ public final class AccessCheck {
     private static final Pattern OPEN = Pattern.compile(
             "(GET|HEAD) /(healthz|readyz|metrics|openapi\\.json|v1/(members|events|sd/prometheus|auth(/.*)?))");
 
+    /** All that the chat needs. It parses what other machines send, so it must not be able to decide anything. */
+    private static final Pattern OF_CHAT =
+            Pattern.compile("GET /v1/(status|events|access|members(/[^/]+/explain)?)|PUT /v1/services/chat");
+
     private static final String WITHOUT_RIGHT = AccessCheck.class.getName();
 
     private static final Set<String> READING = Set.of("GET", "HEAD");
@@ -70,6 +74,13 @@ public final class AccessCheck {
     public static void check(Context context, Sessions sessions) {
         AccessPoint accessPoint = AccessPoint.of(context.req());
         if (accessPoint == AccessPoint.SOCKET) {
+            return;
+        } else if (accessPoint == AccessPoint.CHAT) {
+            if (!matches(OF_CHAT, context)) {
+                throw new Problem(
+                        403,
+                        "the chat's socket only shows the members and announces the chat: use the agent's Unix socket");
+            }
             return;
         }
         String host = context.header("Host");

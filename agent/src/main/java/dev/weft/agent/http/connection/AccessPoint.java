@@ -6,6 +6,8 @@ import jakarta.servlet.http.HttpServletRequest;
 enum AccessPoint {
     /** The Unix socket: full access for anyone who can open it. */
     SOCKET,
+    /** The chat's Unix socket: the members, and the announcement of the chat. */
+    CHAT,
     /** The TCP port for programs on this machine: health and who is up, and more in a session. */
     LOCAL,
     /** The TCP port on the mesh addresses: metrics and health only. */

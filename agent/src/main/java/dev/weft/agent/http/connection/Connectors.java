@@ -3,8 +3,6 @@ package dev.weft.agent.http.connection;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.channels.ServerSocketChannel;
-import java.nio.file.Path;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.server.AbstractConnector;
 import org.eclipse.jetty.server.HttpConfiguration;
@@ -26,10 +24,14 @@ public final class Connectors {
 
     private Connectors() {}
 
-    /** @param listening the socket, on which this process is already listening */
-    public static AbstractConnector socket(
-            Server server, HttpConfiguration http, ServerSocketChannel listening, Path socket) {
-        return limited(Transport.current().unix(server, new HttpConnectionFactory(http), listening, socket));
+    /** Serves a socket on which this process is already listening. */
+    public static AbstractConnector socket(Server server, HttpConfiguration http, SocketFile.Open socket) {
+        return limited(Transport.current()
+                .unix(
+                        server,
+                        marked(http, socket.isForChat() ? AccessPoint.CHAT : AccessPoint.SOCKET),
+                        socket.channel(),
+                        socket.path()));
     }
 
     private static AbstractConnector limited(AbstractConnector connector) {
@@ -85,13 +87,17 @@ public final class Connectors {
 
     private static AbstractConnector tcp(Server server, HttpConfiguration http, TcpListeners.Port port)
             throws IOException {
+        return limited(Transport.current().tcp(server, marked(http, port.accessPoint()), port.socket()));
+    }
+
+    private static HttpConnectionFactory marked(HttpConfiguration http, AccessPoint accessPoint) {
         HttpConfiguration marked = new HttpConfiguration(http);
         marked.addCustomizer((request, headers) -> {
-            request.setAttribute(port.accessPoint().attribute(), port.accessPoint());
+            request.setAttribute(accessPoint.attribute(), accessPoint);
             request.setAttribute(
                     SOURCE, sourceOf(request.getConnectionMetaData().getConnection()));
             return request;
         });
-        return limited(Transport.current().tcp(server, new HttpConnectionFactory(marked), port.socket()));
+        return new HttpConnectionFactory(marked);
     }
 }

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -26,6 +27,31 @@ public final class SocketFile {
             PosixFilePermission.OTHERS_READ, PosixFilePermission.OTHERS_WRITE, PosixFilePermission.OTHERS_EXECUTE);
 
     private SocketFile() {}
+
+    /** A socket on which this process listens. */
+    public record Open(Path path, ServerSocketChannel channel, boolean isForChat) {
+        /** Also removes its file. */
+        public void close() {
+            try {
+                channel.close();
+                Files.deleteIfExists(path);
+            } catch (IOException e) {
+                throw new SocketException("cannot remove " + path + ": " + e, e);
+            }
+        }
+    }
+
+    /** Listens on all Unix sockets of an agent, or on none. */
+    public static List<Open> listen(ListenAddresses addresses) {
+        Open own = new Open(addresses.socket(), listen(addresses.socket()), false);
+        Path chat = addresses.chatSocket();
+        try {
+            return chat == null ? List.of(own) : List.of(own, new Open(chat, listen(chat), true));
+        } catch (SocketException e) {
+            own.close();
+            throw e;
+        }
+    }
 
     /**
      * Listens on a socket that no other process serves.
