@@ -288,7 +288,10 @@ public final class AgentLauncher {
     private static ListenAddresses listen(AgentPaths paths, AgentConfig config) {
         Endpoint local = config.httpListen();
         return new ListenAddresses(
-                paths.socket(), local == null ? null : local.toSocketAddress(), config.metricsPort());
+                paths.socket(),
+                paths.chatSocket().orElse(null),
+                local == null ? null : local.toSocketAddress(),
+                config.metricsPort());
     }
 
     private static DnsSettings dns(AgentConfig config, LocalSettings settings) {
