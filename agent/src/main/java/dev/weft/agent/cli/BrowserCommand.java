@@ -181,7 +181,7 @@ final class BrowserCommand extends WeftCommand {
         Login user = Login.of(
                         FolderOwner.isRoot()
                                 ? environment.getOrDefault("SUDO_USER", "root")
-                                : System.getProperty("user.name"))
+                                : System.getProperty("user.name", ""))
                 .filter(found -> found.uid() != 0)
                 .orElseThrow(() -> new CliException("a browser should not run as root: " + paste));
         if (!ProcessRunner.local().has(OPENER)) {
