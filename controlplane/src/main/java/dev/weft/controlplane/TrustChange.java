@@ -6,6 +6,7 @@ import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.identity.RecoveryPhrase;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A change of who belongs to the network, or of who may decide. {@link Governance#preview} shows its outcome. */
@@ -51,6 +52,13 @@ public sealed interface TrustChange {
 
     /** See {@link ControlPlane#withdrawInvite}. */
     record Withdraw(String invite) implements TrustChange {}
+
+    /**
+     * Withdraws the invites of a member that are still open after the changes before this one.
+     *
+     * @param except the names of those that stay open
+     */
+    record WithdrawAll(NodeId issuer, Set<String> except) implements TrustChange {}
 
     /** Ends the rights of the key of an admin or an owner that has left. */
     record Retire(NodeId member) implements TrustChange {}

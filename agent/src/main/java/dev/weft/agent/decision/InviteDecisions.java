@@ -73,7 +73,7 @@ public record InviteDecisions(Signer agent) {
         TakeBack back = new Removals(agent).after(vacating, body.since());
         return new Decision(
                         Stream.concat(
-                                        (back == null ? vacating : back.changes()).stream(),
+                                        Removals.withInvites(back == null ? vacating : back.changes(), old).stream(),
                                         Stream.of(successorOf(old.target().id(), body, plan)))
                                 .toList(),
                         answer(body, plan))

@@ -22,9 +22,11 @@ import dev.weft.controlplane.ledger.plan.RequestException;
 import dev.weft.controlplane.ledger.plan.Revoking;
 import dev.weft.program.http.Problem;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Sets roles, vouches for forks, and recovers the network. */
@@ -61,16 +63,22 @@ public record OwnerDecisions(Signer agent) {
     }
 
     private Decision recovery(RecoveryRequestJson request) {
-        List<TrustChange> recovery = List.of(change(request));
+        TrustChange.Recover recover = change(request);
+        List<TrustChange> recovery = List.of(recover);
         TakeBack back = new Removals(agent).after(recovery, request.since());
+        List<TrustChange> changes = new ArrayList<>(back == null ? recovery : back.changes());
+        // A machine that a thief has put out can sign nothing yet.
+        if (snapshot().standing() == Snapshot.Standing.MEMBER) {
+            recover.losses().forEach(loss -> changes.add(new TrustChange.WithdrawAll(loss.machine(), Set.of())));
+        }
         return new Decision(
-                        back == null ? recovery : back.changes(),
+                        changes,
                         signed -> RecoveryJson.of(signed.before(), signed.after()))
                 .takingBack(back)
                 .despiteExpectations();
     }
 
-    TrustChange change(RecoveryRequestJson request) {
+    TrustChange.Recover change(RecoveryRequestJson request) {
         RecoveryPhrase phrase = RequestException.checked(
                 "phrase", () -> RecoveryPhrase.parse(Objects.requireNonNullElse(request.phrase(), "")));
         List<String> names = Objects.requireNonNullElse(request.revoke(), List.of());

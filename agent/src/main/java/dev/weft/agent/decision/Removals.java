@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The decisions that put members and guests out, or take back what one of them has decided. */
@@ -42,12 +43,20 @@ public record Removals(Signer agent) {
         List<TrustChange> cut = List.of(asked.change());
         TakeBack back = after(cut, request.since());
         if (back == null) {
-            return new Decision(cut, signed -> json(asked, List.of(), signed)).revoking(List.of(asked));
+            return new Decision(withInvites(cut, asked), signed -> json(asked, List.of(), signed))
+                    .revoking(List.of(asked));
         }
         Revoking order = back.asPart(asked);
-        return new Decision(back.changes(), signed -> json(order, back.notes(), signed))
+        return new Decision(withInvites(back.changes(), asked), signed -> json(order, back.notes(), signed))
                 .revoking(List.of(order))
                 .takingBack(back);
+    }
+
+    /** Whoever has the machine may have its tokens. They close last, because a cut voids the later ones for free. */
+    static List<TrustChange> withInvites(List<TrustChange> removal, Revoking order) {
+        TrustChange withdrawal =
+                new TrustChange.WithdrawAll(order.target().id(), order.change().restored().invites());
+        return Stream.concat(removal.stream(), Stream.of(withdrawal)).toList();
     }
 
     /** What follows the removal of machines that were stolen at this time; null without a time. */

@@ -56,7 +56,8 @@ class ThrownOutTest {
         stage.await("no interface has them as peers", CUT_OFF, this::areNoPeers);
         assertThat(done.id()).isEqualTo(adminId);
         assertThat(done.cut()).isEqualTo(cut);
-        assertThat(done.openInvites()).hasSize(1);
+        assertThat(done.openInvites()).isEmpty();
+        assertThat(staying.get(0).get("/v1/invites").findValuesAsText("state")).containsOnlyOnce("withdrawn");
         assertThat(done.alsoOut()).containsExactly(new NamedNodeJson(inviteeId, "invitee"));
 
         for (Machine out : List.of(admin, invitee)) {

@@ -94,7 +94,7 @@ record BulkRevocation(DecidingCommand command, boolean json) {
                 });
     }
 
-    /** Revokes the members that were dead at this time, and still are, and leaves their invites open. */
+    /** Revokes the members that were dead at this time, and still are. */
     void deadBefore(Instant latest) {
         List<MemberJson> members = everybody().members().stream()
                 .filter(member -> member.status().equals(MemberStatus.DEAD.word())
@@ -118,7 +118,7 @@ record BulkRevocation(DecidingCommand command, boolean json) {
                 .map(member -> lines(List.of(node(member))) + ", dead since " + TimeText.local(member.since()))
                 .collect(Collectors.joining());
         RemovalJson.Request request =
-                new RemovalJson.Request(members.stream().map(MemberJson::id).toList(), null, true);
+                new RemovalJson.Request(members.stream().map(MemberJson::id).toList(), null, null);
         sign(
                 command.propose(QUESTION + list, Api.remove(request)),
                 members.stream().map(BulkRevocation::node).toList(),

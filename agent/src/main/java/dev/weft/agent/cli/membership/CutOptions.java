@@ -49,6 +49,13 @@ final class CutOptions {
                 node, cut, since == null ? null : since.time().toString(), restore);
     }
 
+    /** A line for a user who has not said since when the machine is in the wrong hands. */
+    String advice() {
+        return cut != null || since != null
+                ? ""
+                : "\nIf it was stolen, add --since TIME: otherwise all that it has decided until now stays.";
+    }
+
     /** A line that repeats the time as it was understood; empty if there is no doubt. */
     String text() {
         return since == null || since.shown().isEmpty()

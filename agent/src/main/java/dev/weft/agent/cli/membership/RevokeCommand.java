@@ -53,8 +53,8 @@ import picocli.CommandLine.Parameters;
             "What it closed after the cut stays closed, unless --restore names it: machines, invites and, for an owner,",
             "guests, approvals, names, roles and the rules. --dry-run lists them.",
             "",
-            "With a tag or several names, it also withdraws the open invites that these machines issued or that give the",
-            "tag. Without a terminal, a tag needs --yes.",
+            "It also withdraws the open invites that these machines issued, or that give the tag. Those who have joined",
+            "with them stay. Without a terminal, a tag needs --yes.",
             "",
             "Examples:",
             "  weft revoke node3",
@@ -135,7 +135,7 @@ public final class RevokeCommand extends DecidingCommand {
         RevocationRequestJson request =
                 new RevocationRequestJson(member.id(), typed.cut(), typed.since(), typed.restore());
         String question = "Revoke " + member.name() + " (" + member.id() + ", " + member.status()
-                + "). Everybody stops talking to it, for good." + cut.text();
+                + "). Everybody stops talking to it, for good." + cut.text() + cut.advice();
         boolean isOwner = member.role().equals(Role.OWNER.word());
         List<String> replacing = member.status().equals(MemberStatus.DEAD.word())
                 ? ReplaceHint.afterRevoking(this, member.id())
@@ -212,7 +212,7 @@ public final class RevokeCommand extends DecidingCommand {
         printRuleNotes(done.id());
         if (!done.openInvites().isEmpty()) {
             out().println(
-                            "Invites that it issued before, or joined with, still let machines in. If they may be in the wrong hands:");
+                            "Invites that it knows still let machines in. If they may be in the wrong hands:");
             done.openInvites().forEach(name -> out().println("  " + command() + " invite withdraw " + name));
         }
         done.notes().forEach(note -> out().println("Note: " + note + "."));

@@ -128,12 +128,14 @@ public enum Limit {
 
     /** Half of the margin is for changes other than invites and new facts, and the rest for what agents write. */
     static void requireEntries(Ledger ledger, int entries) {
-        if (entries > 0
-                && ledger.feeds().heldCount(ledger.self()) + entries
-                        > ledger.limits().entriesPerAuthor() * 15L / 16) {
+        if (entries > roomForEntries(ledger)) {
             throw new ControlPlaneException("this machine has no room for further " + ENTRIES.what
                     + ", so nothing was signed. Sign on another owner; 'weft recover' makes any member one");
         }
+    }
+
+    static long roomForEntries(Ledger ledger) {
+        return Math.max(0, ledger.limits().entriesPerAuthor() * 15L / 16 - ledger.feeds().heldCount(ledger.self()));
     }
 
     /** A recovery may use all of the margin, but must not end halfway. A chain of checkpoints may fall into it. */
