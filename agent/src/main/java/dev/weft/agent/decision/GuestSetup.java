@@ -16,6 +16,7 @@ import dev.weft.controlplane.ledger.plan.GuestPlan;
 import dev.weft.controlplane.routing.DialledAddress;
 import dev.weft.controlplane.routing.Gateway;
 import dev.weft.controlplane.routing.Guest;
+import dev.weft.controlplane.routing.Ranges;
 import dev.weft.controlplane.surroundings.Surroundings;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +51,7 @@ public record GuestSetup(
     }
 
     private Guest signed(View view) {
-        return guest.dialling(Objects.requireNonNullElse(endpoint(view).dialled(gateway()), DialledAddress.NAME));
+        return guest.configured(Objects.requireNonNullElse(endpoint(view).dialled(gateway()), DialledAddress.NAME), guest.exit() ? null : Ranges.routed(view));
     }
 
     private GuestEndpoint endpoint(View view) {
@@ -78,6 +79,7 @@ public record GuestSetup(
         GuestEndpoint endpoint = endpoint(view);
         if (isStated(view) && !signed(view).equals(signed(plan.view()))) {
             // The gateway's router is asked only once there is a guest, and has answered with another address.
+            // Or the routes have changed meanwhile.
             signed.sequel()
                     .accept(sequel(
                             controlPlane, List.of(new TrustChange.State<>(Guest.TOPIC, guest.name(), signed(view)))));
@@ -149,7 +151,7 @@ public record GuestSetup(
 
     private boolean isStated(View view) {
         return view.facts().of(Guest.TOPIC).stream()
-                .anyMatch(fact -> fact.value().dialling(null).equals(guest));
+                .anyMatch(fact -> fact.value().configured(null, null).equals(guest));
     }
 
     private boolean isUpToDate(View view) {

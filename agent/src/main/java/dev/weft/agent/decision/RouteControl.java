@@ -17,6 +17,7 @@ import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.plan.GuestPlan;
 import dev.weft.controlplane.ledger.plan.RoutePlan;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.OfferedRoute;
@@ -80,7 +81,8 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
 
     private Decision decision(List<TrustChange> changes) {
         return new Decision(changes, signed -> listAfterChange())
-                .noting(preview -> bypasses(preview.after().view()));
+                .noting(preview -> Stream.concat(bypasses(preview.after().view()).stream(),
+ GuestPlan.lackingRoutes(preview.before().view(), preview.after().view()).stream()).toList());
     }
 
     private RoutesJson listAfterChange() {

@@ -21,7 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Writes a guest's configuration for WireGuard's apps. It names whole ranges, so that it outlasts members and routes.
+ * Writes a guest's configuration for WireGuard's apps. It names only the ranges in use, because a wider one would take
+ * the local network from the device.
  */
 public final class GuestConfiguration {
     private static final String INTERFACE = "[Interface]\n";
@@ -49,8 +50,7 @@ public final class GuestConfiguration {
             // With a default route, every app keeps the tunnel's own packets out of the tunnel.
             ranges.addAll(Ranges.EVERYTHING);
         } else {
-            ranges.addAll(Ranges.PRIVATE);
-            addRangesInUse();
+            Stream.of(Ranges.mesh(view), Ranges.guests(view), Ranges.routed(view)).forEach(ranges::addAll);
             if (!NamedEndpoint.isName(host)) {
                 excludeEndpoint(Endpoint.parseAddress(host.replaceAll("[\\[\\]]", "")));
             }
@@ -58,32 +58,8 @@ public final class GuestConfiguration {
         notes.add(dnsNote());
     }
 
-    private void addRangesInUse() {
-        Stream.of(
-                        Ranges.mesh(view).stream(),
-                        Ranges.guests(view).stream(),
-                        OfferedRoute.in(view).stream()
-                                .filter(route ->
-                                        route.isApproved() && !route.offer().isExit())
-                                .map(route -> route.offer().range()))
-                .flatMap(Function.identity())
-                .filter(range -> ranges.stream().noneMatch(wide -> wide.contains(range)))
-                .forEachOrdered(ranges::add);
-    }
-
-    /**
-     * Keeps wg-quick from routing the tunnel's own packets into it. A private range gives way to what the network uses
-     * of it: its fragments around the endpoint would be narrow enough to capture the device's own network.
-     */
+    /** Keeps wg-quick from routing the tunnel's own packets into it. */
     private void excludeEndpoint(InetAddress endpoint) {
-        for (IpPrefix wide : Ranges.PRIVATE) {
-            if (wide.contains(endpoint)) {
-                ranges.remove(wide);
-                addRangesInUse();
-                notes.add("the endpoint lies in " + Ranges.text(wide) + ", so the configuration names only the parts of"
-                        + " that range that are in use; add the guest again after approving another route in it");
-            }
-        }
         IpPrefix hole = endpoint instanceof Inet4Address
                 ? IpPrefix.host(endpoint)
                 : new IpPrefix(endpoint, IPV6_SUBNET_LENGTH).network();

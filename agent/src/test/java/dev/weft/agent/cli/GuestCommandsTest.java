@@ -249,7 +249,7 @@ class GuestCommandsTest {
 
         Guest moved = only();
         assertThat(moved.key()).isNotEqualTo(phone.key());
-        assertThat(moved.dialling(null))
+        assertThat(moved.configured(null, null))
                 .isEqualTo(new Guest("phone", moved.key(), 7, mesh.id(third), null, phone.tags(), false, phone.key()));
         assertThat(mayReach(moved.id(), 1)).isTrue();
         assertThat(mayReach(mesh.id(second), 1)).isFalse();

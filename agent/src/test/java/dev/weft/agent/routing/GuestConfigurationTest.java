@@ -61,8 +61,14 @@ class GuestConfigurationTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"gate.example", "203.0.113.7", "[2001:db8::7]"})
-    void aPublicEndpointLeavesThePrivateRangesWhole(String host) {
-        assertThat(allowed(host, false)).isEqualTo(Ranges.PRIVATE);
+    void onlyTheRangesInUseAreTunnelled(String host) {
+        List.of("192.168.7.0/24", "192.168.7.128/25", "fd00:9::/64").forEach(this::route);
+
+        assertThat(allowed(host, false))
+                .hasSize(6)
+                .contains(IpPrefix.parse("192.168.7.0/24"), IpPrefix.parse("fd00:9::/64"))
+                .containsAll(Ranges.mesh(snapshot.view()))
+                .containsAll(Ranges.guests(snapshot.view()));
     }
 
     @ParameterizedTest
@@ -78,8 +84,7 @@ class GuestConfigurationTest {
         assertThat(List.of(endpoint, neighbour)).noneMatch(address -> isTunnelled(host, address));
         assertThat(Stream.concat(Ranges.mesh(snapshot.view()).stream(), Ranges.guests(snapshot.view()).stream()))
                 .allMatch(used -> allowed(host, false).stream().anyMatch(range -> range.contains(used)));
-        assertThat(List.of("192.168.7.20", "172.16.0.1")).allMatch(address -> isTunnelled(host, address));
-        assertThat(configuration(host, true, false).notes()).anyMatch(note -> note.contains("add the guest again"));
+        assertThat(isTunnelled(host, "192.168.7.20")).isTrue();
     }
 
     @ParameterizedTest

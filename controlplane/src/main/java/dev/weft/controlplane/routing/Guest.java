@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  * @param exit whether it sends all its traffic through the gateway
  * @param firstKey the key with which it was added; rules go on meaning the guest when it is renewed
  * @param dialled null if unknown, because version 0.7 has recorded no DNS name, and earlier ones nothing
+ * @param routes those that its configuration names; null if unknown, because they were too many to record, or because
+ *     a version before 0.9 has signed this
  */
 public record Guest(
         String name,
@@ -48,7 +51,8 @@ public record Guest(
         List<String> tags,
         boolean exit,
         PublicKey32 firstKey,
-        @Nullable DialledAddress dialled) {
+        @Nullable DialledAddress dialled,
+        @Nullable List<IpPrefix> routes) {
     public static final int MAX_GUESTS = 254;
 
     /** Fits into any path, also through a relay. */
@@ -61,6 +65,11 @@ public record Guest(
     private static final String DIALS = "dials";
     private static final String DIALS_NAME = "dials-name";
     private static final String ANNOUNCED = "announced";
+    private static final String ROUTES = "routes";
+
+    /** What a fact has left beside the other fields. */
+    private static final int MAX_ROUTES_CHARACTERS = 300;
+
     private static final byte[] ID_DOMAIN = "weft-guest".getBytes(StandardCharsets.US_ASCII);
 
     public Guest {
@@ -81,7 +90,7 @@ public record Guest(
             List<String> tags,
             boolean exit,
             PublicKey32 firstKey) {
-        this(name, key, number, gateway, expires, tags, exit, firstKey, null);
+        this(name, key, number, gateway, expires, tags, exit, firstKey, null, null);
     }
 
     /** A new guest. */
@@ -96,14 +105,14 @@ public record Guest(
         this(name, key, number, gateway, expires, tags, exit, key);
     }
 
-    /** The same guest, with a configuration that has this address. */
-    public Guest dialling(@Nullable DialledAddress address) {
-        return new Guest(name, key, number, gateway, expires, tags, exit, firstKey, address);
+    /** The same guest, with a configuration that has this address and these routes. */
+    public Guest configured(@Nullable DialledAddress address, @Nullable List<IpPrefix> named) {
+        return new Guest(name, key, number, gateway, expires, tags, exit, firstKey, address, named);
     }
 
     /** The same guest with other tags. */
     public Guest tagged(List<String> others) {
-        return new Guest(name, key, number, gateway, expires, others, exit, firstKey, dialled);
+        return new Guest(name, key, number, gateway, expires, others, exit, firstKey, dialled, routes);
     }
 
     /** Where its gateway is now, if its configuration has, or seems to have, an address that the gateway has left. */
@@ -219,7 +228,8 @@ public record Guest(
                 common,
                 exit && other.exit,
                 firstKey,
-                Objects.equals(dialled, other.dialled) ? dialled : null));
+                Objects.equals(dialled, other.dialled) ? dialled : null,
+ Objects.equals(routes, other.routes) ? routes : null));
     }
 
     private Map<String, String> fields() {
@@ -245,6 +255,10 @@ public record Guest(
             fields.put(DIALS, dialled.address().getHostAddress());
             fields.put(ANNOUNCED, Boolean.toString(dialled.wasAnnounced()));
         }
+        Optional.ofNullable(routes)
+                .map(named -> named.stream().map(Ranges::text).collect(Collectors.joining(",")))
+                .filter(text -> text.length() <= MAX_ROUTES_CHARACTERS)
+                .ifPresent(text -> fields.put(ROUTES, text));
         return fields;
     }
 
@@ -263,10 +277,22 @@ public record Guest(
                         .toList(),
                 Topic.required(fields, "exit").equals("true"),
                 PublicKey32.parse(fields.getOrDefault(FIRST_KEY, Topic.required(fields, "key"))),
-                readDialled(fields));
+                readDialled(fields),
+                readRoutes(fields.get(ROUTES)));
     }
 
     /** Earlier versions ignore the field, so nonsense in it must not make the guest unreadable. */
+    private static @Nullable List<IpPrefix> readRoutes(@Nullable String text) {
+        try {
+            return text == null
+                    ? null
+                    : Stream.of(text.split(",")).filter(range -> !range.isEmpty()).map(Ranges::parse).toList();
+        } catch (IllegalArgumentException e) {
+            return null;
+        }
+    }
+
+    /** As for the routes. */
     private static @Nullable DialledAddress readDialled(Map<String, String> fields) {
         if (fields.containsKey(DIALS_NAME)) {
             return DialledAddress.NAME;

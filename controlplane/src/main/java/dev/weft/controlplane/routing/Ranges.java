@@ -50,6 +50,18 @@ public final class Ranges {
                 new IpPrefix(AddressBytes.toAddress(ipv6), Ipv6Range.PREFIX_LENGTH));
     }
 
+    /** The ranges of the approved routes, without those that lie within another. */
+    public static List<IpPrefix> routed(View view) {
+        List<IpPrefix> all = OfferedRoute.in(view).stream()
+                .filter(route -> route.isApproved() && !route.offer().isExit())
+                .map(route -> route.offer().range())
+                .distinct()
+                .toList();
+        return all.stream()
+                .filter(range -> all.stream().noneMatch(wide -> !wide.equals(range) && wide.contains(range)))
+                .toList();
+    }
+
     public static boolean isPrivate(IpPrefix range) {
         return PRIVATE.stream().anyMatch(wide -> wide.contains(range));
     }

@@ -8,9 +8,11 @@ import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.NodeName;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.ledger.event.Phrases;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.GuestState;
 import dev.weft.controlplane.routing.OfferedRoute;
+import dev.weft.controlplane.routing.Ranges;
 import dev.weft.controlplane.routing.StrandedGuests;
 import dev.weft.controlplane.rules.MemberFinder;
 import dev.weft.controlplane.rules.MemberNames;
@@ -25,6 +27,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -93,7 +96,8 @@ public record GuestPlan(View view, NodeId self, long epochSeconds) {
                 tags(before, tags),
                 before.exit(),
                 before.firstKey(),
-                before.dialled());
+                before.dialled(),
+ before.routes());
         return changes(before, after, tags != null);
     }
 
@@ -107,6 +111,36 @@ public record GuestPlan(View view, NodeId self, long epochSeconds) {
         return guest.tags().isEmpty() || !Tags.inRules(view).isEmpty()
                 ? Optional.empty()
                 : Optional.of("no rule uses a tag yet, so its tags restrict nothing");
+    }
+
+    /** Names the guests whose configurations lack a route that a decision opens. The device itself cannot be asked. */
+    public static List<String> lackingRoutes(View before, View after) {
+        List<Guest> guests = Guest.in(after).stream()
+                .map(Fact::value)
+                .filter(guest -> !guest.exit())
+                .toList();
+        List<String> notes = new ArrayList<>();
+        OfferedRoute.in(after).stream()
+                .filter(route -> route.isApproved() && !route.offer().isExit())
+                .map(route -> route.offer().range())
+                .filter(range -> OfferedRoute.in(before).stream()
+                        .noneMatch(old -> old.isApproved() && old.offer().range().equals(range)))
+                .distinct()
+                .forEach(range -> {
+                    String text = Ranges.text(range);
+                    String remedy = "add it to Allowed IPs in the app, or run: weft guest renew NAME";
+                    listed(guests, guest -> guest.routes() != null && guest.routes().stream().noneMatch(named -> named.contains(range)))
+                            .ifPresent(names -> notes.add("as configured by Weft, " + names + " cannot reach " + text + "; " + remedy));
+                    listed(guests, guest -> guest.routes() == null)
+                            .ifPresent(names -> notes.add("the ranges of " + names + " are not recorded; if none of them holds " + text + ", " + remedy));
+                });
+        return notes;
+    }
+
+    private static Optional<String> listed(List<Guest> guests, Predicate<Guest> matches) {
+        return Optional.of(guests.stream().filter(matches).map(Guest::name).toList())
+                .filter(names -> !names.isEmpty())
+                .map(Phrases::list);
     }
 
     /** The guest that a user names. */
