@@ -13,8 +13,11 @@ public final class FeatureLevel {
     /** From this level on, an outage counts against a member. */
     public static final int OUTAGES = 5;
 
+    /** From this level on, a member's name stays reserved after it, without an owner's word. */
+    public static final int RESERVED_NAMES = 11;
+
     /** The level of this version. */
-    public static final int CURRENT = 10;
+    public static final int CURRENT = 11;
 
     /** The attribute of {@link Service#MESH} that holds the level. */
     public static final String ATTRIBUTE = "level";

@@ -116,13 +116,13 @@ final class NameCommand extends WeftCommand {
     /** Removes a name. */
     @Command(
             name = "remove",
-            description = "Remove a name that an owner has given.",
+            description = "Remove a name that an owner has given, or free that of a former member.",
             footer = {"", "Only an owner can do that.", "", "Example:", "  weft name remove nas"})
     static final class Remove extends DecidingCommand {
         @Mixin
         private ScreenOptions output;
 
-        @Parameters(paramLabel = "NAME", description = "As 'weft name' lists it.")
+        @Parameters(paramLabel = "NAME", description = "As 'weft name' lists it, or as the former member was called.")
         private String name;
 
         @Override

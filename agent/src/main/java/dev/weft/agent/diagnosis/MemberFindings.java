@@ -129,11 +129,29 @@ final class MemberFindings {
                                         + ": a version before 0.8 ignores some decisions, so its machine may be more open than the rules say"));
     }
 
+    private static Finding ofVacatedName(Member member, ReservedNames reserved, Snapshot snapshot) {
+        String name = member.name();
+        Remedy freeing = Remedy.on(
+                snapshot.view().owners().contains(snapshot.self()) ? "" : "an owner",
+                "If it is to have the name",
+                reserved.vacated().called(name).size() == 1
+                        ? "weft name remove " + name
+                        : "weft name add " + name + " --to " + member.id().shortText());
+        return Code.NAME_RESERVED
+                .found(
+                        member,
+                        "the member " + member.id().shortText() + " calls itself '" + name
+                                + "', the name of a former member, so it is reached as "
+                                + HostNames.byId(snapshot.view()).get(member.id().toString())
+                                + ". Revoke it if it took the name on purpose")
+                .mendedBy(freeing.and(renaming(member, snapshot)));
+    }
+
     private static List<Finding> ofReservedNames(Snapshot snapshot) {
         View view = snapshot.view();
         ReservedNames reserved = ReservedNames.in(view);
         Stream<Finding> members = reserved.claimants(view).stream()
-                .map(member -> Code.NAME_RESERVED
+                .map(member -> !reserved.contains(member.name()) ? ofVacatedName(member, reserved, snapshot) : Code.NAME_RESERVED
                         .found(
                                 member,
                                 "the member " + member.id().shortText() + " calls itself '" + member.name()

@@ -30,7 +30,8 @@ import java.util.stream.Stream;
 /**
  * Maps names to addresses. Every member that has not left or been revoked has a name. This includes dead members: they
  * keep their addresses, and a name must not pass to another machine when one fails. Members that share a name each get
- * their short id as a suffix, and so does one whose name an owner has given to a host or a guest.
+ * their short id as a suffix, and so does one whose name an owner has given to a host or a guest, or that has taken
+ * a former member's.
  *
  * @param network the network's name
  * @param members by id, in the order of their names
@@ -170,7 +171,7 @@ public record HostNames(
         SortedMap<String, List<String>> ambiguous = new TreeMap<>();
         for (Member member : members) {
             String label = labels.getOrDefault(member.id(), member.name());
-            if (!label.equals(member.name()) && !reserved.contains(member.name())) {
+            if (!label.equals(member.name()) && !reserved.isClaimant(member)) {
                 ambiguous
                         .computeIfAbsent(member.name(), name -> new ArrayList<>())
                         .add(label);
@@ -191,7 +192,7 @@ public record HostNames(
     private static Map<NodeId, String> labels(List<Member> members, ReservedNames reserved) {
         Map<NodeId, String> labels = new HashMap<>();
         members.forEach(
-                member -> labels.put(member.id(), reserved.contains(member.name()) ? withId(member) : member.name()));
+                member -> labels.put(member.id(), reserved.isClaimant(member) ? withId(member) : member.name()));
         boolean changed = true;
         while (changed) {
             changed = false;

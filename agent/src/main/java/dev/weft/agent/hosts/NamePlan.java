@@ -1,12 +1,14 @@
 package dev.weft.agent.hosts;
 
 import dev.weft.controlplane.ControlPlaneException;
+import dev.weft.controlplane.Member;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeName;
 import dev.weft.controlplane.naming.Alias;
 import dev.weft.controlplane.rules.KnownNames;
 import dev.weft.controlplane.rules.ReservedNames;
+import dev.weft.controlplane.rules.VacatedNames;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
@@ -34,16 +36,18 @@ public record NamePlan(View view) {
     }
 
     /** Lets the name stand for a member, whatever it stood for before. */
-    public TrustChange.State<Alias> alias(String name, String member) {
+    public TrustChange.State<?> alias(String name, String typed) {
+        Member member = KnownNames.in(view).currentMember(typed);
+        if (!isGiven(name) && member.name().equals(name) && VacatedNames.in(view).isClaimant(member)) {
+            return new TrustChange.State<>(VacatedNames.TOPIC, name, member.id());
+        }
         requireFree(name);
-        return new TrustChange.State<>(
-                Alias.TOPIC,
-                name,
-                new Alias(name, KnownNames.in(view).currentMember(member).id()));
+        return new TrustChange.State<>(Alias.TOPIC, name, new Alias(name, member.id()));
     }
 
     private void requireFree(String name) {
         if (!isGiven(name)
+                && !isVacant(name)
                 && (KnownNames.in(view).isTaken(name)
                         || HostNames.of(view).taken().contains(name))) {
             throw new ControlPlaneException(
@@ -55,8 +59,21 @@ public record NamePlan(View view) {
         return ReservedNames.in(view).hosts().contains(name);
     }
 
-    /** Empty if no owner has given the name. */
-    public Optional<TrustChange.State<NamedHost>> remove(String name) {
-        return isGiven(name) ? Optional.of(new TrustChange.State<>(GivenNames.TOPIC, name, null)) : Optional.empty();
+    private boolean isVacant(String name) {
+        ReservedNames reserved = ReservedNames.in(view);
+        return !reserved.contains(name) && reserved.vacated().isVacant(name);
+    }
+
+    /** Empty if no owner has given the name, and it is not reserved after a former member. */
+    public Optional<TrustChange.State<?>> remove(String name) {
+        if (isGiven(name)) {
+            return Optional.of(new TrustChange.State<>(GivenNames.TOPIC, name, null));
+        } else if (!isVacant(name)) {
+            return Optional.empty();
+        }
+        VacatedNames vacated = VacatedNames.in(view);
+        List<Member> waiting = vacated.called(name);
+        return Optional.of(new TrustChange.State<>(
+                VacatedNames.TOPIC, name, waiting.size() == 1 ? waiting.get(0).id() : vacated.freeing(name)));
     }
 }

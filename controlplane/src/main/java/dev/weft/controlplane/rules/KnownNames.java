@@ -71,6 +71,7 @@ public final class KnownNames {
     public record Host(String name, List<IpPrefix> addresses, NodeId givenBy) implements Named {}
 
     private final View view;
+    private final VacatedNames vacated;
     private final Pattern domain;
     private final Map<String, Alias> aliases = new TreeMap<>();
     private final Map<String, Host> hosts = new TreeMap<>();
@@ -78,6 +79,7 @@ public final class KnownNames {
 
     private KnownNames(View view) {
         this.view = view;
+        this.vacated = VacatedNames.in(view);
         this.domain = Pattern.compile("\\.((" + Pattern.quote(view.networkName()) + "\\.)?weft"
                 + OwnDomain.in(view).map(own -> "|" + Pattern.quote(own.text())).orElse("") + ")\\.?$");
         Alias.in(view).forEach(alias -> aliases.put(alias.name(), alias));
@@ -206,10 +208,18 @@ public final class KnownNames {
                 called(word),
                 nodes.stream().filter(node -> couldMean(word, node.name(), node.id())));
         return ranks.stream()
-                .map(rank -> rank.filter(wanted).toList())
+                .map(rank -> rank.filter(wanted).filter(named -> !isClaim(word, named)).toList())
                 .filter(found -> !found.isEmpty())
                 .findFirst()
                 .orElse(List.of());
+    }
+
+    /** A former member's name does not lead to a member that has taken it. Its id does. */
+    private boolean isClaim(String word, Named named) {
+        return named instanceof Node node
+                && node.name().equals(word)
+                && !node.id().toString().equals(word)
+                && vacated.isClaimant(node.member());
     }
 
     private Stream<Identified> called(String word) {
@@ -252,7 +262,8 @@ public final class KnownNames {
             return "'" + word + "' is a guest, not a member; 'weft explain " + guest.name()
                     + "' describes it, and 'weft guest set', 'renew' and 'remove' change it";
         } else if (other instanceof Node node && !isCurrent(node)) {
-            return none + " any more: it " + (node.member().status() == MemberStatus.LEFT ? "has left" : "was revoked");
+            return none + " any more: it " + (node.member().status() == MemberStatus.LEFT ? "has left" : "was revoked")
+                    + (vacated.called(word).isEmpty() ? "" : "; a member that has taken the name gets it once an owner runs 'weft name remove " + word + "'");
         }
         Stream<String> names = Stream.concat(
                 Stream.concat(hosts.keySet().stream(), aliases.keySet().stream()),

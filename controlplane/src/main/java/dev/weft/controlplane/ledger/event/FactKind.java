@@ -17,6 +17,7 @@ import dev.weft.controlplane.routing.Resident;
 import dev.weft.controlplane.routing.SealedKey;
 import dev.weft.controlplane.routing.StrandedGuests;
 import dev.weft.controlplane.rules.ReservedNames;
+import dev.weft.controlplane.rules.VacatedNames;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -40,6 +41,7 @@ public enum FactKind {
                     (alias, names) -> alias.isWithheld() ? "nobody" : names.apply(alias.member()),
                     (one, other) -> Optional.empty(),
                     key -> "weft name add " + key + " --to MEMBER")),
+    VACATED_NAME(VacatedNames.TOPIC.name(), true, EntryTopic.NAMES),
     DOMAIN(
             EntryTopic.NAMES,
             new FactDescription<>(
@@ -110,7 +112,7 @@ public enum FactKind {
 
     /** Whether the key is a name that an owner has given. */
     public boolean givesName() {
-        return this == GUEST || this == NAME || this == ALIAS;
+        return this == GUEST || this == NAME || this == ALIAS || this == VACATED_NAME;
     }
 
     /** The topic of its statements. */

@@ -18,6 +18,7 @@ import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.Ranges;
 import dev.weft.controlplane.routing.Resident;
 import dev.weft.controlplane.routing.StrandedGuests;
+import dev.weft.controlplane.rules.VacatedNames;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,6 +58,10 @@ public final class FactText {
                 before == null || before.isRemoval() || before.fields().equals(fact.fields())
                         ? "gave the name " + NodeName.check(fact.key()) + " to " + addresses(fact)
                         : "moved the name " + NodeName.check(fact.key()) + " to " + addresses(fact);
+            case VACATED_NAME ->
+                fact.key().equals(VacatedNames.ALL)
+                        ? "reserved the names of former members"
+                        : "released the name " + NodeName.check(fact.key()) + ", which a former member had";
             case DOMAIN -> {
                 List<String> withheld = OwnDomain.withheldBy(fact.fields()).stream()
                         .map(DomainName::text)
@@ -120,6 +125,10 @@ public final class FactText {
             case OFFER -> "stopped offering " + offer(fact.key());
             case APPROVAL -> "withdrew the approval of " + approval(fact.key());
             case NAME -> "removed the name " + NodeName.check(fact.key());
+            case VACATED_NAME ->
+                fact.key().equals(VacatedNames.ALL)
+                        ? "stopped reserving the names of former members of earlier versions"
+                        : "reserved the name " + NodeName.check(fact.key()) + " again";
             case RENDEZVOUS -> "switched off the rendezvous";
             case BAN -> "shut out newcomers " + banned(fact.key());
             case ACCEPTED_FORKS ->

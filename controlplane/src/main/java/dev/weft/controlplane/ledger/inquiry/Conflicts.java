@@ -106,6 +106,7 @@ public final class Conflicts {
         String subject = switch (kind) {
             case GUEST -> "the guest " + key;
             case NAME, ALIAS -> "the name " + key;
+            case VACATED_NAME -> "the release of the name " + key;
             case RENDEZVOUS -> "the rendezvous";
             case APPROVAL -> "the approval of " + key.substring(key.indexOf(' ') + 1);
             default -> described(kind, key).orElse("the fact " + newest.topic() + " " + key);

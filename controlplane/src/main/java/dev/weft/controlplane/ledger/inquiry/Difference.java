@@ -31,6 +31,7 @@ import dev.weft.controlplane.rules.ReservedNames;
 import dev.weft.controlplane.rules.RuleFile;
 import dev.weft.controlplane.rules.Rulebook;
 import dev.weft.controlplane.rules.RulesInForce;
+import dev.weft.controlplane.rules.VacatedNames;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -167,6 +168,7 @@ public final class Difference {
         }
 
         changes.addAll(keysRevoked(preview.before().view(), preview.after().view()));
+        changes.addAll(namesReleased(preview.before().view(), preview.after().view()));
         return changes.stream()
                 .sorted(Comparator.comparing(Change::kind)
                         .thenComparing(Change::subject)
@@ -239,6 +241,32 @@ public final class Difference {
                         Kind.MEMBER.absent,
                         ""))
                 .toList();
+    }
+
+    /** That a name becomes reserved goes without saying when its member goes. */
+    private static List<Change> namesReleased(View before, View after) {
+        VacatedNames earlier = VacatedNames.in(before);
+        VacatedNames later = VacatedNames.in(after);
+        Map<String, NodeId> stated =
+                before.facts().of(VacatedNames.TOPIC).stream().collect(Collectors.toMap(Fact::key, Fact::value));
+        return after.facts().of(VacatedNames.TOPIC).stream()
+                .filter(fact -> !fact.value().equals(stated.get(fact.key())))
+                .map(Fact::key)
+                .map(name -> new Change(
+                        Kind.NAME, Effect.CHANGED, name, name, bearer(name, earlier), bearer(name, later), ""))
+                .filter(change -> !change.before().equals(change.after()))
+                .toList();
+    }
+
+    private static String bearer(String name, VacatedNames vacated) {
+        if (!vacated.contains(name)) {
+            return "free";
+        }
+        return vacated.called(name).stream()
+                .filter(member -> !vacated.isClaimant(member))
+                .map(Difference::subject)
+                .findFirst()
+                .orElse("reserved");
     }
 
     /** The line of a member that goes says enough about its tags, and about the role of a plain member. */

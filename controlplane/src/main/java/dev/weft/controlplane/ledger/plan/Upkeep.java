@@ -84,6 +84,7 @@ public final class Upkeep {
                 // Before any promise is kept for a newcomer that is shut out.
                 duties.add(1, () -> BanPlan.due(ledger, wallMillis));
                 duties.add(() -> rulesBuiltOnVoidOnes(wallMillis));
+                duties.add(new NameReleases(ledger, wallMillis)::due);
             }
         }
         return duties.stream()
