@@ -98,6 +98,9 @@ class GuestsLabTest {
             sites.awaitPage(2, "phone.weft", "node4 sees");
             assertThat(page.run(2, "weft guest")).containsPattern("phone +valid +" + phone + " +node2 +20");
             assertThat(network.weft(1, "members")).containsPattern("phone .* yes\n");
+            assertThat(sites.sh(PHONE, "ip route show dev weft")).doesNotContain("192.168.", "10.0.0.0/8");
+            connect(sites, PHONE, configuration.replace("AllowedIPs = ", "AllowedIPs = 192.168.1.0/24, "));
+            sites.awaitPage(PHONE, founder, "node1 sees");
             assertThat(sites.fetch(PHONE, "192.168.1.20"))
                     .as("the gateway's own network")
                     .isEmpty();
@@ -113,7 +116,7 @@ class GuestsLabTest {
             // The same configuration, after changes that it knows nothing of.
             network.install(3, 1, false);
             sites.serve(3, "node3", 80, 81);
-            network.weft(1, "route", "add", "192.168.1.0/24");
+            assertThat(network.weft(1, "route", "add", "192.168.1.0/24")).contains("phone cannot reach", "Allowed IPs");
             network.weft(1, "name", "add", "nas", "192.168.1.20");
             network.weft(2, "rotate-key");
             network.stop(2);

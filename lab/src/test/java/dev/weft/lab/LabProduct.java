@@ -449,8 +449,11 @@ final class LabProduct implements Product, AutoCloseable {
     }
 
     private void restart(Model.Guest guest) {
+        // Its user adds the range of any route, so that only the members decide what it reaches.
         sites.connectGuest(
-                FIRST_DEVICE + guest.device(), Objects.requireNonNull(configurations.get(guest.configuration())));
+                FIRST_DEVICE + guest.device(),
+                Objects.requireNonNull(configurations.get(guest.configuration()))
+                        .replace("AllowedIPs = ", "AllowedIPs = 192.168.0.0/16, "));
     }
 
     private Set<Model.Probe> passing(Set<Model.Probe> probes) {

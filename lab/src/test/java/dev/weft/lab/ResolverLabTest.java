@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /** The commands of docs/3-how-to/names.md, with the real dig, ssh and sshd. The server is node2; node1 is the owner. */
-@WithLab(nodes = 2)
+@WithLab(nodes = 3)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ResolverLabTest {
     private static final Duration SOON = Duration.ofSeconds(90);
@@ -178,6 +178,31 @@ class ResolverLabTest {
 
     @Test
     @Order(6)
+    void aRevokedMembersNameLeadsToNobodyUntilAnOwnerFreesIt() {
+        Prerequisite.require(Files.exists(SSHD), "an SSH server");
+        String ipv4 = mesh.addresses(2).get(0);
+        String ssh = SSH + "-o StrictHostKeyChecking=yes -p 2201 ann@%s true";
+        String byAddress = ssh.formatted(ipv4)
+                .replace(SSH, SSH + "-o GlobalKnownHostsFile=/etc/ssh/weft_known_hosts -o HostKeyAlias=node3.weft ");
+        run(1, "weft revoke node3 --yes");
+        run(2, "weft config set name node3");
+
+        await("the new name", () -> output(1, "cat /etc/hosts").matches("(?s).*" + ipv4 + " node3.*"));
+        String instead = run(1, "getent hosts " + ipv4).split("\\s+", -1)[1];
+        await("its longer name", () -> attempt(1, ssh.formatted(instead)).exitCode() == 0);
+        assertThat(attempt(1, "ping -c1 -W1 node3.weft").exitCode()).isNotZero();
+        assertThat(output(1, "dig +tries=1 -p 61053 @node1.weft node3.weft")).contains("status: NXDOMAIN");
+        assertThat(output(1, byAddress)).contains("Host key verification failed");
+
+        run(1, "weft name remove node3");
+        await("the freed name", () -> attempt(1, ssh.formatted("node3.weft")).exitCode() == 0);
+        run(1, byAddress);
+        run(2, "weft config set name node2");
+        await("its own name", () -> attempt(1, ssh.formatted("node2.weft")).exitCode() == 0);
+    }
+
+    @Test
+    @Order(7)
     void namesOutliveTheAgentUntilDown() {
         lab.end(List.of(1), true);
         assertThat(run(1, "getent ahostsv4 node2.weft"))

@@ -51,7 +51,9 @@ public record GuestSetup(
     }
 
     private Guest signed(View view) {
-        return guest.configured(Objects.requireNonNullElse(endpoint(view).dialled(gateway()), DialledAddress.NAME), guest.exit() ? null : Ranges.routed(view));
+        return guest.configured(
+                Objects.requireNonNullElse(endpoint(view).dialled(gateway()), DialledAddress.NAME),
+                guest.exit() ? null : Ranges.routed(view));
     }
 
     private GuestEndpoint endpoint(View view) {

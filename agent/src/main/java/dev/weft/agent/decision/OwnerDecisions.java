@@ -71,9 +71,7 @@ public record OwnerDecisions(Signer agent) {
         if (snapshot().standing() == Snapshot.Standing.MEMBER) {
             recover.losses().forEach(loss -> changes.add(new TrustChange.WithdrawAll(loss.machine(), Set.of())));
         }
-        return new Decision(
-                        changes,
-                        signed -> RecoveryJson.of(signed.before(), signed.after()))
+        return new Decision(changes, signed -> RecoveryJson.of(signed.before(), signed.after()))
                 .takingBack(back)
                 .despiteExpectations();
     }

@@ -54,8 +54,8 @@ public record Removals(Signer agent) {
 
     /** Whoever has the machine may have its tokens. They close last, because a cut voids the later ones for free. */
     static List<TrustChange> withInvites(List<TrustChange> removal, Revoking order) {
-        TrustChange withdrawal =
-                new TrustChange.WithdrawAll(order.target().id(), order.change().restored().invites());
+        TrustChange withdrawal = new TrustChange.WithdrawAll(
+                order.target().id(), order.change().restored().invites());
         return Stream.concat(removal.stream(), Stream.of(withdrawal)).toList();
     }
 

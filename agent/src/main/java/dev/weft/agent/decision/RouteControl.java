@@ -36,6 +36,10 @@ import org.jspecify.annotations.Nullable;
 /** Lists routes and exits, and hands the requests about them to {@link RoutePlan}. */
 public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
     public RoutesJson list() {
+        return list(List.of());
+    }
+
+    private RoutesJson list(List<String> further) {
         Snapshot snapshot = controlPlane.snapshot();
         View view = snapshot.view();
         List<NamedNodeJson> exits = machine.exits().stream()
@@ -46,7 +50,7 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
                 .map(route -> json(route, snapshot, unreachable))
                 .toList();
         List<String> notes = new ArrayList<>();
-        List<String> remarks = new ArrayList<>();
+        List<String> remarks = new ArrayList<>(further);
         for (Finding finding : machine.findings()) {
             (finding.code().severity() == Severity.NOTE ? remarks : notes)
                     .add(finding.withRemedy(
@@ -80,14 +84,19 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
     }
 
     private Decision decision(List<TrustChange> changes) {
-        return new Decision(changes, signed -> listAfterChange())
-                .noting(preview -> Stream.concat(bypasses(preview.after().view()).stream(),
- GuestPlan.lackingRoutes(preview.before().view(), preview.after().view()).stream()).toList());
+        return new Decision(
+                        changes, signed -> listAfterChange(GuestPlan.lackingRoutes(signed.before(), signed.after())))
+                .noting(preview -> Stream.concat(
+                                bypasses(preview.after().view()).stream(),
+                                GuestPlan.lackingRoutes(
+                                        preview.before().view(), preview.after().view())
+                                        .stream())
+                        .toList());
     }
 
-    private RoutesJson listAfterChange() {
+    private RoutesJson listAfterChange(List<String> remarks) {
         machine.catchUp();
-        return list();
+        return list(remarks);
     }
 
     private static Optional<String> faultOf(OfferedRoute route, View view) {
@@ -175,7 +184,7 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
         machine.useExits(Stream.concat(Stream.ofNullable(request.node()), fallbacks.stream())
                 .map(plan()::exitToUse)
                 .toList());
-        return listAfterChange();
+        return listAfterChange(List.of());
     }
 
     public RoutesJson decline(@Nullable String range) {
@@ -195,7 +204,7 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
 
     private RoutesJson choose(UnaryOperator<RouteChoices> change) {
         machine.choose(change);
-        return listAfterChange();
+        return listAfterChange(List.of());
     }
 
     private RoutePlan plan() {

@@ -142,7 +142,8 @@ final class MemberFindings {
                         member,
                         "the member " + member.id().shortText() + " calls itself '" + name
                                 + "', the name of a former member, so it is reached as "
-                                + HostNames.byId(snapshot.view()).get(member.id().toString())
+                                + HostNames.byId(snapshot.view())
+                                        .get(member.id().toString())
                                 + ". Revoke it if it took the name on purpose")
                 .mendedBy(freeing.and(renaming(member, snapshot)));
     }
@@ -151,16 +152,21 @@ final class MemberFindings {
         View view = snapshot.view();
         ReservedNames reserved = ReservedNames.in(view);
         Stream<Finding> members = reserved.claimants(view).stream()
-                .map(member -> !reserved.contains(member.name()) ? ofVacatedName(member, reserved, snapshot) : Code.NAME_RESERVED
-                        .found(
-                                member,
-                                "the member " + member.id().shortText() + " calls itself '" + member.name()
-                                        + "', a name that an owner has given to a "
-                                        + (reserved.hosts().contains(member.name()) ? "host or as an alias" : "guest")
-                                        + ", so it is reached as "
-                                        + HostNames.byId(view).get(member.id().toString())
-                                        + ". Revoke it if it took the name on purpose")
-                        .mendedBy(renaming(member, snapshot)));
+                .map(member -> !reserved.contains(member.name())
+                        ? ofVacatedName(member, reserved, snapshot)
+                        : Code.NAME_RESERVED
+                                .found(
+                                        member,
+                                        "the member " + member.id().shortText() + " calls itself '" + member.name()
+                                                + "', a name that an owner has given to a "
+                                                + (reserved.hosts().contains(member.name())
+                                                        ? "host or as an alias"
+                                                        : "guest")
+                                                + ", so it is reached as "
+                                                + HostNames.byId(view)
+                                                        .get(member.id().toString())
+                                                + ". Revoke it if it took the name on purpose")
+                                .mendedBy(renaming(member, snapshot)));
         Stream<Finding> guests = reserved.guests().stream()
                 .filter(reserved.hosts()::contains)
                 .sorted()

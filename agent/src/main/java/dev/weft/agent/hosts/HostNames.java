@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 /**
  * Maps names to addresses. Every member that has not left or been revoked has a name. This includes dead members: they
  * keep their addresses, and a name must not pass to another machine when one fails. Members that share a name each get
- * their short id as a suffix, and so does one whose name an owner has given to a host or a guest, or that has taken
- * a former member's.
+ * their short id as a suffix, and so does one whose name an owner has given to a host or a guest, or that has taken a
+ * former member's.
  *
  * @param network the network's name
  * @param members by id, in the order of their names

@@ -38,7 +38,9 @@ public record NamePlan(View view) {
     /** Lets the name stand for a member, whatever it stood for before. */
     public TrustChange.State<?> alias(String name, String typed) {
         Member member = KnownNames.in(view).currentMember(typed);
-        if (!isGiven(name) && member.name().equals(name) && VacatedNames.in(view).isClaimant(member)) {
+        if (!isGiven(name)
+                && member.name().equals(name)
+                && VacatedNames.in(view).isClaimant(member)) {
             return new TrustChange.State<>(VacatedNames.TOPIC, name, member.id());
         }
         requireFree(name);

@@ -8,7 +8,6 @@ import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.invite.NamedEndpoint;
 import dev.weft.controlplane.routing.Gateway;
 import dev.weft.controlplane.routing.Guest;
-import dev.weft.controlplane.routing.OfferedRoute;
 import dev.weft.controlplane.routing.Ranges;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -16,7 +15,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -50,7 +48,8 @@ public final class GuestConfiguration {
             // With a default route, every app keeps the tunnel's own packets out of the tunnel.
             ranges.addAll(Ranges.EVERYTHING);
         } else {
-            Stream.of(Ranges.mesh(view), Ranges.guests(view), Ranges.routed(view)).forEach(ranges::addAll);
+            Stream.of(Ranges.mesh(view), Ranges.guests(view), Ranges.routed(view))
+                    .forEach(ranges::addAll);
             if (!NamedEndpoint.isName(host)) {
                 excludeEndpoint(Endpoint.parseAddress(host.replaceAll("[\\[\\]]", "")));
             }

@@ -193,11 +193,14 @@ public class Machines implements AutoCloseable {
         get(machine).restore();
     }
 
-    /** Lets a guest's device use this file. */
+    /**
+     * Lets a guest's device use this file. Its user adds the {@link #LAN}, as the approval of a later route advises.
+     */
     public void connect(String guest, Path configuration) {
         try {
             devices.computeIfAbsent(guest, same -> stage.machine(guest, Kind.SYMMETRIC))
-                    .useConfiguration(Files.readString(configuration));
+                    .useConfiguration(Files.readString(configuration)
+                            .replaceFirst("AllowedIPs = (?!.*" + LAN + ")", "$0" + LAN + ", "));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

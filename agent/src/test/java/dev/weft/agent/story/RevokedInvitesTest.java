@@ -46,6 +46,7 @@ class RevokedInvitesTest {
         Machine laptop = stage.join(stage.machine("laptop", Kind.PUBLIC), admin, "--admin");
         laptop.weft("invite");
         admin.weft("invite");
+        stage.pass(Duration.ofSeconds(5));
         Mesh.settle(stage, List.of(owner, admin, laptop));
 
         assertThat(Mesh.says(admin, "revoke", "laptop", "--dry-run")).contains("If it was stolen", "--since");

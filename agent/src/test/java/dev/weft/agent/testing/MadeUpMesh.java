@@ -32,6 +32,7 @@ import dev.weft.controlplane.ledger.event.RulesText;
 import dev.weft.controlplane.ledger.plan.FactPlan;
 import dev.weft.controlplane.ledger.plan.Planner;
 import dev.weft.controlplane.ledger.plan.Rehearsal;
+import dev.weft.controlplane.ledger.plan.Upkeep;
 import dev.weft.controlplane.ledger.trust.PublishedFacts;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
@@ -313,6 +314,14 @@ public final class MadeUpMesh {
 
     public void setRole(NodeId member, Role role) {
         sign(new TrustChange.SetRole(member, role));
+    }
+
+    /** The founder signs what its agent would without being asked. */
+    public void upkeep() {
+        Upkeep upkeep = new Upkeep(ledger);
+        for (List<Event> due = upkeep.due(now.toEpochMilli()); !due.isEmpty(); due = upkeep.due(now.toEpochMilli())) {
+            due.forEach(feed(1)::write);
+        }
     }
 
     /** What would follow if that member made these changes. */

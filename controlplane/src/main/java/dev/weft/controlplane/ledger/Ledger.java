@@ -258,7 +258,9 @@ public final class Ledger {
     private boolean hold(Entry entry, Event event) {
         boolean isLast = entry.sequence() > feeds.heldSequence(entry.author());
         boolean renames = event instanceof Event.Announced announced
-                && record(entry.author()).filter(known -> known.name().equals(announced.name())).isEmpty();
+                && record(entry.author())
+                        .filter(known -> known.name().equals(announced.name()))
+                        .isEmpty();
         decisions += ROUTINE_KINDS.contains(entry.kind()) && isLast && !renames ? 0 : 1;
         view = null;
         feeds.restore(entry);

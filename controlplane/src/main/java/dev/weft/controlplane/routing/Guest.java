@@ -39,8 +39,8 @@ import org.jspecify.annotations.Nullable;
  * @param exit whether it sends all its traffic through the gateway
  * @param firstKey the key with which it was added; rules go on meaning the guest when it is renewed
  * @param dialled null if unknown, because version 0.7 has recorded no DNS name, and earlier ones nothing
- * @param routes those that its configuration names; null if unknown, because they were too many to record, or because
- *     a version before 0.9 has signed this
+ * @param routes those that its configuration names; null if unknown, because they were too many to record, or because a
+ *     version before 0.9 has signed this
  */
 public record Guest(
         String name,
@@ -229,7 +229,7 @@ public record Guest(
                 exit && other.exit,
                 firstKey,
                 Objects.equals(dialled, other.dialled) ? dialled : null,
- Objects.equals(routes, other.routes) ? routes : null));
+                Objects.equals(routes, other.routes) ? routes : null));
     }
 
     private Map<String, String> fields() {
@@ -286,7 +286,10 @@ public record Guest(
         try {
             return text == null
                     ? null
-                    : Stream.of(text.split(",")).filter(range -> !range.isEmpty()).map(Ranges::parse).toList();
+                    : Stream.of(text.split(","))
+                            .filter(range -> !range.isEmpty())
+                            .map(Ranges::parse)
+                            .toList();
         } catch (IllegalArgumentException e) {
             return null;
         }

@@ -208,7 +208,9 @@ public final class KnownNames {
                 called(word),
                 nodes.stream().filter(node -> couldMean(word, node.name(), node.id())));
         return ranks.stream()
-                .map(rank -> rank.filter(wanted).filter(named -> !isClaim(word, named)).toList())
+                .map(rank -> rank.filter(wanted)
+                        .filter(named -> !isClaim(word, named))
+                        .toList())
                 .filter(found -> !found.isEmpty())
                 .findFirst()
                 .orElse(List.of());
@@ -263,7 +265,10 @@ public final class KnownNames {
                     + "' describes it, and 'weft guest set', 'renew' and 'remove' change it";
         } else if (other instanceof Node node && !isCurrent(node)) {
             return none + " any more: it " + (node.member().status() == MemberStatus.LEFT ? "has left" : "was revoked")
-                    + (vacated.called(word).isEmpty() ? "" : "; a member that has taken the name gets it once an owner runs 'weft name remove " + word + "'");
+                    + (vacated.called(word).isEmpty()
+                            ? ""
+                            : "; a member that has taken the name gets it once an owner runs 'weft name remove " + word
+                                    + "'");
         }
         Stream<String> names = Stream.concat(
                 Stream.concat(hosts.keySet().stream(), aliases.keySet().stream()),

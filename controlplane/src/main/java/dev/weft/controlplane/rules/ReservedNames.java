@@ -42,8 +42,6 @@ public record ReservedNames(Set<String> hosts, Set<String> guests, VacatedNames 
 
     /** All those members. */
     public List<Member> claimants(View view) {
-        return view.members().stream()
-                .filter(this::isClaimant)
-                .toList();
+        return view.members().stream().filter(this::isClaimant).toList();
     }
 }

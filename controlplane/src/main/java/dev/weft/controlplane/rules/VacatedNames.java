@@ -42,7 +42,9 @@ public final class VacatedNames {
             if (!MemberNames.isCurrent(member)
                     && !member.terms().isEphemeral()
                     && member.hasAnnounced()
-                    && (ofAllVersions || coverAllVersions() || FeatureLevel.of(member) >= FeatureLevel.RESERVED_NAMES)) {
+                    && (ofAllVersions
+                            || coverAllVersions()
+                            || FeatureLevel.of(member) >= FeatureLevel.RESERVED_NAMES)) {
                 former.computeIfAbsent(member.name(), name -> new ArrayList<>()).add(member);
             }
         }
@@ -65,7 +67,8 @@ public final class VacatedNames {
 
     /** Whether this is such a name, and no owner has freed it for everybody. */
     public boolean contains(String name) {
-        return former.containsKey(name) && !(stated.containsKey(name) && freeing(name).equals(stated.get(name)));
+        return former.containsKey(name)
+                && !(stated.containsKey(name) && freeing(name).equals(stated.get(name)));
     }
 
     /** Whether the member calls itself by such a name, and is neither a successor nor allowed to. */

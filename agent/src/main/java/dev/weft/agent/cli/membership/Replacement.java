@@ -46,9 +46,9 @@ final class Replacement {
 
     /** @param request names the member by its id, so that the name cannot pass on while the question stands */
     Proposal<InviteJson> propose(InviteRequestJson request) {
-        String heading =
-                (request.phrase() == null ? "Revoke " : "Make this machine the most senior owner, revoke ") + old.name()
-                        + " (" + old.statusText() + ") for good, and invite a new machine into its place." + cut.text() + cut.advice();
+        String heading = (request.phrase() == null ? "Revoke " : "Make this machine the most senior owner, revoke ")
+                + old.name() + " (" + old.statusText() + ") for good, and invite a new machine into its place."
+                + cut.text() + cut.advice();
         List<String> steps = new ArrayList<>(List.of(
                 "Then you have to:",
                 "  1. join on the new machine, while this one keeps running",

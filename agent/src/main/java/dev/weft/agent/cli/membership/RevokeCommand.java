@@ -211,8 +211,7 @@ public final class RevokeCommand extends DecidingCommand {
         printReadmissions(done);
         printRuleNotes(done.id());
         if (!done.openInvites().isEmpty()) {
-            out().println(
-                            "Invites that it knows still let machines in. If they may be in the wrong hands:");
+            out().println("Invites that it knows still let machines in. If they may be in the wrong hands:");
             done.openInvites().forEach(name -> out().println("  " + command() + " invite withdraw " + name));
         }
         done.notes().forEach(note -> out().println("Note: " + note + "."));

@@ -12,7 +12,8 @@ import java.util.List;
  * @param cut the number of the member's last entry that counts
  * @param alsoOut the members revoked with it: those it invited after the cut, also in a console, those they invited,
  *     and so on
- * @param openInvites names of the still usable invites that it joined with, or that it issued and that were not withdrawn
+ * @param openInvites names of the still usable invites that it joined with, or that it issued and that were not
+ *     withdrawn
  * @param keptOut what it had revoked or withdrawn after the cut, and this node has now revoked or withdrawn again
  * @param restored what it had revoked or withdrawn after the cut, and the request has restored
  * @param notes what was not taken back of the decisions in its console sessions

@@ -97,7 +97,7 @@ public record GuestPlan(View view, NodeId self, long epochSeconds) {
                 before.exit(),
                 before.firstKey(),
                 before.dialled(),
- before.routes());
+                before.routes());
         return changes(before, after, tags != null);
     }
 
@@ -124,15 +124,21 @@ public record GuestPlan(View view, NodeId self, long epochSeconds) {
                 .filter(route -> route.isApproved() && !route.offer().isExit())
                 .map(route -> route.offer().range())
                 .filter(range -> OfferedRoute.in(before).stream()
-                        .noneMatch(old -> old.isApproved() && old.offer().range().equals(range)))
+                        .noneMatch(
+                                old -> old.isApproved() && old.offer().range().equals(range)))
                 .distinct()
                 .forEach(range -> {
                     String text = Ranges.text(range);
                     String remedy = "add it to Allowed IPs in the app, or run: weft guest renew NAME";
-                    listed(guests, guest -> guest.routes() != null && guest.routes().stream().noneMatch(named -> named.contains(range)))
-                            .ifPresent(names -> notes.add("as configured by Weft, " + names + " cannot reach " + text + "; " + remedy));
+                    listed(
+                                    guests,
+                                    guest -> guest.routes() != null
+                                            && guest.routes().stream().noneMatch(named -> named.contains(range)))
+                            .ifPresent(names -> notes.add(
+                                    "as configured by Weft, " + names + " cannot reach " + text + "; " + remedy));
                     listed(guests, guest -> guest.routes() == null)
-                            .ifPresent(names -> notes.add("the ranges of " + names + " are not recorded; if none of them holds " + text + ", " + remedy));
+                            .ifPresent(names -> notes.add("the ranges of " + names
+                                    + " are not recorded; if none of them holds " + text + ", " + remedy));
                 });
         return notes;
     }

@@ -135,7 +135,9 @@ public enum Limit {
     }
 
     static long roomForEntries(Ledger ledger) {
-        return Math.max(0, ledger.limits().entriesPerAuthor() * 15L / 16 - ledger.feeds().heldCount(ledger.self()));
+        return Math.max(
+                0,
+                ledger.limits().entriesPerAuthor() * 15L / 16 - ledger.feeds().heldCount(ledger.self()));
     }
 
     /** A recovery may use all of the margin, but must not end halfway. A chain of checkpoints may fall into it. */

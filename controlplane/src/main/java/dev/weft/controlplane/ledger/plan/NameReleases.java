@@ -33,10 +33,12 @@ record NameReleases(Ledger ledger, long wallMillis) {
             return Stream.empty();
         }
         VacatedNames now = VacatedNames.in(view);
-        List<String> stated = view.facts().of(VacatedNames.TOPIC).stream().map(Fact::key).toList();
+        List<String> stated =
+                view.facts().of(VacatedNames.TOPIC).stream().map(Fact::key).toList();
         Stream<List<Event>> due = releases(
                 now,
-                member -> (stated.size() < MAX_NAMES || stated.contains(member.name())) && wasInvitedUnderItsName(member));
+                member -> (stated.size() < MAX_NAMES || stated.contains(member.name()))
+                        && wasInvitedUnderItsName(member));
         if (!now.coverAllVersions()
                 && view.members().stream().anyMatch(member -> member.hasAnnounced() && isOfEarlierVersion(member))) {
             // Whoever has such a name at the upgrade keeps it.
@@ -46,7 +48,10 @@ record NameReleases(Ledger ledger, long wallMillis) {
                             Stream.of(stating(VacatedNames.ALL, NodeId.NOBODY)))
                     .flatMap(some -> some);
         }
-        List<Event> events = due.filter(some -> !some.isEmpty()).limit(MAX_AT_ONCE).flatMap(List::stream).toList();
+        List<Event> events = due.filter(some -> !some.isEmpty())
+                .limit(MAX_AT_ONCE)
+                .flatMap(List::stream)
+                .toList();
         return events.isEmpty() || !hasRoom() ? Stream.empty() : events.stream();
     }
 
@@ -86,7 +91,9 @@ record NameReleases(Ledger ledger, long wallMillis) {
      */
     private boolean wasInvitedUnderItsName(Member member) {
         Invite invite = ledger.record(member.id()).map(NodeRecord::invite).orElse(null);
-        if (invite != null && (invite.uses() > 1 || ledger.view().holderOf(invite.inviterId()).isEmpty())) {
+        if (invite != null
+                && (invite.uses() > 1
+                        || ledger.view().holderOf(invite.inviterId()).isEmpty())) {
             return false;
         }
         Entry before = null;
