@@ -376,8 +376,8 @@ public enum Code {
     NAME_RESERVED(
             Symptom.NAMES,
             Severity.WARNING,
-            "A member or a guest has a name that an owner has given to something else. What the owner has named keeps it.",
-            "Run 'weft config set name NAME' on that member, or remove the name or the guest. If the member took the name on purpose, revoke it."),
+            "A member or a guest has a name that an owner has given to something else, or that a former member had. The name does not lead to it.",
+            "Run 'weft config set name NAME' on that member, or free the name with 'weft name remove NAME' on an owner, or remove the guest. If the member took the name on purpose, revoke it."),
     NAME_SHARED(
             Symptom.NAMES,
             Severity.WARNING,

@@ -102,7 +102,7 @@ class AgentServerTest {
                         + "\",\"meshAddress\":\"10.86.0.18" + "\",\"wireguardKey\":\"" + Samples.key(2)
                         + "\",\"endpoints\":[\"198.18.0.2:51820\"],"
                         + "\"services\":[{\"name\":\"chat\",\"port\":51900,\"attributes\":{\"key\":\"value\"}},"
-                        + "{\"name\":\"weft-mesh\",\"port\":51820,\"attributes\":{\"level\":\"10\"}}],"
+                        + "{\"name\":\"weft-mesh\",\"port\":51820,\"attributes\":{\"level\":\"11\"}}],"
                         + "\"admin\":false,\"role\":\"member\",\"forked\":false,\"self\":false,\"tunnel\":{\"state\":\"up\",\"relay\":null,\"relayCanRead\":null,\"endpoint\":null,\"packetBytes\":null,"
                         + "\"lastHandshake\":\"2026-01-02T03:04:06Z\",\"roundTripMillis\":3,\"receivedBytes\":10,\"sentBytes\":20,\"overTcp\":false,"
                         + "\"cause\":\"works\",\"level\":\"fine\",\"summary\":\"connected\",\"detail\":\"its tunnel responds\"},"

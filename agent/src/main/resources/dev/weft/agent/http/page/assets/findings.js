@@ -19,7 +19,7 @@ const ON_PAGE = {
   'route-unapproved': ['routes', 'Review the offer', 'An owner approves it under Routes.'],
   'rules-ineffective': ['rules', 'Open the rules', 'Correct and sign the rules under Rules, or upgrade the members that are named.'],
   'expectation-broken': ['rules', 'Open the rules', 'Under Rules, undo the change that broke it, or edit the rules or the expectation.'],
-  'name-reserved': ['names', 'Open the names', "Run 'weft config set name NAME' on that member, or remove the name under Names or the guest under Phones. If the member took the name on purpose, revoke it."],
+  'name-reserved': ['names', 'Open the names', "Run 'weft config set name NAME' on that member, or remove the name under Names or the guest under Phones. 'weft name remove NAME' frees a former member's name. If the member took the name on purpose, revoke it."],
 };
 
 export const needsAction = ({ severity }) => severity === 'error' || severity === 'warning';
