@@ -71,6 +71,7 @@ class FactSentencesTest {
                     new Rendezvous(List.of(NAS), List.of()),
                     "switched on the rendezvous in the public DHT, anchored at nas"),
             new Sample("alias", "photos", new Alias("photos", NAS), "set the alias photos to nas"),
+            new Sample("vacated-name", "laptop", NAS, "released the name laptop, which a former member had"),
             new Sample("domain", OwnDomain.KEY, new DomainName("a.internal"), "set the network's domain to a.internal"),
             new Sample(
                     "dns",
