@@ -20,6 +20,9 @@ public enum Feature {
     /** The interface on which a gateway receives its guests. */
     GUESTS,
 
+    /** The table that keeps the mesh's addresses inside the tunnel. */
+    ADDRESSES,
+
     RELAY,
 
     /** Routes to single members, which lower the MTU or make a connection fail at once. */
@@ -33,7 +36,7 @@ public enum Feature {
         return switch (this) {
             case MESH, ROUTING, GUESTS, ACCESS -> EnumSet.of(this, ACCESS);
             case RELAY -> EnumSet.of(this, MESH);
-            case HOST_ROUTES, PATHS -> EnumSet.of(this);
+            case ADDRESSES, HOST_ROUTES, PATHS -> EnumSet.of(this);
         };
     }
 
@@ -45,7 +48,7 @@ public enum Feature {
         return switch (this) {
             case MESH, GUESTS -> EnumSet.of(this);
             case ACCESS -> EnumSet.of(MESH, GUESTS);
-            case ROUTING, RELAY, HOST_ROUTES, PATHS -> Set.of();
+            case ROUTING, ADDRESSES, RELAY, HOST_ROUTES, PATHS -> Set.of();
         };
     }
 }

@@ -4,6 +4,9 @@ import dev.weft.agent.os.machine.FilterTables;
 import dev.weft.agent.os.network.InterfaceNames;
 import dev.weft.agent.os.network.Rule;
 import dev.weft.controlplane.identity.IpPrefix;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * The names and numbers that belong to one mesh interface. They follow from its name, so that a machine can be in
@@ -13,6 +16,7 @@ public record Footprint(String meshInterface) {
     /** Marks the agent's routes to single members, and lets its other routes win over its unreachable ones. */
     public static final int METRIC = 5_182;
 
+    private static final int FIRST_TABLE = 5_180_000;
     private static final int BLOCKS = 1_000;
     private static final int PRIORITIES = 16;
 
@@ -47,6 +51,20 @@ public record Footprint(String meshInterface) {
         return accessTable() + ".boot";
     }
 
+    /**
+     * The table that keeps the mesh's addresses inside the tunnel. It is named after the network, because it would cut
+     * a renamed interface off if the agent did not find it.
+     *
+     * @param mesh the members' address ranges
+     */
+    public static String addressTable(List<IpPrefix> mesh) {
+        return mesh.stream()
+                .filter(range -> !range.isIpv4())
+                .map(range ->
+                        HexFormat.of().formatHex(range.address().getAddress(), 0, range.prefixLength() / Byte.SIZE))
+                .collect(Collectors.joining("", FilterTables.OWN_PREFIX, ".addresses"));
+    }
+
     private int block() {
         return Math.floorMod(meshInterface.hashCode(), BLOCKS);
     }
@@ -58,7 +76,7 @@ public record Footprint(String meshInterface) {
 
     /** The routing table for the ranges behind other members. */
     public int routesTable() {
-        return 5_180_000 + 2 * block();
+        return FIRST_TABLE + 2 * block();
     }
 
     public int exitTable() {
@@ -71,6 +89,11 @@ public record Footprint(String meshInterface) {
      */
     public int sharingMetric() {
         return routesTable();
+    }
+
+    /** Whether it is the {@link #sharingMetric} of any interface. */
+    public static boolean isSharingMetric(int metric) {
+        return metric >= FIRST_TABLE && metric < FIRST_TABLE + 2 * BLOCKS;
     }
 
     /** The effect of a rule that leads into the block from ahead of another program's rules. */

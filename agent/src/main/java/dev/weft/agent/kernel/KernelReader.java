@@ -27,7 +27,7 @@ public final class KernelReader {
     /** Limits how long links and routes are taken as known, since not every change produces an event. */
     private static final long MAX_AGE_MILLIS = 15_000;
 
-    private static final Pattern GUARDED_ADDRESS = Pattern.compile("ip6? daddr [{ ]*([0-9a-f.:]+)");
+    private static final Pattern GUARDED_ADDRESS = Pattern.compile("ip6? daddr ([0-9a-f.:]+)(?:/32|/128)? drop");
 
     private final Machine machine;
     private final SteadyTime time;
@@ -105,7 +105,7 @@ public final class KernelReader {
     private List<IpPrefix> readBootAddresses(Ownership own) {
         Set<IpPrefix> held = new HashSet<>(savedForBoot);
         GUARDED_ADDRESS
-                .matcher(machine.filterTables().listing(own.bootAddressTable()))
+                .matcher(machine.filterTables().listing(own.addressTable()))
                 .results()
                 .forEach(match -> held.add(IpPrefix.parse(match.group(1))));
         return held.isEmpty()

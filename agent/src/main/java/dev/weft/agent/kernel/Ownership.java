@@ -1,19 +1,16 @@
 package dev.weft.agent.kernel;
 
-import dev.weft.agent.os.machine.FilterTables;
 import dev.weft.agent.os.network.Ipv4Settings;
 import dev.weft.agent.os.network.Rule;
 import dev.weft.agent.os.network.TableRoute;
 import dev.weft.controlplane.identity.IpPrefix;
 import java.util.Collection;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * Says which of the kernel's resources are this agent's, and which {@link Feature} each serves. Whatever it owns and
@@ -43,27 +40,18 @@ public record Ownership(List<Footprint> footprints, List<IpPrefix> mesh, List<Ip
         footprints.forEach(own -> tables.put(own.routingTable(), Feature.ROUTING));
         footprints.forEach(own -> tables.put(own.relayTable(), Feature.RELAY));
         footprints.forEach(own -> tables.put(own.bootTable(), Feature.ROUTING));
-        tables.put(bootAddressTable(), Feature.ROUTING);
+        tables.put(addressTable(), Feature.ADDRESSES);
         footprints.forEach(own -> tables.put(own.moveTable(), Feature.PATHS));
         footprints.forEach(own -> tables.put(own.punchTable(), Feature.PATHS));
         return tables;
     }
 
-    /**
-     * The table that guards the {@link ActualKernel#bootAddresses}. It is named after the network, because it would cut
-     * a renamed interface off if the agent did not find it.
-     */
-    public String bootAddressTable() {
-        return mesh.stream()
-                .filter(range -> !range.isIpv4())
-                .map(range ->
-                        HexFormat.of().formatHex(range.address().getAddress(), 0, range.prefixLength() / Byte.SIZE))
-                .collect(Collectors.joining("", FilterTables.OWN_PREFIX, ".addresses"));
+    String addressTable() {
+        return Footprint.addressTable(mesh);
     }
 
     boolean isBootTable(String name) {
-        return name.equals(bootAddressTable())
-                || footprints.stream().map(Footprint::bootTable).anyMatch(name::equals);
+        return footprints.stream().map(Footprint::bootTable).anyMatch(name::equals);
     }
 
     Optional<Feature> of(Rule rule) {

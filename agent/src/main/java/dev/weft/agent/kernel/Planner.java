@@ -93,13 +93,17 @@ public final class Planner {
                 .anyMatch(found -> !found.peers().isEmpty() || !found.failure().isEmpty());
         own.tables().forEach((name, feature) -> {
             KernelState.Table table = desired.tables().getOrDefault(name, KernelState.Table.NONE);
+            boolean guardsBootAddresses = feature == Feature.ADDRESSES
+                    && table.text().isEmpty()
+                    && !actual.bootAddresses().isEmpty();
             if (!own.isBootTable(name)
+                    && !guardsBootAddresses
                     && !desired.withoutTable().contains(feature)
                     && !table.text().equals(actual.table(name))) {
                 boolean isOfAccess = feature == Feature.ACCESS;
                 actions.add(new Action(
                         new Step.SetTable(name, table, isOfAccess),
-                        feature == Feature.RELAY || feature == Feature.PATHS ? OPEN : CHANGE,
+                        isOfAccess || feature == Feature.ROUTING ? CHANGE : OPEN,
                         feature,
                         "",
                         isOfAccess && hasPeers && !table.text().isEmpty()));
@@ -126,7 +130,6 @@ public final class Planner {
         if (!desired.withoutTable().contains(Feature.ROUTING)) {
             actual.tables().keySet().stream()
                     .filter(own::isBootTable)
-                    .filter(name -> actual.bootAddresses().isEmpty() || !name.equals(own.bootAddressTable()))
                     .sorted()
                     .forEach(
                             name -> add(new Step.SetTable(name, KernelState.Table.NONE, false), OPEN, Feature.ROUTING));

@@ -7,6 +7,7 @@ import dev.weft.agent.kernel.ActualKernel;
 import dev.weft.agent.kernel.Applier;
 import dev.weft.agent.kernel.DesiredInterface;
 import dev.weft.agent.kernel.Feature;
+import dev.weft.agent.kernel.Footprint;
 import dev.weft.agent.kernel.InterfaceConfig;
 import dev.weft.agent.kernel.KernelReader;
 import dev.weft.agent.kernel.KernelState;
@@ -27,6 +28,7 @@ import dev.weft.agent.reconcile.desired.BootAddresses;
 import dev.weft.agent.reconcile.desired.Derivation;
 import dev.weft.agent.reconcile.desired.DesiredState;
 import dev.weft.agent.reconcile.desired.Inputs;
+import dev.weft.agent.reconcile.desired.RoutingLayout;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.agent.wireguard.WireGuardState;
 import dev.weft.controlplane.Snapshot;
@@ -364,7 +366,7 @@ public final class ReconcilePass {
         last = result;
         settledLink = result.mesh();
         bootFile.save(result.desired().bootTable());
-        addressFile.save(BootAddresses.text(result.desired(), guard.ownership(snapshot.view())));
+        addressFile.save(BootAddresses.text(result.desired()));
         // The boot file's table bears the interface's name too.
         if (result.failures().isEmpty() && bootFile.failure().isEmpty()) {
             guard.forgetFormer().forEach(log::renamed);
@@ -486,9 +488,12 @@ public final class ReconcilePass {
             return false;
         }
         KernelState kernel = before.desired().kernel();
-        String relayTable = before.desired().routing().names().relayTable();
+        RoutingLayout layout = before.desired().routing();
+        Set<String> ofAnyMember = Set.of(
+                layout.names().relayTable(),
+                Footprint.addressTable(layout.topology().mesh()));
         return kernel.rules().isEmpty()
-                && kernel.tables().keySet().stream().allMatch(relayTable::equals)
+                && ofAnyMember.containsAll(kernel.tables().keySet())
                 && paths.core().isAtRest();
     }
 

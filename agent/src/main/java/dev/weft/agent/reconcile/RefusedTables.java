@@ -15,7 +15,7 @@ final class RefusedTables {
     private static final long FIRST_RETRY_MILLIS = 1_000;
     private static final long MAX_RETRY_MILLIS = 15_000;
     private static final Set<Feature> WITH_TABLES =
-            EnumSet.of(Feature.ACCESS, Feature.ROUTING, Feature.RELAY, Feature.PATHS);
+            EnumSet.of(Feature.ACCESS, Feature.ROUTING, Feature.ADDRESSES, Feature.RELAY, Feature.PATHS);
 
     private record Refusal(String reason, Backoff backoff, long retryAtMillis) {}
 

@@ -91,6 +91,9 @@ final class StatusKeeper {
         Optional.ofNullable(result.failures().get(Feature.RELAY))
                 .ifPresent(reason -> findings.add(
                         Code.RELAY_FAILED.found("this relay cannot pass on the members' tunnels: " + reason)));
+        Optional.ofNullable(result.failures().get(Feature.ADDRESSES))
+                .ifPresent(reason -> findings.add(Code.ROUTING_FAILED.found(
+                        "this machine cannot keep its local networks away from the mesh's addresses: " + reason)));
         findings.addAll(routing.findings(() -> RouterAdvertisements.local().endedByForwarding(List.of())));
         CollisionReport collision = new CollisionReport(result.desired().routing());
         findings.addAll(collision.findings());

@@ -2,6 +2,7 @@ package dev.weft.agent.reconcile.desired;
 
 import dev.weft.agent.kernel.DesiredInterface;
 import dev.weft.agent.kernel.DesiredPeer;
+import dev.weft.agent.kernel.Footprint;
 import dev.weft.agent.os.network.Route;
 import dev.weft.agent.os.network.TableRoute;
 import dev.weft.controlplane.identity.IpPrefix;
@@ -116,6 +117,16 @@ public record Collision(IpPrefix range, List<Route> rivals, SortedSet<IpPrefix> 
      */
     boolean keepsTheRest() {
         return exists() && rivals.stream().allMatch(route -> range.contains(route.destination()));
+    }
+
+    /** The interfaces of the machine's other meshes in the range. A LAN cannot choose the metric of its routes. */
+    List<String> otherMeshes() {
+        return rivals.stream()
+                .filter(route -> Footprint.isSharingMetric(route.metric()))
+                .map(Route::device)
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** The other networks that the machine reaches without a gateway, as far as they lie in the range. */

@@ -35,7 +35,7 @@ final class ExitChains {
      * machines. Unlike routed packets they have no input interface here, and unlike the machine's own they have a
      * foreign source and their Ethernet header.
      */
-    private static final String BRIDGED = "meta oifkind \"bridge\" iif 0 fib saddr type != local @ll,96,16 != 0 accept";
+    static final String BRIDGED = "meta oifkind \"bridge\" iif 0 fib saddr type != local @ll,96,16 != 0 accept";
 
     /** The flag "recursion desired" is off, as in the queries of a resolver that starts at the root servers. */
     private static final String ITERATIVE = "udp dport 53 @th,80,8 & 1 == 0 ";

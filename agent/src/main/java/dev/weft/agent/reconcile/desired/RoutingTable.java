@@ -237,10 +237,7 @@ final class RoutingTable {
                 });
     }
 
-    /**
-     * An address from a shared range no longer shows that a packet belongs to the mesh. Services on the mesh address
-     * rely on that, and so does forwarding.
-     */
+    /** An address from a shared range no longer shows that a packet belongs to the mesh. */
     private void separateFromRivals() {
         Collision collision = layout.collision();
         String rivals = quoted(
@@ -249,11 +246,7 @@ final class RoutingTable {
                 .filter(address ->
                         address.isIpv4() && !layout.host().addresses().contains(address))
                 .toList();
-        chain(
-                "shared_address",
-                "filter hook prerouting priority raw",
-                perRange("iifname " + rivals + " ip saddr " + collision.range() + " %s daddr %s drop", own));
-        // A connection to a member whose address has just been lost would go on unencrypted.
+        // A connection to a member whose address has just been declined would go on unencrypted.
         chain(
                 "shared_source",
                 "filter hook postrouting priority filter",
