@@ -309,7 +309,7 @@ part_chat() {
 
 part_systems() {
     leaves_wireguard_folder() { # wg-quick may have made it
-        inside node3 sh -c 'chmod 0771 /run/wireguard && chown admin /run/wireguard && systemd-tmpfiles --create weft.conf' &&
+        inside node3 sh -c 'install -d -m 0771 -o admin /run/wireguard && systemd-tmpfiles --create /usr/lib/weft/wireguard-go.conf' &&
             [[ $(inside node3 stat -c '%a %U' /run/wireguard) == "771 admin" ]]
     }
     check "systemd leaves the mode and owner of /run/wireguard alone" leaves_wireguard_folder

@@ -2,7 +2,7 @@
 # The parts of ./run vm, in the order in which they run. Those before revoke leave the mesh whole.
 # A failed command does not end a part, so whatever provokes a fault is a check too: else the part would pass without the fault.
 
-parts=(mesh rule upgrade restart kill reboot power-cut drift rotate-key taken-port loss pause clock throughput beyond rp-filter networkd relay tcp cable revoke rendezvous)
+parts=(mesh rule upgrade restart kill reboot power-cut drift flush apparmor rotate-key taken-port loss pause clock throughput beyond rp-filter networkd relay tcp cable revoke rendezvous)
 declare -A about=(
     [mesh]="three machines with the package join: every pair pings"
     [rule]="an access rule closes a port to one member, and is withdrawn"
@@ -12,6 +12,8 @@ declare -A about=(
     [reboot]="one machine reboots"
     [power-cut]="one machine loses its power"
     [drift]="somebody changes the interface"
+    [flush]="the firewall is flushed while the agent stands still"
+    [apparmor]="wg and wg-quick work beside Weft under an AppArmor profile like Ubuntu's"
     [rotate-key]="one takes another WireGuard key"
     [taken-port]="another WireGuard interface holds the port"
     [loss]="all links lose 5 % and delay by 50 ms"
@@ -90,6 +92,43 @@ part_upgrade() {
         check "ssh ${session/-/ → } is still open" on "${session%-*}" "kill -0 \$(cat /tmp/session-${session#*-}.pid) \
             && [ \$(tail -n 1 /tmp/session-${session#*-}) -ge \$((\$(date +%s) - 30)) ] && kill \$(cat /tmp/session-${session#*-}.pid)"
     done
+}
+
+part_flush() {
+    local pid
+    pid=$(main_pid node2)
+    check "node1 closes node2 to node3" apply_rules "deny node3 to node2"
+    check "node2 has the rule" within "$settle_seconds" on node2 "nft list tables | grep -F weft_wg0.held"
+    check "its ruleset is saved and flushed" on node2 "kill -STOP $pid && nft list ruleset >/tmp/saved && nft flush ruleset"
+    check "node3 stays out" on node3 "! ping -n -c 3 -W 2 node2.weft"
+    check "node1 gets in" reaches node1 node2
+    check "the saved ruleset loads" on node2 "nft -f /tmp/saved"
+    check "the agent goes on" on node2 "kill -CONT $pid"
+    check "node1 opens node2 again" apply_rules "deny node3 to node2 port 1"
+    await_whole
+}
+
+part_apparmor() {
+    # As on Ubuntu since 25.04, wg may use no file outside /etc/wireguard.
+    check "the profile is enforced" feed node2 "cat >/etc/apparmor.d/wg && apparmor_parser -r /etc/apparmor.d/wg" <<'PROFILE'
+include <tunables/global>
+profile wg /usr/bin/wg flags=(attach_disconnected) {
+  include <abstractions/base>
+  include <abstractions/nameservice>
+  capability net_admin,
+  capability net_bind_service,
+  network netlink raw,
+  /usr/bin/wg mr,
+  /etc/wireguard/{,**} rw,
+}
+PROFILE
+    check "the agent restarts" on node2 "systemctl restart $unit"
+    check "wg lists the mesh" on node2 "wg show | grep 'interface: wg0'"
+    check "wg-quick starts and stops another tunnel" on node2 \
+        "printf '[Interface]\\nPrivateKey = %s\\n' \$(wg genkey) >/etc/wireguard/other.conf && wg-quick up other && wg-quick down other"
+    check "with the folder that version 0.8 made, wg fails" on node2 "mkdir -p /run/wireguard && ! wg show"
+    check "an upgrade removes it" on node2 "dpkg-reconfigure weft && wg show | grep 'interface: wg0'"
+    await_whole
 }
 
 around_node3=(node1-node2 node1-node3 node3-node2) # pings between the others, to node3, and from it
