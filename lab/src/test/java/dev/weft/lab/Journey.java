@@ -36,6 +36,9 @@ final class Journey implements AutoCloseable {
     static final String HOME_RANGE = "192.168.1.0/24";
     static final String NAS = "192.168.1.20";
 
+    /** The gateway there has a member's address, at which it gets only DNS and DHCP. */
+    private static final String AIRPORT_HOST = "10.86.0.7";
+
     private static final int INTERNET = 4;
     private static final List<Integer> MEMBERS = List.of(EXIT, SERVER, LAPTOP);
 
@@ -177,6 +180,8 @@ final class Journey implements AutoCloseable {
         sites.address(router, "lan0", lease.gateway() + "/" + lease.prefixLength(), "fe80::1/64");
         if (there == Place.HOME || there == Place.HOTEL) {
             sites.address(router, "lan0", NAS + "/24");
+        } else if (there == Place.AIRPORT) {
+            sites.address(router, "lan0", AIRPORT_HOST + "/16");
         }
         sites.sh(router, ROUTER.formatted(there == Place.MOBILE ? "fully-random" : ""));
         sites.start(router, "perl", "-e", NAME_SERVER, there == Place.TRAIN ? "fe80::1%lan0" : lease.gateway());
@@ -265,9 +270,11 @@ final class Journey implements AutoCloseable {
         if (resolved != null) {
             checks.putAll(networkDnsChecks());
         }
+        String neighbour =
+                place == Place.AIRPORT ? AIRPORT_HOST : leaseAt(place).gateway();
         checks.put(
                 "its own network",
-                page(leaseAt(place).gateway(), place + " sees " + leaseAt(place).address()));
+                page(neighbour, place + " sees " + leaseAt(place).address()));
         checks.put("the exit", everyAddressOf(EXIT));
         // Without its relay, the laptop may need a minute to find a way through both NATs, and a finding says why.
         if (place == Place.AIRPORT) {

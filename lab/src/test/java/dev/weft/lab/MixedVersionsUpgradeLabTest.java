@@ -157,7 +157,7 @@ class MixedVersionsUpgradeLabTest {
                         .sorted()
                         .collect(Collectors.joining("\n", "", "\n"))
                 + sites.sh(node, """
-                nft list tables | sort | while read -r table; do nft --stateless list $table; done | sed '/set untracked_/,/^\\t}/d'
+                nft list tables | grep -v ' $' | sort | while read -r table; do nft --stateless list $table; done | sed '/set untracked_/,/^\\t}/d'
                 """);
     }
 

@@ -109,6 +109,11 @@ public final class Applier {
         return new Outcome(new Plan(progress.done), progress.failures, progress.refusedTables);
     }
 
+    /** Removes the held copies of the tables, as the end of the process would. */
+    public void release(Ownership own) {
+        machine.filterTables().release(own.tables().keySet());
+    }
+
     private static boolean sharesCall(Action first, Action next) {
         Channel channel = channel(first.step());
         boolean hasSamePhase = first.phase() == next.phase();
@@ -179,7 +184,12 @@ public final class Applier {
                                         .collect(Collectors.toMap(
                                                 Step.SetTable::name,
                                                 step -> step.table().text())),
-                                plan.only(Step.SetTable.class).map(elements).collect(Collectors.joining()));
+                                plan.only(Step.SetTable.class).map(elements).collect(Collectors.joining()),
+                                plan.where(action -> action.feature().isHeld())
+                                        .only(Step.SetTable.class)
+                                        .filter(step -> !step.table().text().isEmpty())
+                                        .map(Step.SetTable::name)
+                                        .collect(Collectors.toSet()));
             case ALONE -> take(batch.get(0).step(), device);
         }
     }

@@ -31,6 +31,11 @@ public enum Feature {
     /** The tables that exist only while NATs are opened or tunnels move. */
     PATHS;
 
+    /** Whether the machine is more open without this feature's table, so that no flush may take it away. */
+    boolean isHeld() {
+        return this == ACCESS || this == ROUTING || this == ADDRESSES;
+    }
+
     /** The features that must be closed and guarded as wanted before this one opens anything. */
     Set<Feature> needs() {
         return switch (this) {

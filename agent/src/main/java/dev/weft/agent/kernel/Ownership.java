@@ -1,6 +1,7 @@
 package dev.weft.agent.kernel;
 
 import dev.weft.agent.os.network.Ipv4Settings;
+import dev.weft.agent.os.network.NetworkState;
 import dev.weft.agent.os.network.Rule;
 import dev.weft.agent.os.network.TableRoute;
 import dev.weft.controlplane.identity.IpPrefix;
@@ -43,6 +44,12 @@ public record Ownership(List<Footprint> footprints, List<IpPrefix> mesh, List<Ip
         tables.put(addressTable(), Feature.ADDRESSES);
         footprints.forEach(own -> tables.put(own.moveTable(), Feature.PATHS));
         footprints.forEach(own -> tables.put(own.punchTable(), Feature.PATHS));
+        // An nft that knows no owners saves a held copy as an ordinary table, which a reload then brings back.
+        new LinkedHashMap<>(tables).forEach((name, feature) -> {
+            if (feature.isHeld()) {
+                tables.put(name + NetworkState.HELD, feature);
+            }
+        });
         return tables;
     }
 

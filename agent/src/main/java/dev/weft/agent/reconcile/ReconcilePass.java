@@ -512,9 +512,19 @@ public final class ReconcilePass {
     synchronized void handOver(Snapshot snapshot) {
         Inputs.Tunnels before = paths.decisions();
         Orders orders = paths.stop();
-        if (before.equals(paths.decisions())) {
-            return;
+        try {
+            if (!before.equals(paths.decisions())) {
+                restore(snapshot, orders);
+            }
+        } finally {
+            // The next agent may run in the same process.
+            if (last != null) {
+                applier.release(guard.ownership(snapshot.view()));
+            }
         }
+    }
+
+    private void restore(Snapshot snapshot, Orders orders) {
         if (last != null && interfaceExists()) {
             PassResult result = converge(snapshot, round(snapshot, readWhole(snapshot)));
             carryOut(orders, result, result.mesh().wireguard());

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -144,12 +145,36 @@ class AccessNamespaceTest extends NamespaceMesh {
         for (String damage :
                 List.of("flush ruleset", "delete table inet weft_wg0", "flush chain inet weft_wg0 input")) {
             node(1).run("nft", damage);
-            long millis = Eventually.within(REPAIRED_WITHIN_MILLIS, damage + " repaired", () -> !pings(2, 1));
+            long millis = Eventually.within(
+                    REPAIRED_WITHIN_MILLIS,
+                    damage + " repaired",
+                    () -> first.plan().isEmpty());
+            assertThat(node(1).run("nft", "list chain inet weft_wg0 input")).contains("goto incoming");
             System.out.println("measured: nft " + damage + ": repaired after " + millis + " ms");
         }
         node(1).run("nft", "add table inet another");
         first.tearDown();
-        assertThat(tables()).containsExactly("table inet another");
+        assertThat(node(1).run("nft", "list", "tables").lines()).containsExactly("table inet another");
+    }
+
+    @Test
+    void reloadsOfTheFirewallLetNoPacketThroughAndStopNone() {
+        rule("deny " + SECOND + " to all", "deny " + THIRD + " to all port 5002");
+        String own = addresses().get(0).getHostAddress();
+        // The reconciler repairs its table meanwhile.
+        CompletableFuture<String> reloads = CompletableFuture.supplyAsync(
+                () -> node(1).run("sh", "-ec", "for i in $(seq 40); do nft flush ruleset; sleep 0.05; done"));
+        String ping = "ping -q -c 150 -i 0.01 -W 1 " + own + " || true";
+        CompletableFuture<String> allowed = CompletableFuture.supplyAsync(() -> node(3).run("sh", "-c", ping));
+
+        assertThat(node(2).run("sh", "-c", ping)).contains(" 0 received");
+        assertThat(allowed.join()).contains(" 150 received");
+        reloads.join();
+
+        rule("deny " + THIRD + " to all");
+        assertThat(pings(2, 1)).as("no former copy is left").isTrue();
+        first.close();
+        assertThat(node(1).run("nft", "list", "tables")).doesNotContain(".held");
     }
 
     @Test
@@ -231,7 +256,10 @@ class AccessNamespaceTest extends NamespaceMesh {
 
     private List<String> tables() {
         try {
-            return node(1).run("nft", "list", "tables").lines().toList();
+            return node(1).run("nft", "list", "tables")
+                    .lines()
+                    .filter(table -> !table.contains(".addresses") && !table.contains(".held"))
+                    .toList();
         } catch (CommandException e) {
             return List.of(e.errorOutput());
         }

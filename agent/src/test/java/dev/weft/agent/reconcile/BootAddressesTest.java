@@ -57,7 +57,7 @@ class BootAddressesTest {
 
         assertThat(start(role).warnings()).isEmpty();
         assertThat(held()).isEmpty();
-        assertThat(isGuarded()).isFalse();
+        assertThat(isGuarded()).isTrue();
     }
 
     @Test
@@ -103,6 +103,7 @@ class BootAddressesTest {
         agent.run(1);
 
         assertThat(held()).isEmpty();
+        assertThat(isGuarded()).isFalse();
         assertThat(folder.resolve(BootAddresses.FILE)).doesNotExist();
     }
 

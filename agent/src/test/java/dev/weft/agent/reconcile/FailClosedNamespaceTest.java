@@ -224,9 +224,8 @@ class FailClosedNamespaceTest extends NamespaceMesh {
 
         enforce("");
         node(1).runner().run(List.of("nft", "-f", "-"), saved);
-        await(
-                "the copy is gone",
-                () -> node(1).run("nft", "list", "tables").strip().equals("table inet firewall"));
+        await("the copy is gone", () -> !node(1).run("nft", "list", "tables").contains("weft_wg0"));
+        assertThat(node(1).run("nft", "list", "tables")).contains("table inet firewall");
     }
 
     @Test

@@ -173,6 +173,16 @@ final class NamespaceNetwork implements NetworkState, AutoCloseable {
     }
 
     @Override
+    public boolean holdFilterTable(String table, int generation) {
+        return call(() -> netlink.holdFilterTable(table, generation));
+    }
+
+    @Override
+    public void releaseFilterTable(String table) {
+        netlink.releaseFilterTable(table);
+    }
+
+    @Override
     public AutoCloseable watch(Consumer<NetworkChange> listener) {
         return call(() -> netlink.watch(listener));
     }

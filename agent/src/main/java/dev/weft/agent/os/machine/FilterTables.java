@@ -91,9 +91,10 @@ public final class FilterTables {
      *
      * @param tables by name; each begins with {@code table inet NAME}, or is empty to remove the table
      * @param elements further commands for the tables, which {@link #read} does not compare
+     * @param held those of the tables that a flush must not take away while this process runs
      */
     @ChangesKernel
-    public void write(Map<String, String> tables, String elements) {
+    public void write(Map<String, String> tables, String elements, Set<String> held) {
         forgetChanged();
         written.keySet().removeAll(tables.keySet());
         listings.keySet().removeAll(tables.keySet());
@@ -101,6 +102,7 @@ public final class FilterTables {
         StringBuilder remove = new StringBuilder();
         tables.forEach((name, text) -> {
             if (text.isEmpty()) {
+                network.releaseFilterTable(name);
                 // The rules go first, so that none looks anything up in the objects being deleted.
                 replace.append("table inet " + name + "\nflush table inet " + name + "\n");
                 remove.append(deleting(name));
@@ -112,7 +114,7 @@ public final class FilterTables {
             replace.append(deleting(name)).append(text);
         });
         for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
-            if (commit(replace + elements)) {
+            if (commit(replace + elements) && held.stream().allMatch(this::hold)) {
                 written.putAll(tables);
                 written.values().removeIf(String::isEmpty);
                 break;
@@ -121,6 +123,28 @@ public final class FilterTables {
         if (!remove.isEmpty()) {
             commit(remove.toString());
         }
+    }
+
+    /** Returns whether nobody else changed nftables meanwhile. After a flush, the former copy is all that is left. */
+    @ChangesKernel
+    private boolean hold(String name) {
+        int before = generation.orElseThrow();
+        boolean isHeld = network.holdFilterTable(name, before);
+        OptionalInt after = network.filterGeneration();
+        if (!after.equals(OptionalInt.of(isHeld ? before + 1 : before))) {
+            return false;
+        }
+        if (!isHeld) {
+            network.releaseFilterTable(name);
+        }
+        generation = after;
+        return true;
+    }
+
+    /** Removes the held copies of these tables. */
+    @ChangesKernel
+    public void release(Set<String> names) {
+        names.forEach(network::releaseFilterTable);
     }
 
     /** Returns whether nobody else changed nftables meanwhile, which would otherwise pass as this change. */

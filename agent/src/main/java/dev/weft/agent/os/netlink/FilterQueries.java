@@ -3,7 +3,6 @@ package dev.weft.agent.os.netlink;
 import dev.weft.agent.os.MachineException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +39,7 @@ final class FilterQueries {
 
     /** The number that every change increments; empty if the kernel does not report it. */
     OptionalInt generation() {
-        return ask(GET_GENERATION, REQUEST_AND_ACKNOWLEDGE, new byte[0]).stream()
+        return ask(GET_GENERATION, REQUEST_AND_ACKNOWLEDGE, Map.of()).stream()
                 .flatMap(answer -> number(answer.get(GENERATION_NUMBER), Integer.BYTES).stream())
                 .mapToInt(number -> number.getInt(0))
                 .findFirst();
@@ -48,22 +47,16 @@ final class FilterQueries {
 
     /** The names of the tables of the family {@code inet}. */
     Set<String> tables() {
-        return ask(GET_TABLE, REQUEST_AND_DUMP, new byte[0]).stream()
+        return ask(GET_TABLE, REQUEST_AND_DUMP, Map.of()).stream()
                 .flatMap(table -> NetlinkMessage.text(table, TABLE_NAME).stream())
                 .collect(Collectors.toSet());
     }
 
     /** The packets that each named counter of a table has seen; none if there is no such table. */
     Map<String, Long> counters(String table) {
-        byte[] name = (table + '\0').getBytes(StandardCharsets.UTF_8);
-        byte[] attribute = ByteBuffer.allocate(ATTRIBUTE_HEADER_BYTES + NetlinkMessage.aligned(name.length))
-                .order(ByteOrder.nativeOrder())
-                .putShort((short) (ATTRIBUTE_HEADER_BYTES + name.length))
-                .putShort((short) OBJECT_TABLE)
-                .put(name)
-                .array();
         Map<String, Long> counters = new TreeMap<>();
-        for (Map<Integer, ByteBuffer> object : ask(GET_OBJECT, REQUEST_AND_DUMP, attribute)) {
+        for (Map<Integer, ByteBuffer> object :
+                ask(GET_OBJECT, REQUEST_AND_DUMP, Map.of(OBJECT_TABLE, HeldTables.text(table)))) {
             Optional.ofNullable(object.get(OBJECT_DATA))
                     .flatMap(data -> number(NetlinkMessage.nested(data).get(COUNTER_PACKETS), Long.BYTES))
                     .ifPresent(packets -> counters.put(
@@ -78,17 +71,43 @@ final class FilterQueries {
                 .map(present -> present.duplicate().order(ByteOrder.BIG_ENDIAN));
     }
 
-    /** The attributes of each message of the answer; none if the question fails. */
-    private synchronized List<Map<Integer, ByteBuffer>> ask(int type, int flags, byte[] attributes) {
+    /** A message about the family {@code inet}. */
+    static byte[] request(int type, int flags, Map<Integer, ByteBuffer> attributes) {
         int headers = NetlinkMessage.HEADER_BYTES + FILTER_HEADER_BYTES;
-        byte[] request = ByteBuffer.allocate(headers + attributes.length)
+        int length = headers
+                + attributes.values().stream()
+                        .mapToInt(value -> ATTRIBUTE_HEADER_BYTES + NetlinkMessage.aligned(value.remaining()))
+                        .sum();
+        ByteBuffer request = ByteBuffer.allocate(length)
                 .order(ByteOrder.nativeOrder())
-                .putInt(headers + attributes.length)
+                .putInt(length)
                 .putShort((short) type)
                 .putShort((short) flags)
                 .put(NetlinkMessage.HEADER_BYTES, FAMILY_INET)
-                .put(headers, attributes)
-                .array();
+                .position(headers);
+        attributes.forEach((kind, value) -> request.putShort((short) (ATTRIBUTE_HEADER_BYTES + value.remaining()))
+                .putShort(kind.shortValue())
+                .put(value.duplicate())
+                .position(NetlinkMessage.aligned(request.position())));
+        return request.array();
+    }
+
+    /**
+     * The attributes of each thing that the kernel lists.
+     *
+     * @throws MachineException if the list is not complete
+     */
+    List<Map<Integer, ByteBuffer>> list(int question, Map<Integer, ByteBuffer> attributes) {
+        return answer(request(TABLES | question, REQUEST_AND_DUMP, attributes))
+                .orElseThrow(() -> new MachineException("nftables does not answer"));
+    }
+
+    /** The attributes of each message of the answer; none if the question fails. */
+    private List<Map<Integer, ByteBuffer>> ask(int type, int flags, Map<Integer, ByteBuffer> attributes) {
+        return answer(request(type, flags, attributes)).orElse(List.of());
+    }
+
+    private synchronized Optional<List<Map<Integer, ByteBuffer>>> answer(byte[] request) {
         try {
             if (socket == null) {
                 socket = NetlinkSocket.openFilter();
@@ -99,18 +118,18 @@ final class FilterQueries {
                 List<NetlinkMessage> messages = socket.receive(ANSWER_WITHIN_MILLIS);
                 if (messages.isEmpty()) {
                     close();
-                    return List.of();
+                    return Optional.empty();
                 }
                 for (NetlinkMessage message : messages) {
                     if (message.endsAnswer()) {
-                        return answer;
+                        return Optional.of(answer);
                     }
                     answer.add(message.attributes(FILTER_HEADER_BYTES));
                 }
             }
         } catch (MachineException | NetlinkSocket.OverrunException e) {
             close();
-            return List.of();
+            return Optional.empty();
         }
     }
 

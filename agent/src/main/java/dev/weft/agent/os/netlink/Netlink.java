@@ -41,6 +41,7 @@ public final class Netlink implements NetworkState {
     private static final int ANSWER_WITHIN_MILLIS = 5_000;
 
     private final FilterQueries filter = new FilterQueries();
+    private final HeldTables held = new HeldTables(filter);
     private @Nullable NetlinkSocket socket;
     private int sequence;
 
@@ -175,7 +176,17 @@ public final class Netlink implements NetworkState {
 
     @Override
     public Set<String> filterTables() {
-        return filter.tables();
+        return filter.tables().stream().map(HeldTables::original).collect(Collectors.toSet());
+    }
+
+    @Override
+    public boolean holdFilterTable(String table, int generation) {
+        return held.hold(table, generation);
+    }
+
+    @Override
+    public void releaseFilterTable(String table) {
+        held.release(table);
     }
 
     @Override

@@ -26,7 +26,9 @@ final class NetlinkSocket implements Abandoned.Connection {
     private static final int SOL_NETLINK = 270;
     private static final int GET_STRICT_CHECK = 12;
     private static final int SOL_SOCKET = 1;
+    private static final int SO_SNDBUF = 7;
     private static final int SO_RCVBUF = 8;
+    private static final int SO_SNDBUFFORCE = 32;
     private static final int RECEIVE_BUFFER_BYTES = 1 << 20;
     /** The kernel puts at most 32 KiB into one datagram. */
     private static final int MAX_DATAGRAM_BYTES = 1 << 16;
@@ -84,6 +86,14 @@ final class NetlinkSocket implements Abandoned.Connection {
         if (!closed) {
             send(NetlinkRequest.nothing().bytes(0));
         }
+    }
+
+    /** Sends a message that may not fit into the usual buffer. In a user namespace, the machine's limit stays. */
+    void sendLong(byte[] message) {
+        for (int option : List.of(SO_SNDBUF, SO_SNDBUFFORCE)) {
+            LibC.setsockopt(descriptor, SOL_SOCKET, option, number(message.length), Integer.BYTES);
+        }
+        send(message);
     }
 
     synchronized void send(byte[] message) {

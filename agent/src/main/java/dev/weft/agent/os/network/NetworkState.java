@@ -12,6 +12,9 @@ import java.util.function.Consumer;
 
 /** A machine's interfaces, addresses and routes, as reported by its kernel. */
 public interface NetworkState {
+    /** Follows a table's name in that of its {@link #holdFilterTable held copy}. */
+    String HELD = ".held";
+
     /** All interfaces. */
     List<Link> links();
 
@@ -100,8 +103,24 @@ public interface NetworkState {
     @ChangesKernel
     void removeRoute(TableRoute route);
 
-    /** The names of the nftables tables of the family {@code inet}. */
+    /** The names of the nftables tables of the family {@code inet}. A held copy counts as its original. */
     Set<String> filterTables();
+
+    /**
+     * Makes or renews a copy of a table that {@code nft flush ruleset} skips, and that ends with this process. That
+     * counts as one change to nftables.
+     *
+     * @return false, with the former copy left in place, if nftables is no longer at that {@link #filterGeneration} or
+     *     the kernel is older than 5.12
+     */
+    @ChangesKernel
+    default boolean holdFilterTable(String table, int generation) {
+        return false;
+    }
+
+    /** Removes the held copy of a table, if there is one. */
+    @ChangesKernel
+    default void releaseFilterTable(String table) {}
 
     /** Reports every later change on a dedicated thread, until the result is closed. */
     AutoCloseable watch(Consumer<NetworkChange> listener);

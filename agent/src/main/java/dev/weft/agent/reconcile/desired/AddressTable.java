@@ -81,7 +81,9 @@ final class AddressTable {
                 List.of("oifname " + quoted(join(inside, collision.otherMeshes())) + " accept", ExitChains.BRIDGED));
         List<IpPrefix> members = join(collision.kept(), collision.lost());
         // Single addresses where other networks may have the rest of the range.
-        List<IpPrefix> hosts = join(members, topology.addresses(topology.guests().keySet())).stream()
+        List<IpPrefix> hosts = join(
+                        members, topology.addresses(topology.guests().keySet()))
+                .stream()
                 .filter(host -> host.isIpv4()
                         && !layout.inputs().settings().choices().declined().contains(host))
                 .sorted()

@@ -78,7 +78,8 @@ public final class Derivation {
                 names.accessTable(), new KernelState.Table(access.text(), access.sources()),
                 names.routingTable(), new KernelState.Table(new RoutingTable(layout).text(), List.of()),
                 names.relayTable(), new KernelState.Table(config.relay() ? relayTable(inputs) : "", List.of())));
-        tables.put(Footprint.addressTable(topology.mesh()), new KernelState.Table(AddressTable.text(layout), List.of()));
+        tables.put(
+                Footprint.addressTable(topology.mesh()), new KernelState.Table(AddressTable.text(layout), List.of()));
         tables.putAll(inputs.tunnels().tables());
         tables.values().removeIf(table -> table.text().isEmpty());
 

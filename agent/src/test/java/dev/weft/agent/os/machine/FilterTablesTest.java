@@ -7,6 +7,7 @@ import dev.weft.agent.testing.FakeKernel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class FilterTablesTest {
@@ -45,7 +46,7 @@ class FilterTablesTest {
             kernel);
 
     private void write() {
-        tables.write(Map.of(NAME, TABLE), "");
+        tables.write(Map.of(NAME, TABLE), "", Set.of());
     }
 
     @Test
@@ -67,7 +68,7 @@ class FilterTablesTest {
     @Test
     void changeToAnotherTableLeavesThisOneKnown() {
         write();
-        tables.write(Map.of("weft_wg0.relay", "table inet weft_wg0.relay {\n}\n"), "");
+        tables.write(Map.of("weft_wg0.relay", "table inet weft_wg0.relay {\n}\n"), "", Set.of());
         tables.read();
         kernel.type("nft table inet firewall {\n}");
 
