@@ -210,7 +210,7 @@ class ChangingHostTest {
         kernel.type("nft " + saved);
         kernel.observer = change -> assertThat(Exposure.of(kernel)).doesNotContain("traffic leaves beside an exit");
         TestAgent agent = start(Role.EXIT_USER, Role.ROUTE_USER);
-        assertThat(kernel.filterTables()).containsExactly("weft_wg0.routing");
+        assertThat(kernel.filterTables()).containsExactly("weft_fd1122334455.addresses", "weft_wg0.routing");
 
         kernel.observer = change -> {};
         agent.assume(Set.of(Role.EXIT_USER, Role.DOWN)).run(1);

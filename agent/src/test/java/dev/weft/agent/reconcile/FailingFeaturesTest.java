@@ -113,7 +113,10 @@ class FailingFeaturesTest {
         TestAgent agent = start(Role.RELAY);
 
         assertThat(agent.passAtOnce()).isTrue();
-        assertThat(agent.warnings()).containsExactly(Code.RELAY_FAILED);
+        // An nft that is there and fails cannot guard the mesh's addresses either.
+        assertThat(agent.warnings())
+                .containsExactlyInAnyOrderElementsOf(
+                        isMissing ? List.of(Code.RELAY_FAILED) : List.of(Code.RELAY_FAILED, Code.ROUTING_FAILED));
 
         kernel.missingPrograms.clear();
         kernel.fails = change -> false;

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
@@ -60,7 +61,12 @@ class ReconcilerNamespaceTest extends NamespaceMesh {
     void aFirstApplyAndAQuietPassCostFewProcesses() {
         ReconcilePass reconcilePass = onePass();
         boolean isProcess = node(1).hasWireguardGo();
-        assertThat(programs()).endsWith(isProcess ? READ_BY_SOCKET : READ_BY_WG).hasSizeLessThanOrEqualTo(4);
+        Map<Boolean, List<String>> byNft =
+                programs().stream().collect(Collectors.partitioningBy(program -> program.startsWith("nft")));
+        assertThat(byNft.get(false))
+                .endsWith(isProcess ? READ_BY_SOCKET : READ_BY_WG)
+                .hasSizeLessThanOrEqualTo(4);
+        assertThat(byNft.get(true)).as("one table is written and read back").hasSize(2);
         node(1).commands.clear();
         reconcilePass.pass(snapshot(1, Map.of()));
         assertThat(programs()).isEqualTo(isProcess ? List.of() : List.of("wg show"));

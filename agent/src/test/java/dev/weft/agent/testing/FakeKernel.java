@@ -70,6 +70,7 @@ public class FakeKernel implements NetworkState, CommandRunner {
     private final List<TableRoute> routes = new ArrayList<>();
     private final List<Rule> rules = new ArrayList<>();
     private final Map<String, String> tables = new TreeMap<>();
+    private final Set<String> heldTables = new TreeSet<>();
     private int generation;
     private int lastIndex;
     private final Map<TableRoute, InetAddress> sources = new HashMap<>();
@@ -517,7 +518,24 @@ public class FakeKernel implements NetworkState, CommandRunner {
 
     @Override
     public synchronized Set<String> filterTables() {
-        return Set.copyOf(tables.keySet());
+        Set<String> names = new TreeSet<>(heldTables);
+        names.addAll(tables.keySet());
+        return names;
+    }
+
+    @Override
+    public synchronized boolean holdFilterTable(String table, int expectedGeneration) {
+        if (generation != expectedGeneration) {
+            return false;
+        }
+        heldTables.add(table);
+        generation++;
+        return true;
+    }
+
+    @Override
+    public synchronized void releaseFilterTable(String table) {
+        heldTables.remove(table);
     }
 
     @Override

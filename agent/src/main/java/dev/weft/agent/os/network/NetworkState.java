@@ -114,13 +114,11 @@ public interface NetworkState {
      *     the kernel is older than 5.12
      */
     @ChangesKernel
-    default boolean holdFilterTable(String table, int generation) {
-        return false;
-    }
+    boolean holdFilterTable(String table, int generation);
 
     /** Removes the held copy of a table, if there is one. */
     @ChangesKernel
-    default void releaseFilterTable(String table) {}
+    void releaseFilterTable(String table);
 
     /** Reports every later change on a dedicated thread, until the result is closed. */
     AutoCloseable watch(Consumer<NetworkChange> listener);
