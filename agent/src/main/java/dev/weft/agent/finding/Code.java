@@ -282,8 +282,8 @@ public enum Code {
     ADDRESS_LOST(
             Symptom.TUNNELS,
             Severity.WARNING,
-            "Another network of this machine needs a member's IPv4 address, for example for its gateway. Packets for that address go to that network, outside the tunnel. That member cannot relay for this machine.",
-            "Use the member's name, which stands for its IPv6 address for as long as this lasts."),
+            "Another network of this machine needs a member's IPv4 address, for example for its gateway. Connections to that address fail. That member cannot relay for this machine.",
+            "Use the member's name, which stands for its IPv6 address for as long as this lasts. To reach the local host at that address, run 'weft route decline ADDRESS'."),
     FIREWALL_CLOSED(
             Symptom.TUNNELS,
             Severity.NOTE,
@@ -305,7 +305,7 @@ public enum Code {
     ROUTING_FAILED(
             Symptom.ROUTES,
             Severity.WARNING,
-            "The agent cannot set up a route, an exit or the interface for guests. The members' own tunnels are unaffected.",
+            "The agent cannot set up a route, an exit, the interface for guests or the guard of the mesh's addresses. The members' own tunnels are unaffected.",
             "Mend what the message names, such as a missing nft or a taken 'guestPort'. The agent keeps trying."),
     NETWORK_UNREACHABLE(
             Symptom.ROUTES,
