@@ -177,7 +177,7 @@ class PathScenariosTest extends PathScenario {
         laptop.plug(server.place());
         assertThat(world.lostPings(laptop, server, ofSeconds(10))).isLessThan(3);
         assertThat(laptop.endpointOf(server)).contains(Endpoint.parse("192.168.1.101:51820"));
-        assertThat(laptop.kernel().filterTables()).isEmpty();
+        assertThat(laptop.kernel().filterTables()).singleElement().asString().endsWith(".addresses");
 
         laptop.unplug(server.place());
         assertThat(world.reaches(laptop, server, ofSeconds(5))).isTrue();
@@ -212,17 +212,17 @@ class PathScenariosTest extends PathScenario {
         add("home", Kind.SYMMETRIC);
         Node laptop = join("laptop", world.place(Kind.EASY), NO_RELAY);
         assertThat(world.within(
-                        ofSeconds(2), () -> !laptop.kernel().filterTables().isEmpty()))
+                        ofSeconds(2), () -> laptop.kernel().filterTables().contains("weft_wg0.punch")))
                 .isTrue();
 
         laptop.kernel().type("nft delete table inet weft_wg0.punch");
         assertThat(laptop.weft("plan")).contains("set the table inet weft_wg0.punch of nftables");
         assertThat(world.within(
-                        ofSeconds(2), () -> !laptop.kernel().filterTables().isEmpty()))
+                        ofSeconds(2), () -> laptop.kernel().filterTables().contains("weft_wg0.punch")))
                 .isTrue();
 
         laptop.stopAgent();
-        assertThat(laptop.kernel().filterTables()).isEmpty();
+        assertThat(laptop.kernel().filterTables()).singleElement().asString().endsWith(".addresses");
     }
 
     @Test
