@@ -187,11 +187,14 @@ class LocalNetworkNamespaceTest {
 
     @Test
     void flushOpensNothingToTheLan() {
-        start(Role.EXIT_USER);
+        start();
         sh(machine, "ip route add " + MEMBER + " via 198.18.18.2; nft flush ruleset");
 
         assertThat(OWN).noneMatch(this::strangerReaches);
         assertThat(isDrawnOut(MEMBER, PORT)).isFalse();
+
+        start(Role.EXIT_USER);
+        sh(machine, "nft flush ruleset");
         assertThat(isDrawnOut("198.18.18.2", 53)).as("DNS beside the exit").isFalse();
 
         start(Role.DOWN);
