@@ -129,7 +129,7 @@ final class HeldTables {
             Request request = requests.get(at);
             request.attributes().put(TABLE, text(name));
             batch.writeBytes(FilterQueries.request(
-                    SUBSYSTEM << 8 | request.type(),
+                    (SUBSYSTEM << 8) | request.type(),
                     REQUEST | CREATE_AT_END | (at == requests.size() - 1 ? ACKNOWLEDGE : 0),
                     request.attributes()));
         }
