@@ -60,7 +60,7 @@ part_rule() {
     check "node1 signs a rule" apply_rules "allow node1 to node2 port 22"
     check "node3 no longer reaches it" within "$settle_seconds" is_refused node3 node2
     check "node1 still does" within "$settle_seconds" connects node1 node2
-    check "node1 withdraws the rule" apply_rules ""
+    check "node1 withdraws the rule" apply_rules "default allow"
     check "node3 reaches it again" within "$settle_seconds" connects node3 node2
     await_whole
 }

@@ -49,7 +49,7 @@ def parties(line: str) -> list[str]:
     """The words of a line of rules that may name a member."""
     words = re.findall(r"[^\s,=]+", line.split("#")[0].lower().replace(" never ", " "))
     found = words[2:] if words[:1] == ["tag"] else words[3:4] if words[:1] == ["untag"] else words[1:4:2]
-    found = found[:1] if words[:1] == ["renamed"] else found
+    found = found[:1] if words[:1] == ["renamed"] else [] if words[:1] == ["default"] else found
     return [re.split("[.:]", each)[0] for each in found if not re.match("(tag|service):|all$|[0-9]+[.]", each)]
 
 
@@ -339,7 +339,7 @@ class Plan:
         if not file:
             return None
         elif not rules.strip():
-            self.faults.append(f"{file} is missing or empty. To remove all rules, write there: allow all to all")
+            self.faults.append(f"{file} is missing or empty. To remove all rules, write there: default allow")
         elif len(rules.encode()) > MAX_RULES_BYTES:
             self.faults.append(f"{file} has more than {MAX_RULES_BYTES} bytes; use tags to shorten it")
         for number, line in enumerate(rules.splitlines(), 1):

@@ -216,6 +216,7 @@ class AccessWalkLabTest {
                     + pick(parties.subList(line == 0 ? 1 : 0, parties.size())) + " to " + pick(parties)
                     + pick(List.of("", "", " port 7001", " port 7002/tcp", " port 7001-7002/udp")));
         }
+        lines.add("default allow");
         logEvent((trialSeconds == 0 ? "rules: " : "trial: ") + lines);
         network.agent(FOUNDER)
                 .post(

@@ -95,7 +95,7 @@ class CableLabTest {
     @LongForm
     void aQuietTunnelMovesUnderAccessRulesAndReturnsWhenTheCarrierIsLost() {
         start();
-        nat.feed(FAR, "allow node3 to node5 port 22\n", "tee", "/run/lab.rules");
+        nat.feed(FAR, "allow node3 to node5 port 22\ndefault allow\n", "tee", "/run/lab.rules");
         assertThat(nat.lab
                         .attempt(FAR, List.of("weft", "rules", "apply", "/run/lab.rules"))
                         .exitCode())

@@ -287,7 +287,7 @@ class ContainerMatrixLabTest {
         }
 
         private void sign(String rules) {
-            String text = rules.isEmpty() ? "" : rules + "\nallow all to route:exit";
+            String text = "default allow\n" + (rules.isEmpty() ? "" : rules + "\nallow all to route:exit");
             lab.network.agent(OWNER).post("/v1/rules", new RulesRequestJson(text, null, null), RulesJson.class);
             lab.settle();
         }

@@ -77,7 +77,7 @@ class DecisionsLabTest {
             }
         }
         office.routing.removeGuests();
-        office.post(OWNER, "/v1/rules", Map.of("text", ""));
+        office.post(OWNER, "/v1/rules", Map.of("text", "default allow"));
         MEMBERS.forEach(node -> office.post(node, "/v1/exit", Map.of()));
         office.settle();
         office.routing.withdrawOffers();

@@ -119,7 +119,7 @@ class FullDiskLabTest {
     @Order(4)
     void machineComesUpFromAReadOnlyDiskWithItsPeersAndRules() throws IOException {
         makeRoom();
-        signRules("allow node1 to node2 port 22");
+        signRules("allow node1 to node2 port 22\ndefault allow");
         await("the rules are in force", () -> inNode("nft", "list", "tables").contains("weft_wg0"));
         lab.end(List.of(2), true);
         inNode("sh", "-ec", "nft flush ruleset; ip link delete wg0; mount -o remount,ro " + STATE);

@@ -160,7 +160,7 @@ class GuestsLabTest {
             sites.sh(PHONE, "ip link delete weft");
             assertThat(sites.refused(1, "weft guest add brief --via node2 --exit"))
                     .contains("no approved exit");
-            network.weft(1, "rules", "apply", "/dev/null");
+            network.weft(1, "rules", "apply", network.file());
             network.weft(2, "exit", "offer");
             network.settle(List.of(1, 2));
             network.weft(1, "exit", "approve", "node2");

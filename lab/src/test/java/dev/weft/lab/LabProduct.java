@@ -26,6 +26,7 @@ import dev.weft.agent.routing.GuestConfiguration;
 import dev.weft.agent.rules.AccessJson;
 import dev.weft.agent.rules.RulesJson;
 import dev.weft.agent.rules.RulesRequestJson;
+import dev.weft.agent.testing.OpenRules;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.Entropy;
@@ -234,7 +235,7 @@ final class LabProduct implements Product, AutoCloseable {
 
     @Override
     public void sign(int owner, String rules) {
-        agent(owner).post("/v1/rules", new RulesRequestJson(rules, null, null), RulesJson.class);
+        agent(owner).post("/v1/rules", new RulesRequestJson(OpenRules.of(rules), null, null), RulesJson.class);
     }
 
     @Override

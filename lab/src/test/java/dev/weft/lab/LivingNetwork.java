@@ -7,6 +7,7 @@ import dev.weft.agent.http.json.InviteJson;
 import dev.weft.agent.http.json.InviteRequestJson;
 import dev.weft.agent.http.json.PlanJson;
 import dev.weft.agent.http.json.StatusJson;
+import dev.weft.agent.testing.OpenRules;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.identity.RecoveryPhrase;
 import dev.weft.controlplane.nodeplane.Enrolment;
@@ -102,7 +103,7 @@ final class LivingNetwork extends TestLab {
 
     /** Writes the lines to a file, and returns its path. */
     String file(String... lines) {
-        return write(scratch.resolve("office.rules"), lines);
+        return write(scratch.resolve("office.rules"), OpenRules.of(lines));
     }
 
     private static String write(Path file, String... lines) {

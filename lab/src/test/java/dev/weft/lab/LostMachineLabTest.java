@@ -191,7 +191,7 @@ class LostMachineLabTest {
             Instant stolenAt = Instant.now();
 
             network.install(5, 1, true);
-            network.weft(1, "rules", "apply", "/dev/null");
+            network.weft(1, "rules", "apply", network.file());
             network.settle(List.of(1, 2, 3, 4, 5));
             network.weft(1, "revoke", "node2", "--cut", "1");
             network.weft(1, "revoke", "node4");

@@ -31,6 +31,7 @@ class MixedVersionsTeamRulesLabTest {
         tag quarantine =
         allow tag:staff to node3
         deny tag:quarantine to all
+        default deny
         """;
     private static final String UNRELATED = "deny node3 to node1 port 9";
     private static final String SAVE = "weft rules >/run/saved && echo " + UNRELATED + " >>/run/saved";
@@ -82,14 +83,16 @@ class MixedVersionsTeamRulesLabTest {
     }
 
     @Test
-    void anEmptyPipeAsksAPersonAndWarnsAScriptAndCanBeUndone() throws IOException {
+    void anEmptyPipeIsRefusedAndLiftingAsksAPersonAndCanBeUndone() throws IOException {
         sign("deny node2 to node3");
         String slip = "cat ofice.rules | weft rules apply -";
+        String lift = "echo default allow | weft rules apply -";
 
-        assertThat(atTerminal(OWNER, "n", slip))
-                .containsSubsequence("node2 gains access", "lifts all", "[y/N]", "nothing was signed");
+        assertThat(office.refused(OWNER, slip)).contains("would lift the present rules", "'default allow'");
+        assertThat(atTerminal(OWNER, "n", lift))
+                .containsSubsequence("node2 gains access", "[y/N]", "nothing was signed");
         assertThat(office.reaches(SECOND, server)).isFalse();
-        assertThat(office.type(OWNER, slip)).contains("Warning: this text has no rules");
+        office.type(OWNER, lift);
         office.awaitReach(SECOND, server);
         assertThat(office.type(SECOND, "weft rules log && weft rules diff && weft rules undo"))
                 .contains("removed \"deny node2 to node3\"", "-deny node2 to node3");
@@ -133,6 +136,46 @@ class MixedVersionsTeamRulesLabTest {
         office.type(OWNER, "VISUAL='sed -i s/nod3/all/' " + advice.substring(advice.lastIndexOf("weft rules edit")));
 
         assertThat(rules()).contains("allow tag:staff to all", UNRELATED);
+    }
+
+    @Test
+    void anAllowListClosesMachinesThatItDoesNotNameOnBothVersions() {
+        String line = "allow node2 to node1 port 7001/tcp";
+        sign(line + "\ndefault allow");
+        office.awaitReach(OWNER, server);
+        office.awaitReach(OWNER, office.address(SECOND));
+        assertThat(office.refused(OWNER, "echo " + line + " | weft rules apply -"))
+                .contains("'default deny'", "'default allow'");
+        sign(RULES);
+
+        sign(line);
+
+        office.awaitClosed(OWNER, server);
+        office.awaitClosed(OWNER, office.address(SECOND));
+        office.network.awaitOpen(SECOND, OWNER, "7001/tcp");
+    }
+
+    @Test
+    void pingOpensNoPortAndLeavesThePreviousVersionItsOtherLines() {
+        sign("allow node1 to all port ping\nallow node2 to node3 port 7001/tcp,ping");
+
+        office.network.awaitOpen(SECOND, SERVER, "7001/tcp");
+        office.network.awaitOpen(OWNER, SECOND);
+        assertThat(office.network.reachable(OWNER, List.of(SERVER))).isEmpty();
+        office.type(OWNER, "ping -c1 -W2 " + office.address(SECOND));
+        office.refused(SERVER, "ping -c1 -W1 " + office.address(SECOND));
+    }
+
+    @Test
+    void anOwnerOnThePreviousVersionKeepsAnAllowListClosed() {
+        office.post(OWNER, "/v1/roles", Map.of("node", "node3", "role", "owner"));
+        office.settle();
+
+        office.type(SERVER, SAVE + " && weft rules apply /run/saved");
+
+        assertThat(rules()).contains(UNRELATED, "\ndefault deny\n").doesNotContain("default allow");
+        assertThat(office.reaches(OWNER, office.address(SECOND))).isFalse();
+        office.post(OWNER, "/v1/roles", Map.of("node", "node3", "role", "member"));
     }
 
     @Test

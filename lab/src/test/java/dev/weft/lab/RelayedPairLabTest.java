@@ -143,6 +143,7 @@ class RelayedPairLabTest {
                     allow node3 to node5 port 7001
                     deny node3 to node1
                     deny node5 to node3
+                    default allow
                     """);
         assertThat(nat.lab
                         .attempt(OPEN, List.of("weft", "rules", "apply", rules.toString()))
@@ -157,8 +158,9 @@ class RelayedPairLabTest {
         assertThat(back).noneMatch(address -> nat.pings(BEHIND_B, address));
         server.destroyForcibly();
 
+        Files.writeString(rules, "default allow");
         assertThat(nat.lab
-                        .attempt(OPEN, List.of("weft", "rules", "apply", "/dev/null"))
+                        .attempt(OPEN, List.of("weft", "rules", "apply", rules.toString()))
                         .exitCode())
                 .isZero();
         nat.await("the rules are lifted", () -> nat.pings(BEHIND_B, BEHIND_A) && nat.pings(BEHIND_A, OPEN));

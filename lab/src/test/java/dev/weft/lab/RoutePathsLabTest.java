@@ -251,7 +251,7 @@ class RoutePathsLabTest {
             assertThat(List.of(sites.fetch(3, otherSite), sites.fetch(1, otherSite), sites.fetch(1, site)))
                     .containsOnly("");
         } finally {
-            network.agent(1).post("/v1/rules", new RulesRequestJson("", null, null), RulesJson.class);
+            network.agent(1).post("/v1/rules", new RulesRequestJson("default allow", null, null), RulesJson.class);
             List.of(1, 3).forEach(user -> network.agent(user).post("/v1/exit", Map.of(), RoutesJson.class));
         }
     }

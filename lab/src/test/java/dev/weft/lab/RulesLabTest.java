@@ -61,7 +61,7 @@ class RulesLabTest {
 
     @AfterEach
     void lift() {
-        agent(1).post("/v1/rules", new RulesRequestJson("", null, null), RulesJson.class);
+        agent(1).post("/v1/rules", new RulesRequestJson("default allow", null, null), RulesJson.class);
         await("all is open again", () -> ALL.stream().allMatch(node -> pings(1, node) && pings(node, 1)));
     }
 
@@ -209,7 +209,11 @@ class RulesLabTest {
         SERVERS.add(LabPorts.open(lab, 2, List.of("bash", "-c", setup), 80));
         await("the container answers", () -> isOpen(3, 2, 8_080) && isOpen(4, 2, 8_080));
 
-        weft(1, "rules", "apply", file("allow node3 to node2 port 8080", "allow node4 to node2 port 80"));
+        weft(
+                1,
+                "rules",
+                "apply",
+                file("allow node3 to node2 port 8080", "allow node4 to node2 port 80", "default allow"));
 
         await("it is closed to members without access", () -> isClosed(4, 2, 8_080));
         assertThat(isOpen(3, 2, 8_080)).isTrue();

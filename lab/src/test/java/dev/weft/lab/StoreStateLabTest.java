@@ -116,7 +116,8 @@ class StoreStateLabTest {
                 "tag phones =",
                 "allow tag:ci to node1 port 9000",
                 "allow tag:phones to node1 port 443",
-                "allow tag:people to 192.168.3.0/24 port 445"));
+                "allow tag:people to 192.168.3.0/24 port 445",
+                "default allow"));
         lines.addAll(List.of(more));
         return lines.toArray(String[]::new);
     }

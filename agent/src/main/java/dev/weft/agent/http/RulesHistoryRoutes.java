@@ -33,7 +33,7 @@ record RulesHistoryRoutes(AgentNode agent) {
             Versions versions = versions(agent, request.own());
             Answers.json(
                     context,
-                    RulesDraftJson.of(
+                    RulesDraftJson.merging(
                             versions,
                             RequestException.checked("text", () -> request.edit(versions))
                                     .merged()));

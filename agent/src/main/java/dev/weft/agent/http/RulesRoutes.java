@@ -74,7 +74,8 @@ final class RulesRoutes {
 
     static RulesRequestJson checked(RulesRequestJson request) {
         if (request.text() == null) {
-            throw Problem.ofField("text", "the text of the rules is missing; an empty one lifts those of this machine");
+            throw Problem.ofField(
+                    "text", "the text of the rules is missing; the line 'default allow' alone lifts them");
         }
         Long trial = request.trialSeconds();
         if (trial != null && trial < 1) {

@@ -94,7 +94,7 @@ final class AccessExplanation {
         PortSet ports = port == 0 ? PortSet.ALL : PortSet.of(port, port);
         PortSet asked = protocol == null ? ports : ports.only(protocol);
         PortSet granted = incoming.from(sender).intersect(asked);
-        boolean allowed = !granted.isEmpty();
+        boolean allowed = granted.hasPorts();
         // The first port that decides the answer provides the explanation.
         PortSet deciding = allowed ? granted : asked;
         Protocol first = deciding.tcp().isEmpty() ? Protocol.UDP : Protocol.TCP;

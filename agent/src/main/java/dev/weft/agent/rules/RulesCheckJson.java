@@ -10,6 +10,7 @@ import java.util.List;
  * to all.
  *
  * @param rows the resulting access
+ * @param rowsLeftOut how many rows a long table leaves out, because nothing changes in them
  * @param open always empty; programs of version 0.8 expect the field
  * @param cut this machine's open TCP connections that the rules would end
  * @param notes where the rules would do less, or more, than their lines suggest
@@ -24,6 +25,7 @@ import java.util.List;
  */
 public record RulesCheckJson(
         List<RowJson> rows,
+        int rowsLeftOut,
         List<String> open,
         List<String> cut,
         List<String> notes,
@@ -55,6 +57,7 @@ public record RulesCheckJson(
     public static RulesCheckJson of(RuleException invalid) {
         return new RulesCheckJson(
                 List.of(),
+                0,
                 List.of(),
                 List.of(),
                 List.of(),

@@ -15,8 +15,12 @@ public record RulesDraftJson(String version, String text, List<String> clashes, 
         return new RulesDraftJson(draft.name(), versions.names().write(draft.file()), draft.clashes(), "");
     }
 
+    public static RulesDraftJson merging(Versions versions, Versions.Named merged) {
+        return new RulesDraftJson(merged.name(), versions.textToSign(merged), merged.clashes(), "");
+    }
+
     public static RulesDraftJson restoring(Versions versions, Versions.Named earlier) {
         return new RulesDraftJson(
-                versions.lasting().name(), versions.names().write(earlier.file()), earlier.clashes(), earlier.name());
+                versions.lasting().name(), versions.textToSign(earlier), earlier.clashes(), earlier.name());
     }
 }

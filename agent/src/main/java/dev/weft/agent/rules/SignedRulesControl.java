@@ -41,6 +41,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Answers queries about the access rules that members have signed. */
 public final class SignedRulesControl implements RulesControl {
+    /** A longer table shows only what changes. */
+    private static final int MAX_WHOLE_ROWS = 50;
 
     private final ControlPlane controlPlane;
     private final AccessControl access;
@@ -194,11 +196,14 @@ public final class SignedRulesControl implements RulesControl {
         MemberNames names = new MemberNames(view);
         Instant time = Instant.ofEpochSecond(access.epochSeconds());
         AccessDifference matrix = edit.difference(time);
+        List<AccessDifference.Row> all = matrix.rows();
+        List<RulesCheckJson.RowJson> rows = all.stream()
+                .filter(row -> all.size() <= MAX_WHOLE_ROWS || row.gains() || row.loses())
+                .map(row -> new RulesCheckJson.RowJson(row.to(), row.from(), row.others(), row.ports(), row.before()))
+                .toList();
         return new RulesCheckJson(
-                matrix.rows().stream()
-                        .map(row -> new RulesCheckJson.RowJson(
-                                row.to(), row.from(), row.others(), row.ports(), row.before()))
-                        .toList(),
+                rows,
+                all.size() - rows.size(),
                 List.of(),
                 access.connections(view).stream()
                         .filter(Connection::isIncoming)

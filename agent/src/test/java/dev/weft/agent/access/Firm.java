@@ -26,6 +26,9 @@ final class Firm {
     final Network network;
     final Cast cast = new Cast();
 
+    /** The machines on a version that knows no default line. */
+    final Set<String> older = new HashSet<>();
+
     private final Loot loot;
     private final String stolenSince;
 
@@ -120,7 +123,8 @@ final class Firm {
         if (has) {
             lines.add(line);
         }
-        return "rules apply --yes " + network.file(lines.toArray(String[]::new));
+        String[] text = lines.toArray(String[]::new);
+        return "rules apply --yes " + (older.contains(machine) ? network.fileAsItIs(text) : network.file(text));
     }
 
     /** The one command. */

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.weft.agent.access.Machines.Port;
 import dev.weft.agent.story.Machine;
+import dev.weft.agent.testing.OpenRules;
 import dev.weft.agent.world.Printed;
 import dev.weft.program.client.HttpReply;
 import dev.weft.program.client.SocketExchange;
@@ -180,6 +181,11 @@ public final class Network implements AutoCloseable {
 
     /** Writes a file of rules, and returns its path. */
     public String file(String... lines) {
+        return fileAsItIs(OpenRules.of(lines).lines().toArray(String[]::new));
+    }
+
+    /** The same without a line that is not among these. */
+    String fileAsItIs(String... lines) {
         note("(the file says: " + String.join("; ", lines) + ")");
         try {
             return Files.writeString(machines.files().resolve("office.rules"), String.join("\n", lines) + "\n")

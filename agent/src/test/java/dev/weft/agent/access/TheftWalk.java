@@ -65,6 +65,9 @@ public final class TheftWalk {
         this.loot = Loot.of(seed);
         this.network = network;
         this.firm = new Firm(network, loot);
+        if (isRouterOld) {
+            firm.older.add(ROUTER);
+        }
         List<String> current = isRouterOld ? List.of(ANNA) : Firm.OWNERS;
         this.rescuer = any(current);
         this.host = any(current);

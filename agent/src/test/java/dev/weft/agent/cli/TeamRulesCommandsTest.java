@@ -21,6 +21,7 @@ import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.routing.Gateway;
+import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.rules.Rulebook;
 import dev.weft.controlplane.rules.SignedText;
@@ -29,6 +30,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +45,7 @@ class TeamRulesCommandsTest {
         tag quarantine =
         allow tag:staff to node3
         deny tag:quarantine to all
+        default allow
         """;
     private static final String UNRELATED = "deny node3 to node1 port 9\n";
     private static final String LAN = "192.168.1.0/24";
@@ -205,9 +209,9 @@ class TeamRulesCommandsTest {
                 phone + " --tag visitors --output -",
                 "rules apply -")) {
             assertThat(refused(1, line, expecting + "allow all to node3"))
-                    .contains("line 6, 'expect tag:visitors never reaches node3'", "--override");
+                    .contains("line 7, 'expect tag:visitors never reaches node3'", "--override");
         }
-        assertThat(refused(second, "route add " + LAN, "")).contains("line 7");
+        assertThat(refused(second, "route add " + LAN, "")).contains("line 8");
         assertThat(type(second, "route add --dry-run " + LAN))
                 .contains("node1, node3 to " + LAN + ": no port -> all ports", "holds -> broken");
         assertThat(type(1, phone + " --dry-run")).contains("phone to node1, node2, node3: no port -> all ports");
@@ -243,7 +247,7 @@ class TeamRulesCommandsTest {
         assertThat(control(1).warnings()).noneMatch(warning -> warning.contains("laptop"));
         assertThat(reaches(laptop, third)).isTrue();
         mesh.announce(laptop, "attic");
-        CommandRun run = run(1, "rules apply -", "allow laptop to node3");
+        CommandRun run = run(1, "rules apply -", "allow laptop to node3\ndefault allow");
         assertThat(run.err() + run.out()).contains("laptop is now called attic", "Signed");
     }
 
@@ -253,7 +257,7 @@ class TeamRulesCommandsTest {
         mesh.setRole(mesh.id(second), Role.ADMIN);
 
         assertThat(type(second, "rules apply -", "deny node3 to all")).contains("do not bind node1, node3");
-        assertThat(type(1, "rules check -", "allow node1 to all\nallow all to service:wiki"))
+        assertThat(type(1, "rules check -", "allow node1 to all\nallow all to service:wiki\ndefault deny"))
                 .contains("line 2 opens whichever port a member announces");
         assertThat(type(1, "rules"))
                 .as("the rules of another signer are printed as comments")
@@ -288,16 +292,17 @@ class TeamRulesCommandsTest {
                 "tag",
                 "tag set node2",
                 "rules apply --trial 5m -",
-                "rules apply -",
-                "rules apply /dev/null")) {
+                "rules apply -")) {
             type(1, line, RULES + "tag servers =\ntag backup =\n" + UNRELATED);
         }
+        type(1, "rules apply -", "default allow");
 
         assertThat(type(1, "rules")).contains("No access rules");
     }
 
     @Test
     void firstEditOffersExamplesThatWorkAndSignsNoneOfThem() {
+        type(1, "rules apply -", "default deny");
         mesh.applyRules("");
         agent.controlPlane.follow(mesh);
         assertThat(CommandRun.with(Map.of("EDITOR", "true"), "", folder, "rules", "edit")
@@ -327,5 +332,98 @@ class TeamRulesCommandsTest {
 
         type(1, "rules apply -", printed + "deny node1 to node3\n");
         assertThat(mesh.view().rules()).noneMatch(rules -> rules.text().contains("Signed by"));
+    }
+
+    @Test
+    void aFileFromBeforeTheUpgradeIsRefusedUntilItSaysWhichDefaultItMeans() {
+        String old = "allow node1 to node3 port 22\n";
+        mesh.applyRules(old);
+        List<SignedRules> stored = mesh.view().rules();
+        assertThat(type(1, "rules")).contains("\n" + old + "default allow\n");
+
+        for (String line : List.of("rules apply --yes -", "rules apply --trial 5m -", "rules check -")) {
+            assertThat(refused(1, line, old)).contains("would no longer reach", "'default deny'", "'default allow'");
+        }
+        type(1, "rules apply -", old + "default allow");
+        assertThat(mesh.view().rules()).isEqualTo(stored);
+        assertThat(reaches(third, second)).isTrue();
+
+        type(1, "rules apply -", old + "default deny");
+        assertThat(reaches(third, second)).isFalse();
+        assertThat(type(1, "rules apply -", old)).contains("nothing changes");
+        type(1, "rules undo");
+        assertThat(reaches(third, second)).isTrue();
+    }
+
+    @Test
+    void aScriptThatLiftsItsOldRulesAndBringsThemBackIsRefusedToo() {
+        type(1, "rules apply -", "default allow");
+
+        assertThat(refused(1, "rules apply -", "allow node1 to node3")).contains("'default deny'");
+    }
+
+    @Test
+    void anOldFileThatClosesEverythingItselfNeedsNoChange() {
+        mesh.applyRules("allow node1 to all");
+
+        type(1, "rules apply -", "allow node1 to all\nallow node2 to node3");
+
+        assertThat(reaches(second, third)).isTrue();
+    }
+
+    @Test
+    void onlyTheWordOrAnUndoLiftsTheRules() {
+        for (String slip : List.of("", "# the rules of the office\n", "tag staff = node1, node2\n")) {
+            assertThat(refused(1, "rules apply --yes -", slip)).contains("would lift", "'default allow'");
+        }
+
+        type(1, "rules apply -", "default allow");
+
+        assertThat(type(1, "rules")).contains("No access rules").doesNotContain("default");
+        type(1, "rules undo");
+        assertThat(reaches(third, second)).isTrue();
+        assertThat(rules()).isEqualTo(RULES);
+        type(1, "rules undo");
+        assertThat(type(1, "rules")).contains("No access rules");
+    }
+
+    @Test
+    void aMembersOwnAllowListClosesOnlyThatMember() {
+        mesh.applyRules("");
+
+        assertThat(type(third, "rules check -", "allow node1 to node3"))
+                .contains("Everybody but node1 loses all access to node3.")
+                .doesNotContain("do not bind", "to node2");
+    }
+
+    @Test
+    void aPreviewOfManyLinesGrowsWithTheChange() {
+        List<String> guests =
+                IntStream.rangeClosed(1, 200).mapToObj(number -> "g" + number).toList();
+        for (String name : guests) {
+            int number = 20 + guests.indexOf(name);
+            mesh.add(new Guest(name, Samples.key(number), number, mesh.id(1), null, List.of(), false));
+        }
+        mesh.applyRules("");
+        String alike = guests.stream()
+                .map(name -> "allow " + name + " to all port 80\n")
+                .collect(Collectors.joining());
+        String unlike = IntStream.rangeClosed(1, 200)
+                .mapToObj(number -> "allow g%1$d to all port %1$d\nallow node1 to g%1$d port %1$d\n".formatted(number))
+                .collect(Collectors.joining());
+
+        assertThat(type(1, "rules check -", alike))
+                .contains(
+                        "every guest loses access to every member and guest on all ports but 80.",
+                        "Everybody but every guest loses all access to every member and guest.")
+                .hasLineCount(5);
+        assertThat(type(1, "rules apply --dry-run --json -", alike)).hasSizeLessThan(4_000);
+        assertThat(type(1, "rules check --json -", unlike)).hasSizeLessThan(20 * unlike.length() + 200_000);
+
+        type(1, "rules apply -", unlike + "default deny");
+
+        assertThat(type(1, "rules check -", unlike + "allow node2 to g7 port 22"))
+                .contains("node2 gains access to g7 on port 22.", "in which nothing changes")
+                .hasSizeLessThan(500);
     }
 }

@@ -77,7 +77,7 @@ class GivenNamesInRulesTest {
         mesh.applyRules("allow node3 to NAS.weft port 445 # backups");
 
         assertThat(mesh.view().rules().get(0).text())
-                .contains("allow " + mesh.id(third) + " to 192.168.1.20 port 445 # given name: nas # backups\n");
+                .contains("allow " + mesh.id(third) + " to 192.168.1.20 port 445 # given name: nas # backups\ndefault allow\n");
         assertThat(printed()).isEqualTo("allow node3 to nas port 445 # backups\n");
         assertThat(explain("node3", "nas", 445).allowed()).isTrue();
         assertThat(explain("node1", "nas", 445).allowed()).isFalse();
@@ -90,7 +90,7 @@ class GivenNamesInRulesTest {
         give("nas", "192.168.1.21");
         mesh.applyRules(printed());
 
-        assertThat(printed()).isEqualTo("allow node3 to 192.168.1.20 # given name: nas\n");
+        assertThat(printed()).isEqualTo("allow node3 to 192.168.1.20 # given name: nas\ndefault allow\n");
         assertThat(explain("node3", "nas", 445).allowed()).isFalse();
         assertThat(moved())
                 .containsExactly(new HostLines.Moved(

@@ -9,6 +9,7 @@ import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.MembersJson;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.http.json.TunnelJson;
+import dev.weft.agent.testing.OpenRules;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.agent.wireguard.WireGuardState;
 import dev.weft.agent.world.Kind;
@@ -100,7 +101,7 @@ final class Mesh {
     }
 
     static void applyRules(Machine owner, String... lines) {
-        owner.weft("rules", "apply", owner.store("office.rules", String.join("\n", lines)));
+        owner.weft("rules", "apply", owner.store("office.rules", OpenRules.of(lines)));
     }
 
     /** Its interface in the world's kernel; empty if there is none. */

@@ -58,6 +58,7 @@ public final class FakeRules implements RulesControl {
                 List.of(
                         new RulesCheckJson.RowJson(List.of("node2"), List.of("node1"), false, "22", "all"),
                         new RulesCheckJson.RowJson(List.of("node2"), List.of(), true, "none", "all")),
+                0,
                 List.of("node2"),
                 List.of("node3 to node1 port 80"),
                 List.of("these rules do not bind node3"),

@@ -168,13 +168,15 @@ final class RulesBench extends MeshBench {
         Lab lab = LabUp.run(place, nodes, System.err::println);
         try {
             List<Integer> all = IntStream.rangeClosed(1, nodes).boxed().toList();
+            String lifting = Files.writeString(folder.resolve("lifting.rules"), "default allow\n")
+                    .toString();
             String closing = Files.writeString(folder.resolve("closing.rules"), "deny node2 to all\n")
                     .toString();
             for (int run = 1; run <= runs; run++) {
                 System.err.println("rules " + run + " of " + runs);
                 double seconds = apply(lab, closing, () -> all.stream().allMatch(node -> enforces(place, node)));
                 figures.add("enforcedSeconds", "weft rules apply -> all " + nodes + " enforce them, s", 2, seconds);
-                apply(lab, "/dev/null", () -> all.stream().noneMatch(node -> hasTable(lab, node)));
+                apply(lab, lifting, () -> all.stream().noneMatch(node -> hasTable(lab, node)));
             }
         } finally {
             LabDown.run(place);

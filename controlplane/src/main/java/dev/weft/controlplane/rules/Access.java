@@ -80,6 +80,10 @@ public final class Access {
         return names.label(node);
     }
 
+    boolean isGuest(NodeId node) {
+        return guests.containsKey(node);
+    }
+
     /** The current members and guests. */
     public Set<NodeId> nodes() {
         return nodes;

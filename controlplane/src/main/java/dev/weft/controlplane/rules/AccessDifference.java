@@ -23,12 +23,16 @@ import java.util.stream.Stream;
 
 /** Who gains and who loses between two values of {@link Access}. Members with the same access share a row. */
 public final class AccessDifference {
+    /** In all rows of a table together, where no groups shorten them. */
+    private static final int MAX_NAMES = 4_000;
+
     private final Access earlier;
     private final Access later;
     private final View view;
     private final Rulebook now;
     private final Rulebook then;
     private final MemberNames names;
+    private final Set<NodeId> staying;
 
     public AccessDifference(Access earlier, Access later) {
         this.earlier = earlier;
@@ -37,10 +41,11 @@ public final class AccessDifference {
         this.now = earlier.rulebook;
         this.then = later.rulebook;
         this.names = later.names;
+        this.staying = later.nodes().stream().filter(this::staysMember).collect(Collectors.toSet());
     }
 
     /**
-     * The access from a group of senders to a group of receivers.
+     * The access from a group of senders to a group of receivers. Long lists are said by their {@link Groups}.
      *
      * @param others whether the row covers all senders that no other row names, including future members
      * @param ports the allowed ports in rule syntax, or {@code all} or {@code none}
@@ -73,32 +78,89 @@ public final class AccessDifference {
     /** @param words how a sentence names it */
     private record Receiver(String name, String words) {}
 
+    /**
+     * Senders whose access to some receivers is alike.
+     *
+     * @param others whether it is about everybody but these senders
+     */
+    private record Senders(List<String> names, boolean others, Ports access) {}
+
     /** The table of all receivers that are restricted before or after the change. */
     public List<Row> rows() {
-        List<Row> rows = new ArrayList<>();
+        List<Map.Entry<Senders, List<Receiver>>> cells = cells();
+        int most = Math.max(Groups.MAX_PLAIN, MAX_NAMES / Math.max(1, cells.size()));
+        Groups groups = new Groups(later, staying, names::of);
+        return cells.stream()
+                .map(cell -> cell.getKey()
+                        .access()
+                        .row(
+                                atMost(most, groups.say(sorted(cell.getValue(), Receiver::name))),
+                                cell.getKey().others()
+                                        ? List.of()
+                                        : atMost(most, groups.say(cell.getKey().names()))))
+                .toList();
+    }
+
+    private static List<String> atMost(int most, List<String> all) {
+        return all.size() <= most
+                ? all
+                : Stream.concat(all.stream().limit(most), Stream.of((all.size() - most) + " more"))
+                        .toList();
+    }
+
+    private static List<String> sorted(List<Receiver> receivers, Function<Receiver, String> naming) {
+        return receivers.stream().map(naming).sorted().toList();
+    }
+
+    /**
+     * A small network has a block of rows for each kind of receiver, which reads best. In a large one, that would
+     * repeat each sender in each block, so the blocks share the rows that they have in common.
+     */
+    private List<Map.Entry<Senders, List<Receiver>>> cells() {
+        List<Map.Entry<Senders, List<Receiver>>> cells = new ArrayList<>();
         columns().forEach((column, receivers) -> {
-            List<String> to = receivers.stream().map(Receiver::name).sorted().toList();
-            column.named().forEach((access, from) -> rows.add(access.row(to, from)));
-            rows.add(column.others().row(to, List.of()));
+            column.named().forEach((access, from) -> cells.add(Map.entry(new Senders(from, false, access), receivers)));
+            List<String> named = column.named().values().stream()
+                    .flatMap(List::stream)
+                    .sorted()
+                    .toList();
+            cells.add(Map.entry(new Senders(named, true, column.others()), receivers));
         });
-        return rows;
+        if (!isLarge()) {
+            return cells;
+        }
+        Map<Senders, List<Receiver>> shared = new LinkedHashMap<>();
+        cells.forEach(cell ->
+                shared.computeIfAbsent(cell.getKey(), same -> new ArrayList<>()).addAll(cell.getValue()));
+        return shared.entrySet().stream()
+                .filter(cell -> !isOnlyAboutItself(cell.getKey(), cell.getValue()))
+                .toList();
+    }
+
+    private static boolean isOnlyAboutItself(Senders senders, List<Receiver> receivers) {
+        return !senders.others()
+                && receivers.size() == 1
+                && senders.names().equals(List.of(receivers.get(0).name()));
+    }
+
+    private boolean isLarge() {
+        return staying.size() > Groups.MAX_PLAIN;
     }
 
     /** Who loses access, and then who gains some. */
     public List<AccessChange> changes() {
         List<AccessChange> changes = new ArrayList<>();
-        columns().forEach((column, receivers) -> {
-            List<String> to = receivers.stream().map(Receiver::words).sorted().toList();
-            column.named()
-                    .forEach((access, from) ->
-                            changes.addAll(AccessChange.of(from, to, access.before(), access.ports())));
-            List<String> named = column.named().values().stream()
-                    .flatMap(List::stream)
-                    .sorted()
-                    .toList();
-            changes.addAll(AccessChange.ofAllBut(
-                    named, to, column.others().before(), column.others().ports()));
-        });
+        Groups senderGroups = new Groups(later, staying, names::of);
+        Groups receiverGroups = new Groups(later, staying, names::label);
+        for (Map.Entry<Senders, List<Receiver>> cell : cells()) {
+            List<String> from = senderGroups.say(cell.getKey().names());
+            List<String> to = receiverGroups.say(sorted(cell.getValue(), Receiver::words));
+            Ports access = cell.getKey().access();
+            changes.addAll(
+                    cell.getKey().others()
+                            ? AccessChange.ofAllBut(from, to, access.before(), access.ports())
+                            : AccessChange.of(from, to, access.before(), access.ports()));
+        }
         holders(earlier, later).forEach((tag, who) -> changes.add(AccessChange.ofTag(who, tag, false)));
         holders(later, earlier).forEach((tag, who) -> changes.add(AccessChange.ofTag(who, tag, true)));
         changes.sort(Comparator.comparing(AccessChange::isGain));
@@ -108,8 +170,7 @@ public final class AccessDifference {
     /** For each tag, those who have it in the one and not in the other. A proxy may grant by it, whatever the rules. */
     private Map<String, List<String>> holders(Access with, Access without) {
         Map<String, List<String>> holders = new TreeMap<>();
-        later.nodes().stream()
-                .filter(this::staysMember)
+        staying.stream()
                 .sorted(Comparator.comparing(names::label))
                 .forEach(node -> with.tags(node).stream()
                         .filter(tag -> !without.tags(node).contains(tag))
@@ -139,12 +200,13 @@ public final class AccessDifference {
                                         .add(receiver.text(names::label));
                             }
                         }));
+        Groups groups = new Groups(later, later.nodes(), names::label);
         return receivers.entrySet().stream()
                 .map(each -> each.getKey()
                         .getKey()
                         .row(
-                                each.getValue().stream().sorted().toList(),
-                                each.getKey().getValue()))
+                                groups.say(each.getValue().stream().sorted().toList()),
+                                groups.say(each.getKey().getValue())))
                 .toList();
     }
 
@@ -206,7 +268,8 @@ public final class AccessDifference {
         named.addAll(after.named());
         Map<Ports, List<String>> byAccess = new LinkedHashMap<>();
         named.stream()
-                .filter(sender -> !sender.equals(after.receiver()))
+                // Leaving the receiver out would give each of many senders a column of its own.
+                .filter(sender -> isLarge() || !sender.equals(after.receiver()))
                 .filter(this::staysMember)
                 .sorted(Comparator.comparing(names::of))
                 .forEach(sender -> {

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One author's rules for one receiver.
  *
- * @param closes whether traffic is denied by default, which is the case when an allow rule covers the receiver. Service
- *     rules do not count, or a machine would open up when its service stops
+ * @param closes whether traffic is denied by default, which is the case under {@code default deny}, and when an allow
+ *     rule covers the receiver. Service rules do not count, or a machine would open up when its service stops
  * @param clauses the rules that apply to the receiver
  */
 record Binding(AuthorRules ruleSet, boolean closes, List<Clause> clauses) {
@@ -43,7 +43,7 @@ record Binding(AuthorRules ruleSet, boolean closes, List<Clause> clauses) {
                 (clause.rule().allows() ? allowed : denied).add(clause.ports());
             }
         }
-        return (closes ? PortSet.union(allowed) : PortSet.ALL).minus(PortSet.union(denied));
+        return (closes ? PortSet.union(allowed) : PortSet.ALL).denying(PortSet.union(denied));
     }
 
     /** The rule that decides access to a port; empty when the port is closed or open by default. */

@@ -23,7 +23,7 @@ public record Expectation(int line, Party from, boolean reaches, Party to, PortS
         if (!reaches) {
             return open.intersect(ports);
         } else if (ports.isAll()) {
-            return open.isEmpty() ? ports : PortSet.NONE;
+            return open.hasPorts() ? PortSet.NONE : ports;
         }
         return ports.minus(open).minus(ports.narrowedToBothProtocols().intersect(open.widenedToBothProtocols()));
     }

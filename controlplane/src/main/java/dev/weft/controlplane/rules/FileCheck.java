@@ -4,6 +4,7 @@ import dev.weft.controlplane.rules.RuleException.Fault;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -38,11 +39,14 @@ final class FileCheck {
                         .filter(tag -> !tags.contains(tag) && !tagsAbove.contains(tag))
                         .forEach(tag -> faults.add(unknownTag(expectation.line(), tag))));
         List<Rule> allowing = rules.stream().filter(Rule::allows).toList();
-        if (!allowing.isEmpty() && allowing.stream().allMatch(rule -> rule.to() instanceof Party.Offering)) {
+        if (file.closesAll() && file.lines().stream().anyMatch(line -> line.byDefault() == Default.ALLOW)) {
+            faults.add(new Fault(0, "it says both 'default deny' and 'default allow': delete one of them"));
+        } else if (file.byDefault().equals(Optional.of(Default.ALLOW))
+                && !allowing.isEmpty()
+                && allowing.stream().allMatch(rule -> rule.to() instanceof Party.Offering)) {
             faults.add(new Fault(
                     allowing.get(0).line(),
-                    "this opens the port of a service, and no line closes the others; add one that says who may reach"
-                            + " everything, such as: allow laptop to all"));
+                    "this opens the port of a service, and no line closes the others: delete 'default allow'"));
         }
         return faults;
     }

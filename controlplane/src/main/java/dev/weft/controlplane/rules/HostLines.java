@@ -56,7 +56,7 @@ public final class HostLines {
         return marked(line)
                 .filter(marked -> !marked.name().equals(Party.Everybody.WORD)
                         && addresses(marked.name(), known).equals(List.of(marked.address())))
-                .map(marked -> new Line(line.rule(), null, null, line.expectation(), null, marked.comment())
+                .map(marked -> new Line(line.rule(), null, null, line.expectation(), null, null, marked.comment())
                         .text(names)
                         .replaceFirst(
                                 Pattern.quote(" " + new Party.Range(marked.address()).text(names)),

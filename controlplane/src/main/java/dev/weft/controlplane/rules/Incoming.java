@@ -61,7 +61,7 @@ public final class Incoming {
     private PortSet ports(@Nullable NodeId sender) {
         PortSet open = PortSet.ALL;
         for (Binding binding : bindings) {
-            open = open.intersect(binding.ports(sender));
+            open = open.and(binding.ports(sender));
         }
         return open;
     }

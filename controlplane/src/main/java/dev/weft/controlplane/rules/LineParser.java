@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads one line of a file of access rules. Case, tabs and spaces do not matter. */
 final class LineParser {
@@ -32,6 +33,8 @@ final class LineParser {
     private static final Pattern CLASH = Pattern.compile("\\s*(<{7}|={7}|>{7})");
     private static final String RULE = "'allow MEMBER to MEMBER port 22,443'";
     private static final String BEHIND_ROUTER = "Hosts behind a router send with its rights, so name the router";
+    private static final String ONLY_ALLOWED =
+            "ping works wherever a port is open, so only a line such as 'allow laptop to server port ping' can name it";
 
     private final MemberFinder finder;
     private final Function<String, Optional<KnownNames.Host>> hosts;
@@ -70,17 +73,26 @@ final class LineParser {
         try {
             return switch (words.get(0)) {
                 case Rule.ALLOW, Rule.DENY -> rules(words, number, comment);
+                case "default" -> List.of(Line.of(byDefault(words), comment));
                 case "tag" -> List.of(new Line(null, tag(words), null, comment));
                 case "expect" -> expectations(words, number, comment);
                 case "untag" -> List.of(Line.of(untag(words), comment));
                 case "renamed" -> List.of(Line.of(name(words), comment));
                 default ->
-                    throw new IllegalArgumentException("a line begins with allow, deny, tag or expect, not with '"
-                            + words.get(0) + "'; for example: " + RULE);
+                    throw new IllegalArgumentException(
+                            "a line begins with allow, deny, default, tag or expect, not with '" + words.get(0)
+                                    + "'; for example: " + RULE);
             };
         } catch (IllegalArgumentException e) {
             throw new RuleException(number, String.valueOf(e.getMessage()));
         }
+    }
+
+    private static Default byDefault(List<String> words) {
+        return Stream.of(Default.DENY, Default.ALLOW)
+                .filter(each -> each.text().equals(String.join(" ", words)))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("write 'default deny' or 'default allow'"));
     }
 
     /** Reads {@code home:22} as {@code home port 22}. */
@@ -119,6 +131,8 @@ final class LineParser {
         boolean allows = words.get(0).equals(Rule.ALLOW);
         if (!allows && !ports.isAll() && to instanceof Party.Offering) {
             throw new IllegalArgumentException("a service is denied on whichever port it has: leave out 'port'");
+        } else if (ports.ping() && (!allows || to instanceof Party.Offering)) {
+            throw new IllegalArgumentException(ONLY_ALLOWED);
         }
         return host == null
                 ? List.of(Line.of(new Rule(number, allows, from, to, ports), comment))
@@ -144,13 +158,11 @@ final class LineParser {
         return rules(asRule, number, comment).stream()
                 .map(line -> {
                     Rule rule = Objects.requireNonNull(line.rule());
-                    return new Line(
-                            null,
-                            null,
-                            null,
-                            new Expectation(number, rule.from(), !isNever, rule.to(), rule.ports()),
-                            null,
-                            line.comment());
+                    if (rule.ports().ping()) {
+                        throw new IllegalArgumentException(ONLY_ALLOWED);
+                    }
+                    return Line.of(
+                            new Expectation(number, rule.from(), !isNever, rule.to(), rule.ports()), line.comment());
                 })
                 .toList();
     }

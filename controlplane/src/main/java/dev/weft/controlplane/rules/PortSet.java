@@ -11,12 +11,16 @@ import java.util.regex.Pattern;
 /**
  * A set of TCP and UDP ports from 1 to 65535. The ranges of a protocol are ascending, and neither overlapping nor
  * adjacent.
+ *
+ * @param ping whether it names ping, which also passes wherever any port is open
  */
-public record PortSet(List<Range> tcp, List<Range> udp) {
+public record PortSet(List<Range> tcp, List<Range> udp, boolean ping) {
     public static final int MAX_PORT = 65_535;
     public static final PortSet NONE = new PortSet(List.of(), List.of());
     public static final PortSet ALL = of(1, MAX_PORT);
 
+    private static final PortSet PING = new PortSet(List.of(), List.of(), true);
+    private static final String PING_WORD = "ping";
     private static final Pattern TEXT = Pattern.compile("(?:(tcp|udp)/)?([0-9]{1,5})(?:-([0-9]{1,5}))?(?:/(tcp|udp))?");
 
     /** An inclusive range of ports. */
@@ -32,6 +36,10 @@ public record PortSet(List<Range> tcp, List<Range> udp) {
         udp = List.copyOf(udp);
     }
 
+    public PortSet(List<Range> tcp, List<Range> udp) {
+        this(tcp, udp, false);
+    }
+
     /** A range of ports of both protocols. */
     public static PortSet of(int first, int last) {
         if (first < 1 || last > MAX_PORT || first > last) {
@@ -42,11 +50,15 @@ public record PortSet(List<Range> tcp, List<Range> udp) {
     }
 
     /**
-     * Parses a port or a range, such as {@code 22}, {@code 8000-8100}, {@code 22/tcp} or {@code tcp/22}.
+     * Parses a port or a range, such as {@code 22}, {@code 8000-8100}, {@code 22/tcp} or {@code tcp/22}, or the word
+     * {@code ping}.
      *
      * @throws IllegalArgumentException with a message that shows the valid forms
      */
     public static PortSet parse(String text) {
+        if (text.equalsIgnoreCase(PING_WORD)) {
+            return PING;
+        }
         Matcher matcher = TEXT.matcher(text.toLowerCase(Locale.ROOT));
         if (matcher.matches() && (matcher.group(1) == null || matcher.group(4) == null)) {
             int first = Integer.parseInt(matcher.group(2));
@@ -58,7 +70,7 @@ public record PortSet(List<Range> tcp, List<Range> udp) {
             }
         }
         throw new IllegalArgumentException("'" + text + "' is not a port: use numbers from 1 to " + MAX_PORT
-                + ", a range such as 8000-8100, or 22/tcp for one protocol");
+                + ", a range such as 8000-8100, 22/tcp for one protocol, or ping");
     }
 
     public List<Range> ranges(Protocol protocol) {
@@ -71,7 +83,11 @@ public record PortSet(List<Range> tcp, List<Range> udp) {
     }
 
     public boolean isEmpty() {
-        return tcp.isEmpty() && udp.isEmpty();
+        return !hasPorts() && !ping;
+    }
+
+    public boolean hasPorts() {
+        return !tcp.isEmpty() || !udp.isEmpty();
     }
 
     public boolean isAll() {
@@ -102,7 +118,13 @@ public record PortSet(List<Range> tcp, List<Range> udp) {
 
     /** The union of all the sets. */
     static PortSet union(Collection<PortSet> sets) {
-        return new PortSet(merged(sets, Protocol.TCP), merged(sets, Protocol.UDP));
+        return new PortSet(merged(sets, Protocol.TCP), merged(sets, Protocol.UDP))
+                .withPing(sets.stream().anyMatch(PortSet::ping));
+    }
+
+    /** There is only one form of all ports. */
+    PortSet withPing(boolean wanted) {
+        return wanted == ping || isAll() ? this : new PortSet(tcp, udp, wanted);
     }
 
     private static List<Range> merged(Collection<PortSet> sets, Protocol protocol) {
@@ -124,11 +146,23 @@ public record PortSet(List<Range> tcp, List<Range> udp) {
     public PortSet intersect(PortSet other) {
         return isAll()
                 ? other
-                : other.isAll() ? this : complement().union(other.complement()).complement();
+                : other.isAll()
+                        ? this
+                        : complement().union(other.complement()).complement().withPing(ping && other.ping);
+    }
+
+    /** What passes two filters in a row. */
+    PortSet and(PortSet other) {
+        return intersect(other).withPing((ping || other.ping) && !isEmpty() && !other.isEmpty());
+    }
+
+    /** What deny lines leave. Ping ends only with all ports. */
+    PortSet denying(PortSet denied) {
+        return minus(denied).withPing(ping && !denied.isAll());
     }
 
     public PortSet minus(PortSet other) {
-        return other.isEmpty() ? this : intersect(other.complement());
+        return other.isEmpty() ? this : intersect(other.complement()).withPing(false);
     }
 
     private PortSet complement() {
@@ -159,6 +193,9 @@ public record PortSet(List<Range> tcp, List<Range> udp) {
         PortSet rest = minus(both);
         for (Protocol protocol : Protocol.values()) {
             rest.ranges(protocol).forEach(range -> parts.add(range + "/" + protocol.keyword()));
+        }
+        if (ping) {
+            parts.add(PING_WORD);
         }
         return String.join(",", parts);
     }

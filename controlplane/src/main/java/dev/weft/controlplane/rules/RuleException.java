@@ -19,7 +19,7 @@ public final class RuleException extends IllegalArgumentException {
      */
     public record Fault(int line, String message) {}
 
-    RuleException(int line, String reason) {
+    public RuleException(int line, String reason) {
         this(List.of(new Fault(line, reason)));
     }
 

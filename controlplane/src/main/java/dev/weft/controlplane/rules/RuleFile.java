@@ -5,9 +5,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -29,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  *   allow all to service:chat
  *   deny printer to all
  *   expect printer never reaches server
+ *   default deny
  * </pre>
  *
  * @param lines all of them; a line's number is its place
@@ -47,6 +50,7 @@ public record RuleFile(List<Line> lines) {
      * @param name null unless the line records a name
      * @param expectation null unless the line is one
      * @param untag null unless the line takes a tag away
+     * @param byDefault null unless the line says that
      * @param comment from the {@code #} on; empty when there is none
      */
     public record Line(
@@ -55,14 +59,24 @@ public record RuleFile(List<Line> lines) {
             @Nullable Name name,
             @Nullable Expectation expectation,
             @Nullable Untag untag,
+            @Nullable Default byDefault,
             String comment) {
         public Line(@Nullable Rule rule, @Nullable Tag tag, @Nullable Name name, String comment) {
-            this(rule, tag, name, null, null, comment);
+            this(rule, tag, name, null, null, null, comment);
         }
 
         /** A line that takes a tag away. */
         public static Line of(Untag untag, String comment) {
-            return new Line(null, null, null, null, untag, comment);
+            return new Line(null, null, null, null, untag, null, comment);
+        }
+
+        /** An expect line. */
+        public static Line of(Expectation expectation, String comment) {
+            return new Line(null, null, null, expectation, null, null, comment);
+        }
+
+        static Line of(Default byDefault, String comment) {
+            return new Line(null, null, null, null, null, byDefault, comment);
         }
 
         static Line of(Rule rule, String comment) {
@@ -96,6 +110,8 @@ public record RuleFile(List<Line> lines) {
                 return expectation.text(names);
             } else if (untag != null) {
                 return untag.text(names);
+            } else if (byDefault != null) {
+                return byDefault.text();
             }
             return name == null ? "" : name.text(names);
         }
@@ -163,7 +179,8 @@ public record RuleFile(List<Line> lines) {
      */
     public static RuleFile parseSigned(String text) {
         LineParser parser = new LineParser(MemberFinder.BY_ID);
-        return read(text, (line, number) -> List.of(SignedText.read(parser, line, number)));
+        return read(text, (line, number) -> List.of(SignedText.read(parser, line, number)))
+                .orByDefault(Default.UNSAID);
     }
 
     private static RuleFile read(String text, BiFunction<String, Integer, List<Line>> parser) {
@@ -200,6 +217,37 @@ public record RuleFile(List<Line> lines) {
             }
         }
         return rules;
+    }
+
+    /** Empty if no line says it. Where the lines of several versions have met, the strictest counts. */
+    public Optional<Default> byDefault() {
+        return lines.stream()
+                .flatMap(line -> Stream.ofNullable(line.byDefault()))
+                .min(Comparator.naturalOrder());
+    }
+
+    /** Whether it closes every receiver that it binds, also those that no line names. */
+    public boolean closesAll() {
+        return byDefault().equals(Optional.of(Default.DENY));
+    }
+
+    /** Whether it has a line that can close something. */
+    public boolean hasRules() {
+        return closesAll() || !rules().isEmpty();
+    }
+
+    /** Adds this default if the file has an allow line and no default; at the end, so that no line's number changes. */
+    public RuleFile orByDefault(Default implied) {
+        return byDefault().isPresent() || rules().stream().noneMatch(Rule::allows)
+                ? this
+                : new RuleFile(Stream.concat(lines.stream(), Stream.of(Line.of(implied, "")))
+                        .toList());
+    }
+
+    /** The other lines. */
+    public RuleFile withoutDefault() {
+        return new RuleFile(
+                lines.stream().filter(line -> line.byDefault() == null).toList());
     }
 
     public List<Expectation> expectations() {

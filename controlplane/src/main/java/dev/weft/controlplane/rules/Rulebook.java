@@ -239,13 +239,14 @@ public final class Rulebook {
         return new Incoming(receiver, bindings);
     }
 
-    /** The members that the rules would restrict, had they joined through the author. */
+    /** The members that the allow and deny lines would restrict, had they joined through the author. */
     public List<NodeId> unbound(AuthorRules ruleSet) {
+        AuthorRules lines = new AuthorRules(ruleSet.author(), ruleSet.file().withoutDefault(), ruleSet.signed());
         return ruleSet.isSettings()
                 ? List.of()
                 : members.keySet().stream()
                         .filter(member -> isMember(member) && !above(member).contains(ruleSet.author()))
-                        .filter(member -> !bindings(ruleSet, member).isEmpty())
+                        .filter(member -> !bindings(lines, member).isEmpty())
                         .toList();
     }
 
@@ -301,7 +302,7 @@ public final class Rulebook {
     private Binding binding(AuthorRules ruleSet, NodeId receiver, NodeId role) {
         Scope scope = scope(ruleSet);
         List<Binding.Clause> clauses = new ArrayList<>();
-        boolean closes = false;
+        boolean closes = ruleSet.file().closesAll();
         for (Rule rule : ruleSet.file().rules()) {
             PortSet ports;
             if (rule.to() instanceof Party.Offering offering) {
@@ -355,7 +356,7 @@ public final class Rulebook {
     private Binding behind(AuthorRules ruleSet, NodeId router, Offer route, IpPrefix hosts) {
         Scope scope = scope(ruleSet);
         List<Binding.Clause> clauses = new ArrayList<>();
-        boolean closes = false;
+        boolean closes = ruleSet.file().closesAll();
         for (Rule rule : ruleSet.file().rules()) {
             boolean grants;
             boolean restricts;

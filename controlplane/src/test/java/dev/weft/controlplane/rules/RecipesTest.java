@@ -18,11 +18,13 @@ class RecipesTest {
     /** The expected results of each recipe: from, to, ports. */
     private static final List<List<String>> EXPECTED = List.of(
             List.of("laptop server all", "anna server none"),
-            List.of("ben server 443", "anna server all", "ben anna all", "anna ben all"),
+            List.of("ben server 8096", "ben laptop none", "anna server all", "laptop anna all", "server laptop none"),
             List.of("anna teacher all", "teacher anna all", "anna ben none", "ben anna none"),
             List.of("runner1 cache 8080", "runner1 laptop none", "runner1 runner2 none", "anna runner1 all"),
             List.of("laptop ben all", "ben server 80,443", "ben laptop none", "ben anna none"),
             List.of("ben server 8081", "ben laptop none", "laptop server all"),
+            List.of("server ben 9100,ping", "ben laptop ping", "laptop ben all"),
+            List.of("ben server 443", "anna server all", "ben anna all", "anna ben all"),
             List.of(
                     "broken server none",
                     "broken laptop none",
@@ -38,7 +40,8 @@ class RecipesTest {
                 .toList();
         assertThat(recipes).hasSameSizeAs(EXPECTED);
         for (int i = 0; i < recipes.size(); i++) {
-            Tree tree = tree().says("hub", recipes.get(i));
+            RuleFile typed = RuleFile.parse(recipes.get(i), MemberFinder.in(tree().view()), List.of());
+            Tree tree = tree().says("hub", new MemberNames(tree().view()).write(typed.orByDefault(Default.DENY)));
             for (String expected : EXPECTED.get(i)) {
                 String[] words = expected.split(" ", -1);
                 assertThat(tree.ports(words[0], words[1]))

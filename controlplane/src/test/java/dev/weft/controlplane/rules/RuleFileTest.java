@@ -62,7 +62,7 @@ class RuleFileTest {
 
     @Test
     void signedTextUsesIdsAndParsesToTheSameFile() {
-        RuleFile file = parse("tag a = anna\ndeny tag:a to server port 1-80 # not yet\nallow laptop to all");
+        RuleFile file = parse("tag a = anna\ndeny tag:a to server port 1-80 # not yet\nallow laptop to all\ndefault deny");
         String signed = file.write(NodeId::toString);
 
         assertThat(signed).contains(Tree.id("server").toString()).doesNotContain("laptop");
@@ -79,7 +79,7 @@ class RuleFileTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "permit laptop to server|a line begins with allow, deny, tag or expect, not with 'permit'",
+                "permit laptop to server|a line begins with allow, deny, default, tag or expect, not with 'permit'",
                 "allow laptop server|a rule names one sender and one receiver",
                 "allow laptop to sever|no member is called 'sever'; did you mean 'server'?",
                 "allow laptop to 10.1.2|'10.1.2' is not an address or a range",
@@ -93,10 +93,9 @@ class RuleFileTest {
                 "deny all to service:chat port 80|a service is denied on whichever port it has",
                 "allow laptop to server port 22 tcp|'tcp' is not a port",
                 "allow laptop to server port udp/22/tcp|'udp/22/tcp' is not a port",
-                "allow laptop to server port 22/icmp|or 22/tcp for one protocol",
+                "allow laptop to server port 22/icmp|22/tcp for one protocol, or ping",
                 "allow laptop.example.org to server|no member is called 'laptop.example.org'",
                 "renamed laptop|say which name a member had",
-                "allow all to service:chat|no line closes the others; add one",
                 "tag staff|say who gets which tag",
                 "tag -x = anna|'-x' is not a valid name for a tag",
             })

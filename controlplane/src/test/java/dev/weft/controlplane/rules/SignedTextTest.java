@@ -59,7 +59,24 @@ class SignedTextTest {
                 """.formatted(NodeId.NOBODY);
 
         assertThat(RuleFile.parseSigned(stored).write(NodeId::toString))
-                .isEqualTo("deny all to all port 53/udp\ntag ci =\nallow all to 192.168.1.0/24\n");
+                .isEqualTo("deny all to all port 53/udp\ntag ci =\nallow all to 192.168.1.0/24\ndefault allow\n");
+    }
+
+    /** Version 0.8 knows neither word, and would deny everything if it met one outside a comment. */
+    @Test
+    void theDefaultAndPingAreSignedInLinesThatThePreviousVersionReads() {
+        Tree tree = new Tree().add("n0", null);
+        RuleFile file = tree.rulebook()
+                .parse("allow all to all port 22,ping\nallow all to all port ping\ndefault deny # why", Tree.id("n0"), tree.view());
+
+        String signed = SignedText.write(file, tree.view());
+
+        assertThat(signed).isEqualTo("""
+                allow all to all port 22 #weft: allow all to all port 22,ping
+                allow %1$s to all #weft: allow all to all port ping
+                allow %1$s to all # default deny # why
+                """.formatted(NodeId.NOBODY));
+        assertThat(RuleFile.parseSigned(signed)).isEqualTo(file);
     }
 
     @Test

@@ -37,8 +37,8 @@ final class NetworkCommand extends MatchCommand<Network> {
             throw new CliException(
                     "the rules have more than " + RulesInput.MAX_BYTES + " bytes; use tags to shorten them");
         } else if (rules != null && rules.isBlank()) {
-            throw new CliException("the rules are empty, which would remove all rules. If you mean that, write:"
-                    + " allow all to all");
+            throw new CliException(
+                    "the rules are empty, which would remove all rules. If you mean that, write: default allow");
         } else if (wanted.prune()) {
             new NetworkMembers(this, wanted, new Members(ask(Api.members()))).requireAnyListed();
         }

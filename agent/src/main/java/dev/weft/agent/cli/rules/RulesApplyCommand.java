@@ -12,8 +12,8 @@ import picocli.CommandLine.Option;
         description = "Sign rules: they replace this machine's or, on an owner, the network's.",
         footer = {
             "",
-            "On a terminal it asks first if somebody gains access, or if the file looks like a slip: it is empty, or",
-            "undoes what somebody else has changed. Without a terminal it warns. An empty file lifts the rules.",
+            "On a terminal it asks first if somebody gains access, or if the file undoes what somebody else has changed.",
+            "Without a terminal it warns. A file without rules is refused, unless it says 'default allow'.",
             "",
             "Waits up to 5 s for the members to confirm, and names those that have not. On trial, the rules lapse by",
             "themselves on each machine, even one that is cut off or whose agent is stopped.",
@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
             "  weft rules apply --trial 5m office.rules",
             "  weft rules apply --merge saved.rules",
             "  weft rules apply --if-nobody-gains --yes office.rules",
-            "  weft rules apply /dev/null",
+            "  echo default allow | weft rules apply -",
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 final class RulesApplyCommand extends SigningCommand {

@@ -7,6 +7,7 @@ import dev.weft.agent.cli.text.Table;
 import dev.weft.agent.http.client.Api;
 import dev.weft.agent.rules.RulesCheckJson;
 import dev.weft.agent.rules.RulesRequestJson;
+import dev.weft.controlplane.ledger.event.Phrases;
 import dev.weft.program.command.ExitCode;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -18,7 +19,7 @@ import picocli.CommandLine.Mixin;
         description = "Show who could reach what under these rules, and what that changes; sign nothing.",
         footer = {
             "",
-            "Members that are not named as receivers are open to all. The last lines list the connections with this",
+            "A table of more than 50 rows shows only what changes. The last lines list the connections with this",
             "machine that would end. The command fails if the rules would break an expect line.",
             "",
             "Examples:",
@@ -49,9 +50,7 @@ final class RulesCheckCommand extends WeftCommand {
             printJson(check);
             return;
         }
-        if (check.rows().isEmpty()) {
-            out().println("Every member would reach every port of every other.");
-        } else {
+        if (!check.rows().isEmpty()) {
             Table table = new Table("FROM", "TO", "PORTS", "NOW").leavingOut("NOW");
             for (RulesCheckJson.RowJson row : check.rows()) {
                 boolean changes = !row.ports().equals(row.before());
@@ -63,12 +62,21 @@ final class RulesCheckCommand extends WeftCommand {
             }
             table.print(output.screen(this));
         }
+        if (check.rowsLeftOut() > 0) {
+            out().println("Left out: " + Phrases.count(check.rowsLeftOut(), "row") + " in which nothing changes.");
+        } else if (check.rows().isEmpty()) {
+            out().println("Every member would reach every port of every other.");
+        }
         Notes.effects(check).forEach(out()::println);
         Notes.warnings(check).forEach(out()::println);
     }
 
     private static String shortened(List<String> names) {
-        int more = names.size() - MAX_NAMES;
+        // The agent may have ended a long list with the number of the rest.
+        String last = names.get(names.size() - 1);
+        int more = names.size()
+                - MAX_NAMES
+                + (last.matches("[0-9]+ more") ? Integer.parseInt(last.replace(" more", "")) - 1 : 0);
         return String.join(", ", names.subList(0, Math.min(names.size(), MAX_NAMES)))
                 + (more > 0 ? " and " + more + " more" : "");
     }

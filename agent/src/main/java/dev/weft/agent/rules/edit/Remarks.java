@@ -39,7 +39,7 @@ public final class Remarks {
     /** What a first edit begins with. Its first line is empty, since an editor puts the cursor there. */
     public static String examples(String one, String other) {
         return "\n" + EXAMPLES + "\n" + """
-    #   allow %1$s to %2$s port 22  # and then nothing else gets into %2$s
+    #   allow %1$s to %2$s port 22  # and all that no line allows is closed
     #   allow all to %2$s port 443
     #   deny %2$s to %1$s
     #   expect %1$s reaches %2$s port 22

@@ -51,7 +51,7 @@ public final class RulesEdit {
 
     /**
      * @param givenBase the version that the edit began from; null for the one that the text names, if any
-     * @throws RuleException if the text is invalid
+     * @throws RuleException if the text is invalid, or has to say what its default is
      */
     public RulesEdit(Versions versions, String text, @Nullable String givenBase, long trialMillis) {
         this.versions = versions;
@@ -61,8 +61,10 @@ public final class RulesEdit {
         this.isDraft = givenBase != null;
         RuleFile typed = versions.rulebook.parse(
                 text, versions.author, view, id -> versions.log().mentions(id), isDraft);
-        this.draft = new AuthorRules(versions.author, RuleFile.parseSigned(SignedText.write(typed, view)), null);
-        this.file = versions.editable(typed);
+        Defaults.requireClear(typed, versions);
+        this.draft = new AuthorRules(
+                versions.author, RuleFile.parseSigned(SignedText.write(Defaults.meant(typed), view)), null);
+        this.file = Defaults.meant(versions.editable(typed));
         this.lasting = versions.lasting();
         this.base = givenBase != null ? givenBase : Remarks.versionIn(typed).orElse(null);
     }
@@ -178,17 +180,12 @@ public final class RulesEdit {
     /** What to tell whoever signs it. */
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>();
-        if (isEmpty() && !statements(lasting.file()).isEmpty()) {
-            warnings.add(
-                    "this text has no rules, so it lifts all the present ones; 'weft rules undo' brings them back");
-        } else {
-            overwriting().ifPresent(warnings::add);
-            if (!droppedExpectations().isEmpty()) {
-                warnings.add("this drops "
-                        + quote(droppedExpectations().stream()
-                                .map(dropped -> "'" + dropped.text(versions.names::label) + "'")
-                                .toList()));
-            }
+        overwriting().ifPresent(warnings::add);
+        if (!droppedExpectations().isEmpty()) {
+            warnings.add("this drops "
+                    + quote(droppedExpectations().stream()
+                            .map(dropped -> "'" + dropped.text(versions.names::label) + "'")
+                            .toList()));
         }
         newNamesakes()
                 .forEach(name -> warnings.add("'" + name + "' means a machine that the rules have not mentioned so far,"
@@ -219,13 +216,8 @@ public final class RulesEdit {
         List<Line> lines = new ArrayList<>(draft.file().lines());
         if (isEmpty() || isStale()) {
             droppedExpectations()
-                    .forEach(old -> lines.add(new Line(
-                            null,
-                            null,
-                            null,
-                            new Expectation(0, old.from(), old.reaches(), old.to(), old.ports()),
-                            null,
-                            "")));
+                    .forEach(old -> lines.add(
+                            Line.of(new Expectation(0, old.from(), old.reaches(), old.to(), old.ports()), "")));
         }
         Rulebook after = versions.with(new RuleFile(lines));
         return Expectations.exist(after, self)

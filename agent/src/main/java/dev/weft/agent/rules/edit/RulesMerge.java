@@ -222,7 +222,7 @@ final class RulesMerge {
                         .map(ruleSet -> new AuthorRules(
                                 ruleSet.author(),
                                 new RuleFile(ruleSet.file().lines().stream()
-                                        .filter(line -> line.rule() == null)
+                                        .filter(line -> line.rule() == null && line.byDefault() == null)
                                         .toList()),
                                 ruleSet.signed()))
                         .toList());

@@ -13,6 +13,7 @@ import dev.weft.controlplane.rules.Access;
 import dev.weft.controlplane.rules.AccessChange;
 import dev.weft.controlplane.rules.AccessDifference;
 import dev.weft.controlplane.rules.AuthorRules;
+import dev.weft.controlplane.rules.Default;
 import dev.weft.controlplane.rules.MemberFinder;
 import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.rules.NameException;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The present and earlier versions of the rules that this machine edits, each as one file. Not thread-safe. */
@@ -105,7 +107,17 @@ public final class Versions {
         return of(lasting);
     }
 
-    /** Who has signed that. */
+    Stream<RuleFile> lastingFiles() {
+        return lasting.stream().map(AuthorRules::file);
+    }
+
+    /** The text that signs a version which somebody has chosen, even one without rules. */
+    public String textToSign(Named chosen) {
+        return names.write(chosen.file())
+                + (Defaults.liftsUnasked(chosen.file(), this) ? Default.ALLOW.text() + "\n" : "");
+    }
+
+    /** Who has signed what remains then. */
     List<NodeId> signers() {
         return lasting.stream().map(AuthorRules::signer).distinct().toList();
     }

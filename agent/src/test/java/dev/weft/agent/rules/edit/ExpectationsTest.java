@@ -94,11 +94,11 @@ class ExpectationsTest {
     }
 
     @Test
-    void anEmptyFileIsHeldToThePresentOnesAndOnlyAnOwnerOverridesThem() {
+    void liftingTheRulesIsHeldToThePresentOnesAndOnlyAnOwnerOverridesThem() {
         team.sign(1, VISITORS + "tag staff =");
 
-        ExpectationGuard.require(broken(""), team.snapshot(2), true);
-        assertThatThrownBy(() -> ExpectationGuard.require(broken(""), team.snapshot(3), true))
+        ExpectationGuard.require(broken("default allow"), team.snapshot(2), true);
+        assertThatThrownBy(() -> ExpectationGuard.require(broken("default allow"), team.snapshot(3), true))
                 .hasMessageContaining("Only an owner");
     }
 

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class RulesEditTest {
-    private static final String RULES = "allow laptop to server port 22\n";
+    private static final String RULES = "default deny\nallow laptop to server port 22\n";
     private static final String LOCK_OUT = "deny node2 to all\n";
     private static final String UNRELATED = "deny nas to laptop\n";
 
@@ -143,7 +143,7 @@ class RulesEditTest {
 
         assertThat(team.on(2).log().items()).hasSize(1 + RulesVersion.MAX_KEPT);
         assertThat(team.rulebook().ruleSets()).hasSize(1);
-        assertThat(team.text(team.on(2).previous())).isEqualTo("allow laptop to nas port 104\n");
+        assertThat(team.text(team.on(2).previous())).isEqualTo("allow laptop to nas port 104\ndefault deny\n");
         assertThat(team.edit(2, saved).warnings()).singleElement().asString().contains("not in the history");
         assertThat(team.edit(2, saved).merged().clashes()).hasSize(1);
     }
@@ -154,7 +154,7 @@ class RulesEditTest {
         for (int version = 0; version < 10; version++) {
             team.sign(
                     1,
-                    random.longs(2_400).mapToObj(number -> "# " + number + "\n").collect(Collectors.joining()));
+                    RULES + random.longs(2_400).mapToObj(number -> "# " + number + "\n").collect(Collectors.joining()));
         }
 
         team.mesh.after(Duration.ofDays(1)).checkpoint(1);
@@ -169,7 +169,7 @@ class RulesEditTest {
     @Test
     void anUndoAfterTwoConcurrentVersionsBringsBackBoth() {
         team.diverge(RULES, RULES + LOCK_OUT, RULES + UNRELATED);
-        team.sign(2, "");
+        team.sign(2, "default allow");
 
         assertThat(team.text(team.on(1).previous())).contains(RULES, LOCK_OUT, UNRELATED);
     }

@@ -31,7 +31,7 @@ class RulesMergeTest {
 
     @Test
     void tagsThatEachSideHasTakenStayTaken() {
-        String rule = " # staff\nallow tag:staff to server\n";
+        String rule = " # staff\nallow tag:staff to server\ndefault deny\n";
 
         assertThat(team.text(team.diverge(
                         "tag staff = laptop, nas" + rule,
@@ -53,9 +53,9 @@ class RulesMergeTest {
     @Test
     void removalsThatTogetherLeaveAServerOpenNeedAQuestion() {
         assertThat(team.diverge(
-                                "allow nas to server\nallow laptop to server",
-                                "allow nas to server",
-                                "allow laptop to server")
+                                "default allow\nallow nas to server\nallow laptop to server",
+                                "default allow\nallow nas to server",
+                                "default allow\nallow laptop to server")
                         .clashes())
                 .singleElement()
                 .asString()
@@ -82,8 +82,9 @@ class RulesMergeTest {
             Random random = new Random(seed);
             Team each = new Team();
             List<String> base = randomFile(random);
+            String byDefault = seed % 3 == 0 ? "default deny\n" : "default allow\ndeny nas to node1 port 9\n";
             List<String> texts = Stream.of(base, edited(base, random), edited(base, random))
-                    .map(lines -> String.join("\n", lines))
+                    .map(lines -> byDefault + String.join("\n", lines))
                     .toList();
             Versions.Named merged = each.diverge(texts.get(0), texts.get(1), texts.get(2));
             if (merged.clashes().isEmpty()) {

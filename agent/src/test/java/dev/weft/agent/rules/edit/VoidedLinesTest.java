@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 class VoidedLinesTest {
     private static final String HONEST = "allow laptop to server port 22\n";
     private static final String STOLEN = "allow nas to server\n";
+    private static final String CLOSED = "default deny\n";
 
     private final Team team = new Team();
     private final TrustChange cut;
@@ -52,7 +53,7 @@ class VoidedLinesTest {
         team.sign(1, STOLEN + "deny nas to laptop\nallow node2 to all\nallow laptop to server port 80");
 
         assertThat(notes()).singleElement().asString().contains("allow nas to server", "allow node2 to all");
-        assertThat(rulesAfterTheCut()).isEqualTo("deny nas to laptop\nallow laptop to server port 80\n");
+        assertThat(rulesAfterTheCut()).isEqualTo("deny nas to laptop\nallow laptop to server port 80\n" + CLOSED);
     }
 
     @Test
@@ -61,7 +62,7 @@ class VoidedLinesTest {
         team.sign(1, HONEST + STOLEN);
 
         assertThat(notes()).isEmpty();
-        assertThat(rulesAfterTheCut()).isEqualTo(HONEST + STOLEN);
+        assertThat(rulesAfterTheCut()).isEqualTo(HONEST + STOLEN + CLOSED);
     }
 
     @Test
@@ -71,7 +72,7 @@ class VoidedLinesTest {
         team.sign(2, HONEST + STOLEN + "deny nas to laptop");
         team.sign(1, STOLEN + "deny nas to laptop");
 
-        assertThat(rulesAfterTheCut()).isEqualTo("deny nas to laptop\n");
+        assertThat(rulesAfterTheCut()).isEqualTo("deny nas to laptop\n" + CLOSED);
     }
 
     @Test
@@ -83,7 +84,7 @@ class VoidedLinesTest {
         team.mesh.sign(later);
 
         assertThat(team.rulebook().ruleSets()).hasSize(1);
-        assertThat(team.text(team.on(1).present())).isEqualTo(HONEST + STOLEN + "allow node1 to server\n");
+        assertThat(team.text(team.on(1).present())).isEqualTo(HONEST + STOLEN + "allow node1 to server\n" + CLOSED);
     }
 
     @Test
@@ -92,16 +93,34 @@ class VoidedLinesTest {
         team.sign(2, HONEST + STOLEN + "deny nas to laptop");
         team.sign(2, STOLEN + "deny nas to laptop");
         disowned.add(newest());
-        assertThat(without(disowned)).containsExactly(HONEST + "deny nas to laptop\n");
+        assertThat(without(disowned)).containsExactly(HONEST + "deny nas to laptop\n" + CLOSED);
 
         team.sign(1, STOLEN + "allow node1 to server");
-        assertThat(without(disowned)).containsExactly("allow node1 to server\n" + HONEST);
+        assertThat(without(disowned)).containsExactly("allow node1 to server\n" + CLOSED + HONEST);
 
         team.sign(2, "allow node1 to server\n" + HONEST);
         assertThat(Reversal.without(team.mesh.copy(), team.mesh.id(1), disowned::contains))
                 .singleElement()
                 .matches(outcome -> !outcome.differs());
         assertThat(without(Set.copyOf(team.mesh.copy().entries()))).containsExactly("");
+    }
+
+    @Test
+    void aDefaultThatTheThiefHasOpenedIsClosedAgain() {
+        team.sign(2, HONEST + "default allow");
+        team.sign(1, HONEST + "default allow\ndeny nas to laptop");
+
+        assertThat(rulesAfterTheCut()).contains(CLOSED).doesNotContain("default allow");
+    }
+
+    @Test
+    void anOwnersAllowLineStaysClosedWithoutTheThiefsFirstOne() {
+        team.sign(1, "deny nas to laptop");
+        team.sign(2, "deny nas to laptop\n" + STOLEN);
+        Set<Entry> disowned = Set.of(newest());
+        team.sign(1, "deny nas to laptop\n" + STOLEN + HONEST);
+
+        assertThat(without(disowned)).containsExactly("deny nas to laptop\n" + HONEST + CLOSED);
     }
 
     private Entry newest() {

@@ -24,6 +24,7 @@ import dev.weft.controlplane.routing.Ranges;
 import dev.weft.controlplane.rules.Access;
 import dev.weft.controlplane.rules.AccessDifference;
 import dev.weft.controlplane.rules.AuthorRules;
+import dev.weft.controlplane.rules.Default;
 import dev.weft.controlplane.rules.Expectations;
 import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.rules.Prospect;
@@ -255,7 +256,7 @@ public final class Difference {
     }
 
     private static String ports(String text) {
-        return Character.isDigit(text.charAt(0)) ? "port " + text : text.equals("all") ? "all ports" : "no port";
+        return text.equals("all") ? "all ports" : text.equals("none") ? "no port" : "port " + text;
     }
 
     private static Change change(Key key, @Nullable Item before, @Nullable Item after) {
@@ -310,9 +311,10 @@ public final class Difference {
     /** Rules are the same if their lines are, whoever has signed them. The network's tag lines show as tags. */
     private void add(AuthorRules ruleSet) {
         SignedRules signed = Objects.requireNonNull(ruleSet.signed());
-        if (!ruleSet.file().rules().isEmpty()) {
+        if (ruleSet.file().hasRules()) {
             boolean isOfNetwork = rulebook.isOfNetwork(ruleSet);
             RuleFile compared = new RuleFile(ruleSet.file().lines().stream()
+                    .filter(line -> line.byDefault() == null || line.byDefault() == Default.DENY)
                     .filter(line -> !isOfNetwork || (line.tag() == null && line.name() == null && line.untag() == null))
                     .toList());
             byte[] lines = compared.write(NodeId::toString).strip().getBytes(StandardCharsets.UTF_8);

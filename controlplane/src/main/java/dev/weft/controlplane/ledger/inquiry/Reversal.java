@@ -10,6 +10,7 @@ import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.RulesText;
 import dev.weft.controlplane.ledger.inquiry.RulesLog.Item;
+import dev.weft.controlplane.rules.Default;
 import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.rules.RuleFile;
 import dev.weft.controlplane.rules.RuleFile.Line;
@@ -141,7 +142,7 @@ public final class Reversal {
         if (outcomes.size() < honest.size() || hasGap(disowned, honest)) {
             // A version that is lost may have closed something, and this one is all that is left of it.
             List<Line> doubtful = statements(file).values().stream()
-                    .filter(line -> line.name() == null)
+                    .filter(Reversal::isWorthChecking)
                     .toList();
             outcomes.add(new Outcome(file, file, doubtful, signer, List.of()));
         } else if (honest.isEmpty()) {
@@ -258,6 +259,10 @@ public final class Reversal {
         return statements;
     }
 
+    private static boolean isWorthChecking(Line line) {
+        return line.name() == null && line.byDefault() != Default.UNSAID;
+    }
+
     private static Line tagLine(String tag, List<NodeId> holders, String comment) {
         return new Line(null, new Tag(tag, new TreeSet<>(holders)), null, comment);
     }
@@ -300,12 +305,13 @@ public final class Reversal {
                     kept.add(line);
                 }
             });
+            // If the default came with a voided line, the remaining allow lines would have brought their own.
+            Default implied = file.byDefault().filter(Default.UNSAID::equals).orElse(Default.DENY);
             return new Outcome(
                     file,
-                    new RuleFile(kept),
+                    new RuleFile(kept).orByDefault(implied),
                     statements(file).entrySet().stream()
-                            .filter(each -> doubtful.contains(each.getKey())
-                                    && each.getValue().name() == null)
+                            .filter(each -> doubtful.contains(each.getKey()) && isWorthChecking(each.getValue()))
                             .map(Map.Entry::getValue)
                             .toList(),
                     culprit(),

@@ -8,6 +8,7 @@ import dev.weft.controlplane.ledger.event.EntryTopic;
 import dev.weft.controlplane.ledger.event.Event.AccessRules;
 import dev.weft.controlplane.ledger.event.Phrases;
 import dev.weft.controlplane.ledger.event.RulesText;
+import dev.weft.controlplane.rules.Default;
 import dev.weft.controlplane.rules.RuleException;
 import dev.weft.controlplane.rules.RuleFile;
 import java.time.Duration;
@@ -195,7 +196,10 @@ final class RulesHistory {
     private static Map<String, RuleFile.Line> byText(RuleFile file) {
         Map<String, RuleFile.Line> rules = new LinkedHashMap<>();
         file.lines().stream()
-                .filter(line -> line.rule() != null || line.expectation() != null || line.untag() != null)
+                .filter(line -> line.rule() != null
+                        || line.expectation() != null
+                        || line.untag() != null
+                        || line.byDefault() == Default.DENY)
                 .forEach(line -> rules.put(line.statement(NodeId::toString), line));
         return rules;
     }

@@ -63,7 +63,7 @@ export class Editor {
 
   constructor() {
     this.element = el('div', '', this.#unsigned, el('section', 'part for-admin',
-      heading('Change the rules', 'Once a line allows something to a machine, that machine accepts only what some line allows. A line about a host behind a router closes the rest of its network too.'),
+      heading('Change the rules', 'Once a line allows something, everything that no line allows is closed, also routes and exits. With the line "default allow", only the receivers of allow lines are.'),
       this.#merged, el('div', 'editor', this.#lines, this.#text), this.#overtaken, this.#verdict, el('div', 'actions', this.#trier, this.#signer, this.#discarder)));
     this.#text.setAttribute('aria-describedby', this.#verdict.id);
     this.#text.addEventListener('input', () => {
