@@ -2,9 +2,9 @@ package dev.weft.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weft.agent.cli.CommandRun;
 import dev.weft.agent.decision.ConsoleFiles;
 import dev.weft.agent.decision.Origins;
@@ -312,7 +312,8 @@ class StoredStatesTest {
         for (JsonNode rules : recorded.path("/v1/rules").path("rules")) {
             String text = rules.path("text").asText();
             if (text.lines().anyMatch(line -> line.startsWith("allow ")) && !text.contains("default ")) {
-                ((ObjectNode) rules).put("text", text + (rules.path("entry").asText().isEmpty() ? "" : "default allow\n"));
+                ((ObjectNode) rules)
+                        .put("text", text + (rules.path("entry").asText().isEmpty() ? "" : "default allow\n"));
             }
         }
         List<String> then = new ArrayList<>();

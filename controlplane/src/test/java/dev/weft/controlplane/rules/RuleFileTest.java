@@ -62,7 +62,8 @@ class RuleFileTest {
 
     @Test
     void signedTextUsesIdsAndParsesToTheSameFile() {
-        RuleFile file = parse("tag a = anna\ndeny tag:a to server port 1-80 # not yet\nallow laptop to all\ndefault deny");
+        RuleFile file =
+                parse("tag a = anna\ndeny tag:a to server port 1-80 # not yet\nallow laptop to all\ndefault deny");
         String signed = file.write(NodeId::toString);
 
         assertThat(signed).contains(Tree.id("server").toString()).doesNotContain("laptop");

@@ -67,7 +67,10 @@ class SignedTextTest {
     void theDefaultAndPingAreSignedInLinesThatThePreviousVersionReads() {
         Tree tree = new Tree().add("n0", null);
         RuleFile file = tree.rulebook()
-                .parse("allow all to all port 22,ping\nallow all to all port ping\ndefault deny # why", Tree.id("n0"), tree.view());
+                .parse(
+                        "allow all to all port 22,ping\nallow all to all port ping\ndefault deny # why",
+                        Tree.id("n0"),
+                        tree.view());
 
         String signed = SignedText.write(file, tree.view());
 

@@ -154,7 +154,10 @@ class RulesEditTest {
         for (int version = 0; version < 10; version++) {
             team.sign(
                     1,
-                    RULES + random.longs(2_400).mapToObj(number -> "# " + number + "\n").collect(Collectors.joining()));
+                    RULES
+                            + random.longs(2_400)
+                                    .mapToObj(number -> "# " + number + "\n")
+                                    .collect(Collectors.joining()));
         }
 
         team.mesh.after(Duration.ofDays(1)).checkpoint(1);
