@@ -178,7 +178,7 @@ class RoutedAccessTest {
         String rules = "allow node3 to FD00:1::/64 port 445/tcp\ndeny node3 to route:exit";
         assertThat(rulebook(rules).into(ROUTER).isFree()).isTrue();
         assertThat(new MemberNames(snapshot.view()).write(RuleFile.parseSigned(signed(rules))))
-                .isEqualTo(rules.toLowerCase(Locale.ROOT) + "\n");
+                .isEqualTo(rules.toLowerCase(Locale.ROOT) + "\ndefault allow\n");
     }
 
     @ParameterizedTest
