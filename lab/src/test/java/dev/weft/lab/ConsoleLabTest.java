@@ -235,9 +235,9 @@ class ConsoleLabTest {
 
     private void tightenTheRules() throws IOException {
         browser.click("#tabs [data-view=rules]");
-        console.append("allow node1 to nas" + Browser.ENTER + "allow phone to nas port 80x");
-        browser.awaitText("#rules-verdict", "Line 2:");
-        assertThat(browser.count(".lines .fault:nth-child(2)")).isOne();
+        console.append("default allow" + Browser.ENTER + "allow node1 to nas" + Browser.ENTER + "allow phone to nas port 80x");
+        browser.awaitText("#rules-verdict", "Line 3:");
+        assertThat(browser.count(".lines .fault:nth-child(3)")).isOne();
         browser.picture("console-fault");
         browser.press(Browser.BACKSPACE);
         browser.awaitText("#rules-verdict", "phone loses access to nas");
@@ -251,7 +251,7 @@ class ConsoleLabTest {
         browser.awaitText(".trial", "on trial");
         browser.click(".question [name=from]");
         browser.type("phone" + Browser.TAB + "nas" + Browser.TAB + "80" + Browser.ENTER);
-        browser.awaitText("#answer", "Line 2 of the rules signed by node1");
+        browser.awaitText("#answer", "Line 3 of the rules signed by node1");
         assertThat(browser.text("#answer")).startsWith("Yes");
         browser.picture("console-trial");
 

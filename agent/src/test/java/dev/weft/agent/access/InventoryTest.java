@@ -139,6 +139,20 @@ class InventoryTest {
     }
 
     @Test
+    void aPlaybookWithItsOldRulesLocksNobodyOutUntilItChooses() throws IOException {
+        String old = "allow router to server";
+        network.run(ROUTER, "rules apply --yes " + network.file(old, "default allow"));
+
+        assertThat(refusal(ROUTER, "network", both("", "", ", 'rules': " + Json.text(old))))
+                .contains("server would no longer reach router", "default deny", "default allow");
+        assertThat(network.reaches(SERVER, ROUTER, PORT)).isTrue();
+
+        match(ROUTER, "network", both("", "", ", 'rules': " + Json.text(old + "\ndefault deny")));
+        match(ROUTER, "network", both("", "", ", 'rules': " + Json.text(old)));
+        assertThat(network.reaches(SERVER, ROUTER, PORT)).isFalse();
+    }
+
+    @Test
     void rulesHaveTheLimitOfTheOtherCommands() throws IOException {
         String rules = "deny server to router\n" + ("#" + "x".repeat(98) + "\n").repeat(500);
         assertThat(network.attempt(ROUTER, "rules check " + network.file(rules)).err())

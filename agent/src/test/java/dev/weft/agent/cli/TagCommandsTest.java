@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Setting and listing tags. The ledger is real, and node1 is its only owner. */
 class TagCommandsTest {
     private static final String RULES = """
+            default allow
             tag admins = node1 # who may log in
             tag servers = node3
             allow tag:admins to tag:servers port 22
@@ -86,6 +87,7 @@ class TagCommandsTest {
 
         assertThat(rules().lines())
                 .satisfiesExactly(
+                        line -> assertThat(line).isEqualTo("default allow"),
                         line -> assertThat(line).matches("tag admins = node(1, node3|3, node1) # who may log in"),
                         line -> assertThat(line).isEqualTo("tag servers ="),
                         line -> assertThat(line).isEqualTo("allow tag:admins to tag:servers port 22"));
