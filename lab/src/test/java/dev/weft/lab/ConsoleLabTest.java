@@ -235,7 +235,8 @@ class ConsoleLabTest {
 
     private void tightenTheRules() throws IOException {
         browser.click("#tabs [data-view=rules]");
-        console.append("default allow" + Browser.ENTER + "allow node1 to nas" + Browser.ENTER + "allow phone to nas port 80x");
+        console.append(
+                "default allow" + Browser.ENTER + "allow node1 to nas" + Browser.ENTER + "allow phone to nas port 80x");
         browser.awaitText("#rules-verdict", "Line 3:");
         assertThat(browser.count(".lines .fault:nth-child(3)")).isOne();
         browser.picture("console-fault");
