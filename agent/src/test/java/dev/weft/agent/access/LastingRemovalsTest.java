@@ -230,6 +230,7 @@ class LastingRemovalsTest {
                         "tag machines = server",
                         "allow anna to server",
                         "allow bob to server port " + WEB,
+                        "default allow",
                         "deny server to bob");
     }
 
