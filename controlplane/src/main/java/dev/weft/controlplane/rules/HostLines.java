@@ -60,7 +60,7 @@ public final class HostLines {
         return marked(line)
                 .filter(marked -> !marked.name().equals(Party.Everybody.WORD)
                         && addresses(marked.name(), known).equals(List.of(marked.address())))
-                .map(marked -> new Line(line.rule(), null, null, line.expectation(), null, marked.comment())
+                .map(marked -> new Line(line.rule(), null, null, line.expectation(), null, null, marked.comment())
                         .text(names)
                         .replaceFirst(
                                 Pattern.quote(" " + new Party.Range(marked.address()).text(names)),
@@ -96,12 +96,8 @@ public final class HostLines {
         Expectation expected = line.expectation();
         return expected == null
                 ? Line.of(new Rule(rule.line(), rule.allows(), rule.from(), to, rule.ports()), line.comment())
-                : new Line(
-                        null,
-                        null,
-                        null,
+                : Line.of(
                         new Expectation(rule.line(), rule.from(), expected.reaches(), to, rule.ports()),
-                        null,
                         line.comment());
     }
 
