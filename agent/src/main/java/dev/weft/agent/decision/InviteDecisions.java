@@ -43,7 +43,7 @@ public record InviteDecisions(Signer agent) {
         View view = agent.controlPlane().snapshot().view();
         InvitePlan plan = new InvitePlan(request(body, view), orElse(body.owner(), false), body.replace() != null);
         if (plan.replaces()) {
-            return replace(body, plan, view);
+            return replace(body, plan);
         } else if (body.cut() != null || body.since() != null || body.restore() != null) {
             throw Problem.ofField("replace", "cut, since and restore are for the member that is replaced");
         } else if (body.keepRole() != null || body.phrase() != null) {
@@ -52,7 +52,7 @@ public record InviteDecisions(Signer agent) {
         return new Decision(List.of(new TrustChange.Issue(plan.request(), plan.owner(), null)), answer(body, plan));
     }
 
-    private Decision replace(InviteRequestJson body, InvitePlan plan, View view) {
+    private Decision replace(InviteRequestJson body, InvitePlan plan) {
         String node = RequestException.required("replace", body.replace());
         List<TrustChange> vacating = new ArrayList<>();
         Revoking old;

@@ -184,9 +184,7 @@ export function mount(root) {
     current = members.filter(({ status }) => !['left', 'revoked'].includes(status)).sort(words.byName);
     const [domain, given, dns] = await Promise.all([read('/v1/domain'), read('/v1/names'), read('/v1/dns')]);
     redraw(domainBox, domain, () => [domainTable(domain), ...notes(domain.notes, domain.remarks)]);
-    redraw(namesBox, given, () => [
-      namesTable(given.names, (alias) => setAlias(current, alias)),
-    ]);
+    redraw(namesBox, given, () => [namesTable(given.names, (alias) => setAlias(current, alias))]);
     redraw(dnsBox, dns, () => [serversTable(dns.domains), ...notes(dns.notes, dns.remarks)]);
   };
 }

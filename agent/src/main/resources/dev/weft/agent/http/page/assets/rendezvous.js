@@ -4,7 +4,7 @@ import { locked } from './admin.js';
 import { el } from './dom.js';
 import { items, moreOptions, textField } from './fields.js';
 import { read } from './live.js';
-import { action, heading, notes, redraw } from './parts.js';
+import { action, heading, redraw } from './parts.js';
 import { openSheet, paragraph } from './sheet.js';
 import { decision, review, reviewAtOnce } from './signing.js';
 import * as words from './words.js';
