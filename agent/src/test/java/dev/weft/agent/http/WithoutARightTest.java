@@ -57,7 +57,7 @@ class WithoutARightTest {
     private final TestHttp socket;
 
     @AutoClose
-    private final AgentServer server;
+    final AgentServer server;
 
     WithoutARightTest(@TempDir Path folder) throws IOException {
         try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {

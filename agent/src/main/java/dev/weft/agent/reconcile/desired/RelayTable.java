@@ -6,7 +6,6 @@ import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -25,27 +24,27 @@ final class RelayTable {
      * on {@code ct} also makes the kernel reassemble fragments, of which only the first has ports.
      */
     private static final String FAMILY = """
-              set wireguards%1$d { type ipv%1$d_addr . inet_service; elements = { %5$s } }
-              set ports%1$d { type inet_service; elements = { %6$s } }
-              map port_of%1$d { type ipv%1$d_addr : inet_service; elements = { %7$s } }
-              map address_behind%1$d { type inet_service : ipv%1$d_addr; elements = { %8$s } }
-              map port_behind%1$d { type inet_service : inet_service; elements = { %9$s } }
-              chain arriving%1$d {
+              set wireguards%1$s { type ipv%1$s_addr . inet_service; elements = { %5$s } }
+              set ports%1$s { type inet_service; elements = { %6$s } }
+              map port_of%1$s { type ipv%1$s_addr : inet_service; elements = { %7$s } }
+              map address_behind%1$s { type inet_service : ipv%1$s_addr; elements = { %8$s } }
+              map port_behind%1$s { type inet_service : inet_service; elements = { %9$s } }
+              chain arriving%1$s {
                 type filter hook prerouting priority raw; policy accept;
-                iifname "%3$s" %2$s daddr %4$s udp dport @ports%1$d %2$s saddr . udp sport @wireguards%1$d goto readdress%1$d
+                iifname "%3$s" %2$s daddr %4$s udp dport @ports%1$s %2$s saddr . udp sport @wireguards%1$s goto readdress%1$s
               }
-              chain readdress%1$d {
+              chain readdress%1$s {
                 notrack
-                udp sport set %2$s saddr map @port_of%1$d
-                %2$s daddr set udp dport map @address_behind%1$d
-                udp dport set udp dport map @port_behind%1$d
+                udp sport set %2$s saddr map @port_of%1$s
+                %2$s daddr set udp dport map @address_behind%1$s
+                udp dport set udp dport map @port_behind%1$s
               }
-              chain leaving%1$d {
+              chain leaving%1$s {
                 type filter hook forward priority filter + 10; policy accept;
                 ct status dnat accept
                 ct direction reply accept
                 %10$s
-                iifname "%3$s" ct state untracked %2$s daddr . udp dport @wireguards%1$d counter %2$s saddr set %4$s
+                iifname "%3$s" ct state untracked %2$s daddr . udp dport @wireguards%1$s counter %2$s saddr set %4$s
               }
             """;
 
@@ -81,9 +80,7 @@ final class RelayTable {
             return "";
         }
         IpPrefix host = IpPrefix.host(relay.address());
-        return String.format(
-                Locale.ROOT,
-                FAMILY,
+        return FAMILY.formatted(
                 host.isIpv4() ? 4 : 6,
                 NftText.family(host),
                 names.meshInterface(),
