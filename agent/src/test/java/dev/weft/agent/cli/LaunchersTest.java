@@ -107,8 +107,8 @@ class LaunchersTest {
     /** Fedora's SELinux policy moves a service out of systemd's own domain only for programs and shells. */
     @Test
     void noUnitExecutesAFileThatIsLabelledAsALibrary() throws IOException {
-        try (Stream<Path> units = Files.list(DIST.resolve("systemd"))) {
-            assertThat(units)
+        try (Stream<Path> units = Files.walk(DIST.resolve("systemd"))) {
+            assertThat(units.filter(Files::isRegularFile))
                     .isNotEmpty()
                     .allSatisfy(
                             unit -> assertThat(unit).content().doesNotContainPattern("(?m)^Exec\\w+=[-+]*/usr/lib/"));

@@ -77,9 +77,8 @@ class GivenNamesInRulesTest {
         mesh.applyRules("allow node3 to NAS.weft port 445 # backups");
 
         assertThat(mesh.view().rules().get(0).text())
-                .contains("allow " + mesh.id(third)
-                        + " to 192.168.1.20 port 445 # given name: nas # backups\ndefault allow\n");
-        assertThat(printed()).isEqualTo("allow node3 to nas port 445 # backups\n");
+                .contains("allow " + mesh.id(third) + " to 192.168.1.20 port 445 # given name: nas # backups\n");
+        assertThat(printed()).isEqualTo("allow node3 to nas port 445 # backups\ndefault allow\n");
         assertThat(explain("node3", "nas", 445).allowed()).isTrue();
         assertThat(explain("node1", "nas", 445).allowed()).isFalse();
         assertThat(moved()).isEmpty();

@@ -157,6 +157,8 @@ class WorldTest {
             assertThat(world.within(ofSeconds(5), phone.connect(printer.address(), 631)))
                     .isFalse();
             cloud.weft("route", "approve", "home", "192.168.1.0/24", "--yes");
+            // The configuration names only the routes that were approved when it was made.
+            phone.useConfiguration(Files.readString(file).replace("AllowedIPs = ", "AllowedIPs = 192.168.1.0/24, "));
             world.run(ofSeconds(5));
             assertThat(world.within(ofSeconds(5), phone.connect(printer.address(), 631)))
                     .isTrue();

@@ -7,6 +7,7 @@ import dev.weft.agent.rules.RulesLogJson;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.ledger.RulesVersion;
 import dev.weft.controlplane.ledger.inquiry.RulesLog;
+import dev.weft.controlplane.rules.VacatedNames;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -116,8 +117,10 @@ class RulesEditTest {
 
     @Test
     void aReinstalledMachineGetsItsRightsOnlyByAdoption() {
-        team.mesh.join("laptop");
+        int reinstalled = team.mesh.join("laptop");
         team.mesh.sign(new TrustChange.Revoke(team.mesh.id(3)));
+        // As an owner's agent does for a machine that has joined with an invite for one use.
+        team.mesh.state(1, VacatedNames.TOPIC, "laptop", team.mesh.id(reinstalled));
         assertThat(team.edit(1, team.export()).changesAnything()).isFalse();
 
         assertThat(team.edit(1, RULES).changesAnything()).isFalse();
