@@ -130,7 +130,7 @@ class FullDiskLabTest {
         await("its owner reaches it", () -> reaches(1));
         assertThat(reaches(3)).as("the stored rules hold").isFalse();
         await("it says so", () -> warnings().contains("read-only when the agent started"));
-        signRules("");
+        signRules("default allow");
         await("it follows the new rules", () -> reaches(3));
         lab.end(List.of(2), false);
         inNode("mount", "-o", "remount,rw", STATE.toString());

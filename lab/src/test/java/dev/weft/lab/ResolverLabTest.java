@@ -72,9 +72,7 @@ class ResolverLabTest {
         String ask = "dig +tries=1 +time=1 -b " + lanAddress(1) + " -p 61053 @" + ipv4 + " node2.weft";
 
         assertThat(output(1, ask)).contains("timed out");
-        await(
-                "the connection is made, and closed",
-                () -> output(1, ask + " +tcp").matches("(?s).*(end of file|connection reset).*"));
+        assertThat(output(1, ask + " +tcp")).contains("timed out");
         run(1, "ip rule delete priority 1");
     }
 
