@@ -140,7 +140,8 @@ final class Journey implements AutoCloseable {
         sites.plug(SERVER, Place.HOME.router(), "192.168.1.2/24");
         sites.sh(SERVER, "ip route add default via 192.168.1.1");
         network.install(SERVER, EXIT, false);
-        network.install(LAPTOP, EXIT, false, "acceptDomains = [\".\"]");
+        // It asks the usual servers where the Pi-hole is out of reach, as the manual offers for that wish.
+        network.install(LAPTOP, EXIT, false, "acceptDomains = [\".\"]", "strictDns = false");
         routing.offer(EXIT, Offer.EXIT_KEY, true);
         routing.offer(SERVER, HOME_RANGE, true);
         network.settle(MEMBERS);
