@@ -11,6 +11,8 @@ import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.inquiry.Ban;
 import dev.weft.controlplane.routing.Guest;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -75,7 +77,7 @@ final class BanPlan {
         List<Event> events = new ArrayList<>();
         Ban.standing(ledger).forEach((ban, invites) -> {
             boolean isOwn = ban.isSignedBy(ledger.self());
-            for (Invite invite : invites) {
+            for (Invite invite : successorLast(ledger, invites)) {
                 List<NodeId> intruders = isOwn ? ban.intruders(ledger, invite) : List.of();
                 if (!intruders.isEmpty()) {
                     events.addAll(Event.InviteWithdrawn.of(invite.inviteKey(), List.of()));
@@ -95,5 +97,15 @@ final class BanPlan {
             }
         });
         return events.stream().distinct();
+    }
+
+    /** Were the holder of a place put out first, a second claimant would be a member until the next entry arrives. */
+    private static List<Invite> successorLast(Ledger ledger, List<Invite> invites) {
+        Collection<NodeId> successors = ledger.view().successors().values();
+        return invites.stream()
+                .sorted(Comparator.comparing(
+                        invite -> invite.terms().predecessor().isPresent()
+                                && Ban.joined(ledger, invite).stream().anyMatch(successors::contains)))
+                .toList();
     }
 }
