@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -73,12 +74,12 @@ final class ReportCommand extends WeftCommand {
         } else if (log != null && !Files.isRegularFile(log)) {
             throw new CliException("there is no file " + log);
         }
-        String body = Secrets.remove(waiting("for the checks", this::gather));
+        String body = Secrets.remove(waiting("for the checks", () -> gather(now)));
         String hidden =
                 realNames ? "Names and addresses are the real ones." : "Names and public addresses are replaced.";
         String text = "Weft report of " + now + ". " + hidden + "\n\nweft     " + Version.text() + "\n"
                 + MachineSurvey.versions()
-                + (realNames ? body : pseudonyms(target).replace(body));
+                + (realNames ? body : pseudonyms(target, body).replace(body));
         if (isPrinted) {
             text.lines().forEach(out()::println);
             return;
@@ -94,7 +95,7 @@ final class ReportCommand extends WeftCommand {
         out().println("Wrote " + target + ". " + hidden + " Read it before you send it.");
     }
 
-    private String gather() {
+    private String gather(Instant now) {
         MachineSurvey machine = new MachineSurvey(sections);
         machine.system(paths().stateFolder());
         quote("doctor");
@@ -106,10 +107,11 @@ final class ReportCommand extends WeftCommand {
         quote("config");
         machine.network(interfaceName());
         Path ownLog = log;
+        UnaryOperator<String> logShown = lines -> realNames ? lines : Pseudonyms.recent(lines, now);
         if (ownLog != null) {
-            sections.add("log", () -> MachineSurvey.endOf(ownLog));
+            sections.add("log", () -> logShown.apply(MachineSurvey.endOf(ownLog)));
         } else if (NextStep.service(paths()).isPresent()) {
-            machine.service(instanceName());
+            machine.service(instanceName(), logShown);
         } else {
             sections.add("log", () -> "not available: systemd does not run this agent");
             err().println("weft: warning: systemd has no log of this agent; name its file with --log");
@@ -144,7 +146,7 @@ final class ReportCommand extends WeftCommand {
         });
     }
 
-    private Pseudonyms pseudonyms(Path target) {
+    private Pseudonyms pseudonyms(Path target, String body) {
         Pseudonyms names = new Pseudonyms();
         String host = HostName.read();
         names.learn(instanceName() + " " + weft().environment().getOrDefault("SUDO_USER", ""));
@@ -157,8 +159,8 @@ final class ReportCommand extends WeftCommand {
                 names.learn(StoredState.read(paths(), target).ledger());
             }
         } catch (IOException | RuntimeException e) {
-            err().println(
-                            "weft: warning: the ledger or the settings cannot be read, so some names may be left in the report");
+            err().println("weft: the ledger or the settings cannot be read, so every unusual word is taken for a name");
+            names.learnAll(body);
         }
         return names;
     }

@@ -14,6 +14,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -88,7 +89,7 @@ public final class MachineSurvey {
     }
 
     /** Adds the units with their log. The hook's unit is left out, since it logs what the user's program prints. */
-    public void service(String instance) {
+    public void service(String instance, UnaryOperator<String> shown) {
         List<String> units = Stream.of("weft@", "weft-guard@", "weft-hosts@")
                 .map(unit -> unit + instance)
                 .toList();
@@ -103,7 +104,7 @@ public final class MachineSurvey {
                         .toList()));
         sections.add(
                 "log",
-                () -> runner.run(Stream.concat(
+                () -> shown.apply(runner.run(Stream.concat(
                                 Stream.of(
                                         "journalctl",
                                         "--no-pager",
@@ -112,7 +113,7 @@ public final class MachineSurvey {
                                         "--output=short-iso",
                                         "--lines=" + Sections.MAX_LINES / 2),
                                 units.stream().map(unit -> "--unit=" + unit))
-                        .toList()));
+                        .toList())));
     }
 
     private String run(String... command) {

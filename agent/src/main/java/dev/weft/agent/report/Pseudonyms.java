@@ -6,12 +6,15 @@ import dev.weft.controlplane.Service;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.nodeplane.step.RetentionConfig;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,6 +39,7 @@ public final class Pseudonyms {
     private static final Pattern SHORT_ID = Pattern.compile("\\b([a-z2-7]{8})/1\\b");
 
     private static final Pattern WHOLE_ID = Pattern.compile("\\b([a-z2-7]{8})[a-z2-7]{18}\\b");
+    private static final Pattern DATED_LINE = Pattern.compile("(?m)^(?:ts=|\\{\"ts\":\")?(\\d{4}-[\\d-]+T[\\d:]+)");
     private static final int MAX_NAME_CHARACTERS = 253;
 
     /** A name such as "relay" tells nothing, and the sentences that it would garble would give it away. */
@@ -51,12 +55,30 @@ public final class Pseudonyms {
     private final Set<String> domains = new HashSet<>();
     private final Labels labels = new Labels();
 
+    /** The end of a log for which the ledger still has all names, so that they can be replaced. */
+    public static String recent(String log, Instant now) {
+        String oldest =
+                now.minusMillis(RetentionConfig.DEFAULT.retentionMillis()).toString();
+        Matcher line = DATED_LINE.matcher(log);
+        while (line.find()) {
+            if (line.group(1).compareTo(oldest) > 0) {
+                return log.substring(line.start());
+            }
+        }
+        return line.reset().find() ? "" : log;
+    }
+
     /** Takes each word of the text for a name or a domain. */
     public void learn(String text) {
         words(text)
                 .map(word -> word.replaceFirst("\\.weft$", ""))
                 .filter(word -> !OWN_WORDS.contains(word) && !word.matches("[\\d.-]+|weft-.*"))
                 .forEach(word -> (DOMAIN.matcher(word).matches() ? domains : names).add(word));
+    }
+
+    /** Takes every word of the text for a name, apart from Weft's own, numbers and addresses. */
+    public void learnAll(String text) {
+        learnWithoutAddresses(text.replaceAll("[_.-]", " "));
     }
 
     /** Takes the names in all entries, also those of members and guests that are gone. */

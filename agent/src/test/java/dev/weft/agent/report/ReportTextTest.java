@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How a report hides and shortens. */
 class ReportTextTest {
@@ -51,5 +53,16 @@ class ReportTextTest {
                         .replace("fd12:3456:789a:1:5054:ff:feab:cdef/64 [FD12::5054:00FF:FEAB:CDEF]:51820"
                                 + " ff02::1:ffab:cdef fd12:3456:789a:1::/64 fd12::7 ff02::1"))
                 .isEqualTo("<ipv6-1>/64 [<ipv6-2>]:51820 <ipv6-3> fd12:3456:789a:1::/64 fd12::7 ff02::1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ts=%s.000Z event=x", "{\"ts\":\"%s.000Z\"}", "%s+0000 weft[1]: x"})
+    void aLogBeginsWhereTheLedgerStillHasItsNames(String form) {
+        Instant now = Instant.parse("2027-01-10T12:00:00Z");
+        String old = form.formatted("2027-01-03T11:00:00") + "\n  quokka is gone\n";
+        String recent = form.formatted("2027-01-03T13:00:00") + "\n  so is wombat\n";
+
+        assertThat(Pseudonyms.recent(old + recent, now)).isEqualTo(recent);
+        assertThat(Pseudonyms.recent(old, now)).isEmpty();
     }
 }

@@ -102,7 +102,10 @@ class ReportTest {
         machine.weft("report", "-");
 
         Files.writeString(WorldStage.node(machine).paths().stateFolder().resolve("keys/identity.key"), "torn");
-        assertThat(Mesh.says(machine, "report", "-")).contains("[state-damaged]", "some names may be left");
+        String log = machine.store("agent.log", "the tunnel to quokka is down");
+        assertThat(Mesh.says(machine, "report", "--log", log, "-"))
+                .contains("[state-damaged]", "is taken for a name", "the tunnel to <name-")
+                .doesNotContain("quokka");
     }
 
     /** The world's ip lists nothing. */
