@@ -97,7 +97,8 @@ public interface ControlPlane extends AutoCloseable {
 
     /**
      * Revokes a node. All members stop talking to it, its entries after the cut are void, and nodes that joined with an
-     * invite it issued after the cut are excluded too. Whatever it has revoked or withdrawn stays so.
+     * invite it issued after the cut are excluded too. Whatever it has revoked or withdrawn stays so, and its open
+     * invites are withdrawn.
      *
      * @param node the node to revoke
      * @param cut the number of its last valid entry, at least 1; if empty, the last entry known locally

@@ -40,6 +40,23 @@ class RevokedInvitesTest {
     }
 
     @Test
+    void theyEndAlsoIfTheThiefHadRevokedTheMachineThatRecovers(WorldStage stage) throws IOException {
+        List<Machine> all = Mesh.of(stage, "owner", "server", "desk");
+        Machine desk = all.get(2);
+        all.get(0).weft("invite");
+        stage.pass(Duration.ofSeconds(5));
+        all.get(0).weft("revoke", "desk", "--yes");
+        stage.pass(Duration.ofSeconds(5));
+        all.get(0).set(Fault.POWERLESS, true);
+        assertThat(statesOfInvitesBy("owner", all.get(1))).contains("open");
+
+        desk.attempt(Files.readString(stage.phraseFile()), List.of("recover", "owner", "--since", "8s", "--yes"));
+        stage.pass(Duration.ofMinutes(1));
+
+        assertThat(statesOfInvitesBy("owner", all.get(1))).contains("withdrawn").doesNotContain("open");
+    }
+
+    @Test
     void anAdminWithdrawsThemTooAndHearsOfSince(WorldStage stage) {
         Machine owner = stage.found(stage.machine("owner", Kind.PUBLIC));
         Machine admin = stage.join(stage.machine("admin", Kind.PUBLIC), owner, "--admin");

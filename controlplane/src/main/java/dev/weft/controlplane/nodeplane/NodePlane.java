@@ -577,9 +577,11 @@ public final class NodePlane implements ControlPlane, MemberCaller {
     @Override
     public CompletableFuture<Snapshot> revoke(NodeId node, OptionalLong cut, Set<NodeId> members, Set<String> invites) {
         Map<NodeId, String> restored = members.stream().collect(Collectors.toMap(id -> id, NodeId::shortText));
+        TrustChange revocation = new TrustChange.Revoke(node, cut, new Readmissions(restored, invites, Set.of()));
         return governance
-                .sign(new TrustChange.Revoke(node, cut, new Readmissions(restored, invites, Set.of())))
-                .thenApply(plan -> snapshot());
+                .sign(revocation)
+                .thenCompose(view -> governance.sign(new TrustChange.WithdrawAll(node, invites)))
+                .thenApply(view -> snapshot());
     }
 
     @Override

@@ -24,12 +24,14 @@ import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.ledger.Author;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
+import dev.weft.controlplane.ledger.inquiry.Invites;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -159,6 +161,23 @@ class NodePlaneTest {
         NodePlane again = start("third", freePort());
         assertThat(again.snapshot().standing()).isEqualTo(Snapshot.Standing.REVOKED);
         assertThat(again.status().note()).contains("this machine was revoked by founder");
+    }
+
+    @Test
+    void aRevocationWithdrawsTheInvitesOfItsTarget() throws Exception {
+        NodePlane founder = found();
+        NodePlane second = join("second", get(founder.invite(new InviteRequest(Duration.ofHours(1), 1, true))));
+        await(second, snapshot -> snapshot.standing() == Snapshot.Standing.MEMBER);
+        get(second.invite(INVITE));
+        join("third", get(second.invite(INVITE)));
+        await(founder, snapshot -> allAnnounced(snapshot, 3));
+
+        get(founder.revoke(second.snapshot().self(), OptionalLong.empty()));
+
+        assertThat(Invites.of(get(founder.ledger()), Instant.now()))
+                .extracting(Invites.Item::state)
+                .contains(Invites.State.WITHDRAWN)
+                .doesNotContain(Invites.State.OPEN);
     }
 
     @Test

@@ -20,10 +20,8 @@ import dev.weft.controlplane.ledger.event.Event.InviteWithdrawn;
 import dev.weft.controlplane.ledger.event.Event.RecoveryKey;
 import dev.weft.controlplane.ledger.event.Event.Revoked;
 import dev.weft.controlplane.ledger.event.EventCodec;
-import dev.weft.controlplane.ledger.inquiry.Invites;
 import dev.weft.controlplane.ledger.trust.Act;
 import dev.weft.controlplane.routing.Guest;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -37,7 +35,6 @@ import java.util.stream.Stream;
  * cause. It only reads the ledger.
  */
 public final class Planner {
-    private static final int MAX_WITHDRAWN = 500;
 
     private final NodeId self;
     private final Ledger ledger;
@@ -100,7 +97,7 @@ public final class Planner {
         } else if (change instanceof TrustChange.Withdraw withdrawal) {
             return withdraw(withdrawal.invite());
         } else if (change instanceof TrustChange.WithdrawAll all) {
-            return withdrawAll(all);
+            return mayHaveClosed(all.issuer()) ? OpenInvites.withdrawal(ledger, all, wallMillis) : List.of();
         } else if (change instanceof TrustChange.SignRules rules) {
             return RulesPlan.sign(ledger, rules);
         } else if (change instanceof TrustChange.State<?> fact) {
@@ -287,22 +284,6 @@ public final class Planner {
             throw new ControlPlaneException("this invite has already been withdrawn");
         }
         return OwnerInvites.withdrawal(ledger, invite.inviteKey());
-    }
-
-    /** Nothing that a thief has issued may hold up its revocation, so what does not fit is left open. */
-    private List<InviteWithdrawn> withdrawAll(TrustChange.WithdrawAll all) {
-        if (!mayHaveClosed(all.issuer())) {
-            return List.of();
-        }
-        return Invites.of(ledger.copy(), Instant.ofEpochMilli(wallMillis)).stream()
-                .filter(item -> item.state() == Invites.State.OPEN)
-                .map(Invites.Item::invite)
-                .filter(invite -> invite.inviterId().equals(all.issuer())
-                        && !all.except().contains(invite.name())
-                        && mayWithdraw(invite))
-                .limit(Math.min(MAX_WITHDRAWN, Limit.roomForEntries(ledger) / 2))
-                .flatMap(invite -> OwnerInvites.withdrawal(ledger, invite.inviteKey()).stream())
-                .toList();
     }
 
     private Invite find(String name) {

@@ -38,6 +38,9 @@ public final class Upkeep {
 
     private long promisesReadAt;
 
+    /** How much of the recovery key's feed has been searched for machines with open invites. */
+    private long recoveriesSearched;
+
     /** The rules and the former owners when they were last compared, which takes a copy of the ledger. */
     private List<?> comparedRules = List.of();
 
@@ -84,6 +87,7 @@ public final class Upkeep {
                 // Before any promise is kept for a newcomer that is shut out.
                 duties.add(1, () -> BanPlan.due(ledger, wallMillis));
                 duties.add(() -> rulesBuiltOnVoidOnes(wallMillis));
+                duties.add(() -> invitesOfLostMachines(wallMillis));
                 duties.add(new NameReleases(ledger, wallMillis)::due);
             }
         }
@@ -92,6 +96,16 @@ public final class Upkeep {
                 .filter(events -> !events.isEmpty())
                 .findFirst()
                 .orElse(List.of());
+    }
+
+    private Stream<? extends Event> invitesOfLostMachines(long wallMillis) {
+        List<? extends Event> due = recoveriesSearched == removalsAtSync.recoveries
+                ? List.of()
+                : OpenInvites.afterRecovery(ledger, wallMillis).toList();
+        if (due.isEmpty()) {
+            recoveriesSearched = removalsAtSync.recoveries;
+        }
+        return due.stream();
     }
 
     /** An heir takes over the offers of its predecessor. */
