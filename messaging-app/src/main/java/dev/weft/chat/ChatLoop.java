@@ -11,6 +11,7 @@ import dev.weft.chat.core.step.Notice;
 import dev.weft.chat.files.FileFolder;
 import dev.weft.chat.files.FileWorker;
 import dev.weft.chat.store.sqlite.SqliteChatStore;
+import dev.weft.chat.store.sqlite.StoredRetention;
 import dev.weft.controlplane.feed.StoreException;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.Entropy;
@@ -309,8 +310,10 @@ final class ChatLoop {
 
     private ReadOnlySession readOnly(NetworkId network) {
         if (readOnly == null) {
-            readOnly = new ReadOnlySession(SqliteChatStore.openToRead(folder.store(), identity.chatId()), store -> {
-                ChatCore core = new ChatCore(config(network), identity, crypto, random, store, SystemTime.now());
+            SqliteChatStore opened = SqliteChatStore.openToRead(folder.store(), identity.chatId());
+            readOnly = new ReadOnlySession(opened, store -> {
+                ChatCore core = new ChatCore(
+                        Session.keeping(config(network), opened), identity, crypto, random, store, SystemTime.now());
                 try {
                     Session.loadFiles(core, files);
                 } catch (IOException e) {
@@ -379,9 +382,7 @@ final class ChatLoop {
     }
 
     private ChatConfig config(NetworkId network) {
-        return ChatConfig.defaults(network)
-                .withRetention(settings.keptPerAuthor(), TimeUnit.DAYS.toMillis(settings.keptDays()))
-                .withFiles(settings.files());
+        return ChatConfig.defaults(network).withFiles(settings.files());
     }
 
     private void open(NetworkId network) {
@@ -389,8 +390,9 @@ final class ChatLoop {
         try {
             FileWorker worker =
                     new FileWorker(files, result -> submit(() -> inSession(now -> now.applyFileResult(result))));
+            StoredRetention said = new StoredRetention(settings.keptPerAuthor(), settings.keptDays());
             Session opened = Session.begin(
-                    folder.store(), config(network), identity, crypto, random, settings.port(), files, worker);
+                    folder.store(), config(network), said, identity, crypto, random, settings.port(), files, worker);
             session = opened;
             LOG.atInfo()
                     .setMessage("chat.began")

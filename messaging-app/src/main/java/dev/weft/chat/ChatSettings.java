@@ -9,8 +9,8 @@ import java.nio.file.Path;
  * @param stateFolder keys and store
  * @param agentSocket where the agent of this machine listens
  * @param port the chat's port on the mesh addresses
- * @param keptPerAuthor how many messages of each author are kept
- * @param keptDays how many days messages are kept
+ * @param keptPerAuthor how many messages of each author are kept; 0 for as many as before
+ * @param keptDays how many days messages are kept; 0 for as long as before
  * @param files how much space files may use
  * @param leftFree how many bytes of disk space files must leave free
  */
@@ -23,8 +23,6 @@ public record ChatSettings(
         FileLimits files,
         long leftFree) {
     public static final int DEFAULT_PORT = 51824;
-    public static final int DEFAULT_KEPT_PER_AUTHOR = 10_000;
-    public static final int DEFAULT_KEPT_DAYS = 30;
     public static final long DEFAULT_LEFT_FREE = 1_000_000_000;
 
     /** Uses the default limits for files. */

@@ -13,6 +13,7 @@ import dev.weft.chat.net.LocalChat;
 import dev.weft.chat.net.Peer;
 import dev.weft.chat.net.PeerEvents;
 import dev.weft.chat.store.sqlite.SqliteChatStore;
+import dev.weft.chat.store.sqlite.StoredRetention;
 import dev.weft.controlplane.feed.StoreException;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.NodeId;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -67,6 +69,7 @@ final class Session implements AutoCloseable {
     static Session begin(
             Path file,
             ChatConfig config,
+            StoredRetention said,
             ChatIdentity identity,
             Crypto crypto,
             RandomGenerator random,
@@ -77,7 +80,8 @@ final class Session implements AutoCloseable {
         SqliteChatStore store = SqliteChatStore.open(file, config.network(), identity.chatId());
         Session session = null;
         try {
-            ChatCore core = new ChatCore(config, identity, crypto, random, store, SystemTime.now());
+            store.keep(said);
+            ChatCore core = new ChatCore(keeping(config, store), identity, crypto, random, store, SystemTime.now());
             LocalChat local = new LocalChat(config.network(), identity.key(), identity.signing(), core::startNumber);
             loadFiles(core, files);
             session = new Session(store, core, worker, events -> new ChatNetwork(crypto, local, port, random, events));
@@ -92,6 +96,11 @@ final class Session implements AutoCloseable {
             }
             throw e;
         }
+    }
+
+    static ChatConfig keeping(ChatConfig config, SqliteChatStore store) {
+        StoredRetention kept = store.retention();
+        return config.withRetention(kept.messages(), TimeUnit.DAYS.toMillis(kept.days()));
     }
 
     /** Tells a new core which files are on the disk. */

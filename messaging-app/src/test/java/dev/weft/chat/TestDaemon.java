@@ -50,8 +50,18 @@ public final class TestDaemon implements AutoCloseable {
         return new ChatSettings(state, machine.socket(), machine.port(), 1_000, 30);
     }
 
+    void restartKeeping(int messages, int days) {
+        stop();
+        start(new ChatSettings(state, machine.socket(), machine.port(), messages, days));
+        Await.until("the agent has told", this::isReady);
+    }
+
     void start() {
-        ChatDaemon started = ChatDaemon.start(settings());
+        start(settings());
+    }
+
+    private void start(ChatSettings settings) {
+        ChatDaemon started = ChatDaemon.start(settings);
         daemon = started;
         chatId = started.chatId();
     }

@@ -17,6 +17,7 @@ import dev.weft.program.log.LogLevel;
 import dev.weft.program.log.Logging;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -68,16 +69,14 @@ final class RunCommand extends ChatCommand {
     @Option(
             names = "--keep-messages",
             paramLabel = "N",
-            defaultValue = "" + ChatSettings.DEFAULT_KEPT_PER_AUTHOR,
-            description = "How many messages of each author are kept (default: ${DEFAULT-VALUE}).")
-    private int keptMessages;
+            description = "How many messages of each author are kept from now on (default: as before, at first 10000).")
+    private @Nullable Integer keptMessages;
 
     @Option(
             names = "--keep-days",
             paramLabel = "N",
-            defaultValue = "" + ChatSettings.DEFAULT_KEPT_DAYS,
-            description = "How long messages are kept (default: ${DEFAULT-VALUE}).")
-    private int keptDays;
+            description = "How long messages are kept from now on (default: as before, at first 30).")
+    private @Nullable Integer keptDays;
 
     @Option(
             names = "--fetch",
@@ -120,7 +119,7 @@ final class RunCommand extends ChatCommand {
     @Override
     protected void run() throws InterruptedException {
         checkPorts();
-        if (keptMessages < 1 || keptDays < 1) {
+        if ((keptMessages != null && keptMessages < 1) || (keptDays != null && keptDays < 1)) {
             throw new ParameterException(spec.commandLine(), "at least one message is kept, for at least a day");
         }
         if (fetchedMegabytes < 0 || filesMegabytes < 0 || freeMegabytes < 0) {
@@ -132,8 +131,8 @@ final class RunCommand extends ChatCommand {
                 folder,
                 socket(),
                 port,
-                keptMessages,
-                keptDays,
+                Objects.requireNonNullElse(keptMessages, 0),
+                Objects.requireNonNullElse(keptDays, 0),
                 new FileLimits(fetchedMegabytes * MEGABYTE, filesMegabytes * MEGABYTE),
                 freeMegabytes * MEGABYTE);
         ChatDaemon daemon = ChatDaemon.start(settings);

@@ -90,7 +90,6 @@ final class SetupCommand extends ChatCommand {
                         && arguments(process).contains("run"))
                 .findFirst();
         if (running.isPresent() && options.isEmpty()) {
-            // A shorter retention than before would delete messages.
             List<String> arguments = arguments(running.get());
             options = options(arguments.subList(arguments.indexOf("run") + 1, arguments.size()));
         }

@@ -65,6 +65,10 @@ public final class ChatCore {
         this.housekeepingAt = now.millis();
     }
 
+    public ChatConfig config() {
+        return context.config;
+    }
+
     /** The start number for the next hello; it may increase while the node runs. */
     public long startNumber() {
         return context.start();

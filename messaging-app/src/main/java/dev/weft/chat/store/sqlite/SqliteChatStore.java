@@ -100,6 +100,22 @@ public final class SqliteChatStore implements ChatStore {
         }
     }
 
+    public StoredRetention retention() {
+        try {
+            return StoredRetention.read(sql);
+        } catch (SQLException | NumberFormatException e) {
+            throw StoreErrors.toOpen(file, e);
+        }
+    }
+
+    public void keep(StoredRetention said) {
+        try {
+            said.write(sql);
+        } catch (SQLException | NumberFormatException e) {
+            throw StoreErrors.toOpen(file, e);
+        }
+    }
+
     /** Whether the store passes the checks of {@link #open}, and can be read without any room on the disk. */
     public static boolean isReadable(Path file, NetworkId network, NodeId self) {
         try (SqliteChatStore store = openToRead(file, self)) {
