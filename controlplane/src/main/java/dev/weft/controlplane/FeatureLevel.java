@@ -16,6 +16,9 @@ public final class FeatureLevel {
     /** From this level on, a member's name stays reserved after it, without an owner's word. */
     public static final int RESERVED_NAMES = 11;
 
+    /** From this level on, a member reads masked datagrams, and says what time it is. */
+    public static final int MASKS_AND_TIMES = 11;
+
     /** The level of this version. */
     public static final int CURRENT = 11;
 

@@ -132,6 +132,11 @@ public final class NodeRecord {
         return level >= FeatureLevel.OUTAGES;
     }
 
+    /** See {@link FeatureLevel#MASKS_AND_TIMES}. */
+    public boolean readsMasksAndTimes() {
+        return level >= FeatureLevel.MASKS_AND_TIMES;
+    }
+
     /** Whether an outage counts against the node. */
     boolean isListed() {
         return outage != null;

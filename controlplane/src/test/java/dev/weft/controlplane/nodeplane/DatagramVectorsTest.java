@@ -32,6 +32,7 @@ import java.util.random.RandomGenerator;
 import javax.crypto.Cipher;
 import javax.crypto.KeyAgreement;
 import javax.crypto.Mac;
+import javax.crypto.spec.ChaCha20ParameterSpec;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.Test;
@@ -101,6 +102,8 @@ class DatagramVectorsTest {
                 "introduction",
                 introduction,
                 sealed.sealIntroduction(RECEIVER.node, RECEIVER.publicKey(), introduction, sameAlways)));
+        byte[] first = HEX.parseHex(all.get(0).wire());
+        all.add(new Vector("masked", all.get(0).plaintext(), HEX.formatHex(sealed.mask(RECEIVER.publicKey(), first))));
         return new Vectors(ABOUT, HEX.formatHex(NETWORK.toBytes()), SENDER.shown(), RECEIVER.shown(), all);
     }
 
@@ -116,10 +119,10 @@ class DatagramVectorsTest {
 
     @Test
     void storedVectorsAreDecrypted() throws IOException {
-        SealedDatagrams sealed = RECEIVER.sealed(RandomGenerator.getDefault());
-        assertThat(FILE.read().datagrams()).hasSize(3);
+        assertThat(FILE.read().datagrams()).hasSize(4);
         for (Vector vector : FILE.read().datagrams()) {
-            byte[] wire = HEX.parseHex(vector.wire());
+            SealedDatagrams sealed = RECEIVER.sealed(RandomGenerator.getDefault());
+            byte[] wire = sealed.unmask(HEX.parseHex(vector.wire()));
             SealedDatagrams.Opened opened = vector.name().equals("introduction")
                     ? sealed.openIntroduction(wire)
                     : sealed.open(
@@ -139,6 +142,9 @@ class DatagramVectorsTest {
         byte[] ownKey = HEX.parseHex(kept.receiver().controlPrivateKey());
         for (Vector vector : kept.datagrams()) {
             byte[] wire = HEX.parseHex(vector.wire());
+            if (wire[0] > 8) {
+                unmask(wire, HEX.parseHex(kept.receiver().controlKey()));
+            }
             boolean isSealed = wire[1] == 1;
             int headerLength = isSealed ? 38 : 50;
             byte[] sender = Arrays.copyOfRange(wire, 2, 18);
@@ -162,6 +168,17 @@ class DatagramVectorsTest {
             byte[] plaintext = cipher.doFinal(wire, headerLength, wire.length - headerLength);
             assertThat(HEX.formatHex(plaintext)).as(vector.name()).isEqualTo(vector.plaintext());
         }
+    }
+
+    private static void unmask(byte[] wire, byte[] receiverKey) throws GeneralSecurityException {
+        int end = wire.length - 16;
+        byte[] tag = Arrays.copyOfRange(wire, end, wire.length);
+        byte[] key = hmac(hmac(tag, receiverKey), join(ascii("weft-mask-1"), new byte[] {1}));
+        Cipher cipher = Cipher.getInstance("ChaCha20");
+        cipher.init(
+                Cipher.DECRYPT_MODE, new SecretKeySpec(key, "ChaCha20"), new ChaCha20ParameterSpec(new byte[12], 1));
+        cipher.doFinal(wire, 1, end - 1, wire, 1);
+        wire[0] = (byte) (wire[0] - 8);
     }
 
     private static byte[] ascii(String text) {

@@ -36,6 +36,7 @@ import dev.weft.controlplane.nodeplane.wire.Message.TunnelsRequest;
 import dev.weft.controlplane.nodeplane.wire.Message.Want;
 import dev.weft.controlplane.nodeplane.wire.Packet;
 import dev.weft.controlplane.nodeplane.wire.PacketCodec;
+import dev.weft.controlplane.time.AgeClock;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;
@@ -92,6 +93,7 @@ class PacketVectorsTest {
             new Introduced(4, 5),
             new Refused("invite-expired"),
             new Stale(6),
+            new Message.Time(new AgeClock.Reading(1_800_000_000_000L, 60_000), true),
             new Sighted(List.of(Endpoint.parse("192.0.2.7:41820")), List.of(Endpoint.parse("[2001:db8::7]:51821"))),
             new RelayRequest(BERT),
             new RelayAnswer(BERT, true),

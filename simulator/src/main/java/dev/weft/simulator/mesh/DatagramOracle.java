@@ -30,11 +30,12 @@ final class DatagramOracle {
     }
 
     void receive(SimulatedNode to, Delivery delivery, Moment clock) {
-        byte[] datagram = delivery.send.datagram();
+        byte[] sent = delivery.send.datagram();
+        byte[] datagram = to.unmask(sent);
         boolean listens = to.core().phase() != Phase.GONE;
         if (listens && isOfRevoked(to, datagram)) {
             long before = dropped(to);
-            to.core().receive(datagram, delivery.from, clock);
+            to.core().receive(sent, delivery.from, clock);
             // The datagram may have brought the recovery that restores its sender.
             if (dropped(to) == before && isOfRevoked(to, datagram)) {
                 throw new AssertionError("node" + to.index + " listens to somebody whom it knows to be revoked");
@@ -42,11 +43,11 @@ final class DatagramOracle {
             return;
         }
         if (delivery.copies == 1 || datagram[1] != SealedDatagrams.SEALED || !listens) {
-            to.core().receive(datagram, delivery.from, clock);
+            to.core().receive(sent, delivery.from, clock);
             return;
         }
         long before = dropped(to);
-        to.core().receive(datagram, delivery.from, clock);
+        to.core().receive(sent, delivery.from, clock);
         boolean taken = dropped(to) == before;
         if (taken && delivery.takenBy == to.index && delivery.takenInRun == to.run) {
             throw new AssertionError("node" + to.index + " takes one datagram twice");

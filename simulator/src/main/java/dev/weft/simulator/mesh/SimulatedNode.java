@@ -16,6 +16,7 @@ import dev.weft.controlplane.nodeplane.StoredEntries;
 import dev.weft.controlplane.nodeplane.core.NodeCore;
 import dev.weft.controlplane.nodeplane.core.Phase;
 import dev.weft.controlplane.nodeplane.step.CoreConfig;
+import dev.weft.controlplane.nodeplane.wire.MaskedDatagrams;
 import dev.weft.controlplane.time.Moment;
 import dev.weft.simulator.engine.SimulatedDisk;
 import java.net.InetSocketAddress;
@@ -187,6 +188,10 @@ public final class SimulatedNode {
             throw new AssertionError("node" + index + " cannot load " + misfit);
         });
         return ledger;
+    }
+
+    byte[] unmask(byte[] datagram) {
+        return MaskedDatagrams.strip(crypto, crypto.agreementPublicKey(keys.control()), datagram);
     }
 
     public IdentityKeys keys() {

@@ -325,7 +325,8 @@ final class Traitor {
     }
 
     /** Stores the received entries and responds to probes. */
-    void receive(byte[] datagram) {
+    void receive(byte[] received) {
+        byte[] datagram = sealed.unmask(received);
         if (datagram[1] != SealedDatagrams.SEALED) {
             return;
         }

@@ -35,6 +35,7 @@ import dev.weft.controlplane.nodeplane.wire.Message.RelayedAck;
 import dev.weft.controlplane.nodeplane.wire.Message.Sighted;
 import dev.weft.controlplane.nodeplane.wire.Message.Stale;
 import dev.weft.controlplane.nodeplane.wire.Message.SyncEntries;
+import dev.weft.controlplane.nodeplane.wire.Message.Time;
 import dev.weft.controlplane.nodeplane.wire.Message.Tunnels;
 import dev.weft.controlplane.nodeplane.wire.Message.Want;
 import dev.weft.controlplane.nodeplane.wire.Packet;
@@ -165,10 +166,12 @@ final class Inbox {
     }
 
     void receive(byte[] received, InetSocketAddress from) {
-        byte[] datagram = PaddedDatagrams.strip(received);
         if (!sources.allows(from, clock.millis())) {
             drop(DropReason.SOURCE_RATE);
-        } else if (datagram.length > SealedDatagrams.MAX_DATAGRAM_BYTES) {
+            return;
+        }
+        byte[] datagram = sealed.unmask(PaddedDatagrams.strip(received));
+        if (datagram.length > SealedDatagrams.MAX_DATAGRAM_BYTES) {
             drop(DropReason.TOO_LONG);
         } else if (datagram.length < 2) {
             drop(DropReason.TOO_SHORT);
@@ -188,7 +191,8 @@ final class Inbox {
     }
 
     /** An expelled node answers nothing, and listens only for a recovery. */
-    void receiveExpelled(byte[] datagram, InetSocketAddress from) {
+    void receiveExpelled(byte[] received, InetSocketAddress from) {
+        byte[] datagram = sealed.unmask(received);
         boolean isSealed = datagram.length >= 2
                 && datagram.length <= SealedDatagrams.MAX_DATAGRAM_BYTES
                 && datagram[0] == SealedDatagrams.VERSION
@@ -447,6 +451,14 @@ final class Inbox {
             case GUESTS_REQUEST -> reachability.askedAboutGuests(sender);
             case GUESTS -> reachability.answered(sender, (Guests) message);
             case STALE -> supersedeSession((Stale) message);
+            case TIME -> {
+                Time time = (Time) message;
+                clock.age().hear(sender, time.reading());
+                if (!time.isAnswer()) {
+                    transmitter.reply(
+                            sender, from, Packet.of(new Time(clock.age().reading(), true), List.of()));
+                }
+            }
         }
     }
 

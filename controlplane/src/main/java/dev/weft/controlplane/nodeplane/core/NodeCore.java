@@ -68,6 +68,7 @@ import dev.weft.controlplane.nodeplane.replication.Retention;
 import dev.weft.controlplane.nodeplane.replication.Startup;
 import dev.weft.controlplane.nodeplane.replication.SyncDialogue;
 import dev.weft.controlplane.nodeplane.replication.SyncEngine;
+import dev.weft.controlplane.nodeplane.replication.TimeRequests;
 import dev.weft.controlplane.nodeplane.step.CoreClock;
 import dev.weft.controlplane.nodeplane.step.CoreConfig;
 import dev.weft.controlplane.nodeplane.step.EveryPart;
@@ -141,6 +142,7 @@ public final class NodeCore {
     private final Joining joining;
     private final Retention retention;
     private final ClockAheadDetector ownTimes;
+    private final TimeRequests timeRequests;
     private final LeaveAnnouncement leaveAnnouncement;
     private final FailureDetector detector;
     private final Reachability reachability;
@@ -214,6 +216,7 @@ public final class NodeCore {
                 new Joining(clock, config, activeRole, ledger, members, this.contacts.keySet(), transmitter, outbox);
         this.retention = new Retention(self, clock, config.retention(), ledger, intake);
         this.ownTimes = new ClockAheadDetector(clock, ledger, ownFeed, intake, outbox);
+        this.timeRequests = new TimeRequests(clock, ledger, members, transmitter);
         this.gossip = new GossipRounds(config, activeRole, ledger, members, news, transmitter, random);
         this.announcer = new Announcer(self, clock, ledger, ownFeed, intake, gossip, outbox, this::slowness);
         this.inviter = new Inviter(self, clock, crypto, keys, ledger, members, intake, announcer, random);
@@ -765,6 +768,7 @@ public final class NodeCore {
             EveryPart.run(
                     () -> retention.wake(now),
                     () -> ownTimes.wake(now),
+                    () -> timeRequests.wake(now),
                     unsent().isHolding() ? () -> {} : () -> sweeper.wake(now));
         }
     }
@@ -829,6 +833,7 @@ public final class NodeCore {
         joining.start();
         retention.start();
         ownTimes.start();
+        timeRequests.start();
         reachability.start();
     }
 

@@ -191,6 +191,7 @@ public final class Transmitter {
                 .controlKeyOf(peer)
                 .filter(key -> sealed.hasSession())
                 .flatMap(key -> sealed.seal(peer, key, PacketCodec.encode(Packet.of(ping, List.of()))))
+                .map(datagram -> masked(peer, datagram))
                 .ifPresent(datagram -> outbox.send(ping.kind().word(), to, padding.apply(datagram), null));
     }
 
@@ -229,10 +230,18 @@ public final class Transmitter {
         }
         Optional<byte[]> inShort = packet.entries().isEmpty() ? shortForm.apply(key.get()) : Optional.empty();
         inShort.or(() -> sealed.seal(peer, key.get(), PacketCodec.encode(packet)))
+                .map(datagram -> masked(peer, datagram))
                 .ifPresent(datagram -> to.forEach(address -> {
                     outbox.count("entries.sent", packet.entries().size());
                     outbox.send(kind, address, datagram, probe);
                 }));
+    }
+
+    private byte[] masked(NodeId peer, byte[] datagram) {
+        return ledger.record(peer)
+                .filter(NodeRecord::readsMasksAndTimes)
+                .map(record -> sealed.mask(record.controlKey(), datagram))
+                .orElse(datagram);
     }
 
     /** Whether a datagram has come from the peer in this run. */
@@ -313,6 +322,7 @@ public final class Transmitter {
             return;
         }
         sealed.sealIntroduction(peer, key.get(), introduction.encode(), random)
+                .map(datagram -> masked(peer, datagram))
                 .ifPresent(
                         datagram -> to.forEach(address -> outbox.send(Message.INTRODUCTION, address, datagram, null)));
     }

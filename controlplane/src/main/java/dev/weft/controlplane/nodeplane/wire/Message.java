@@ -6,6 +6,7 @@ import dev.weft.controlplane.TunnelReport;
 import dev.weft.controlplane.feed.Bucket;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.time.AgeClock;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +36,8 @@ public sealed interface Message {
         TUNNELS_REQUEST(17, "tunnels-request"),
         TUNNELS(18, "tunnels"),
         GUESTS_REQUEST(19, "guests-request"),
-        GUESTS(20, "guests");
+        GUESTS(20, "guests"),
+        TIME(21, "time");
 
         final int number;
         private final String word;
@@ -76,6 +78,14 @@ public sealed interface Message {
         @Override
         public Kind kind() {
             return Kind.PING;
+        }
+    }
+
+    /** What the sender's wall clock shows. One that is no answer asks for the receiver's. */
+    record Time(AgeClock.Reading reading, boolean isAnswer) implements Message {
+        @Override
+        public Kind kind() {
+            return Kind.TIME;
         }
     }
 

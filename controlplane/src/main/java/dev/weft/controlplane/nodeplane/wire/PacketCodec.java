@@ -27,9 +27,11 @@ import dev.weft.controlplane.nodeplane.wire.Message.RelayedAck;
 import dev.weft.controlplane.nodeplane.wire.Message.Sighted;
 import dev.weft.controlplane.nodeplane.wire.Message.Stale;
 import dev.weft.controlplane.nodeplane.wire.Message.SyncEntries;
+import dev.weft.controlplane.nodeplane.wire.Message.Time;
 import dev.weft.controlplane.nodeplane.wire.Message.Tunnels;
 import dev.weft.controlplane.nodeplane.wire.Message.TunnelsRequest;
 import dev.weft.controlplane.nodeplane.wire.Message.Want;
+import dev.weft.controlplane.time.AgeClock;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -141,6 +143,13 @@ public final class PacketCodec {
                 RelayAnswer answer = (RelayAnswer) message;
                 start(writer, answer, 2).bytes(answer.other().toBytes()).number(answer.granted() ? 1 : 0);
             }
+            case TIME -> {
+                Time time = (Time) message;
+                start(writer, time, 3)
+                        .bytes(fixed64(time.reading().wallMillis()))
+                        .number(time.reading().steadyMillis())
+                        .number(time.isAnswer() ? 1 : 0);
+            }
             case TUNNELS_REQUEST, GUESTS_REQUEST -> start(writer, message, 0);
             case GUESTS -> GuestsCodec.encode(start(writer, message, 1), (Guests) message);
             case TUNNELS -> TunnelsCodec.encode(start(writer, message, 2), (Tunnels) message);
@@ -171,6 +180,7 @@ public final class PacketCodec {
             case SIGHTED -> new Sighted(Contact.decodeEndpoints(reader, 1), Contact.decodeEndpoints(reader, 1));
             case RELAY_REQUEST -> new RelayRequest(node(reader));
             case RELAY_ANSWER -> new RelayAnswer(node(reader), reader.number(0, 1) == 1);
+            case TIME -> new Time(new AgeClock.Reading(fixed64(reader), id(reader)), reader.number(0, 1) == 1);
             case TUNNELS_REQUEST -> new TunnelsRequest();
             case TUNNELS -> TunnelsCodec.decode(reader);
             case GUESTS_REQUEST -> new GuestsRequest();

@@ -74,6 +74,7 @@ public final class SealedDatagrams {
     private final NetworkId network;
     private final NodeId self;
     private final PrivateKey32 key;
+    private final PublicKey32 publicKey;
     private final RandomGenerator saltSource;
     private final byte[] salt = new byte[SALT_BYTES];
     private final LruMap<NodeId, Outgoing> outgoing = new LruMap<>(MAX_OUTGOING);
@@ -107,6 +108,7 @@ public final class SealedDatagrams {
         this.network = network;
         this.self = self;
         this.key = key;
+        this.publicKey = crypto.agreementPublicKey(key);
         this.shortForm = new ShortDatagrams(crypto, this);
         this.saltSource = random;
         random.nextBytes(salt);
@@ -212,6 +214,15 @@ public final class SealedDatagrams {
         long counter = nextCounter++;
         byte[] header = headerOf.apply(counter);
         return Optional.of(join(header, crypto.seal(state.key, nonce(counter), header, plaintext)));
+    }
+
+    /** See {@link MaskedDatagrams}. */
+    public byte[] mask(PublicKey32 receiverKey, byte[] datagram) {
+        return MaskedDatagrams.mask(crypto, receiverKey, datagram);
+    }
+
+    public byte[] unmask(byte[] datagram) {
+        return MaskedDatagrams.strip(crypto, publicKey, datagram);
     }
 
     /** Opens a datagram of type {@link #SEALED}. */
