@@ -72,8 +72,9 @@ class LocalNetworkNamespaceTest {
         return new TestAgent(machine.machine(), folder, Set.of(roles)).run(1);
     }
 
+    /** By TCP: an echo over UDP would come from the address in the LAN, and the stranger would ignore it. */
     private boolean strangerReaches(String address) {
-        return EchoServers.udp(stranger, Endpoint.parseAddress(address), PORT);
+        return EchoServers.tcp(stranger, Endpoint.parseAddress(address), PORT);
     }
 
     /** Whether a datagram for the address arrives at the stranger. */
