@@ -6,8 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.weft.agent.hosts.NameDuties;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.testing.Samples;
+import dev.weft.agent.world.Kind;
+import dev.weft.agent.world.Node;
+import dev.weft.agent.world.Place;
+import dev.weft.agent.world.World;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -20,6 +25,7 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -434,6 +440,41 @@ class DnsServerTest {
         assertThat(List.of("10.86.3.4", "10.99.0.2", "10.99.1.2", "192.168.1.5", "fd00:1::5", "::1"))
                 .filteredOn(source -> directory.answers(Endpoint.parseAddress(source)))
                 .containsExactly("10.86.3.4", "10.99.0.2", "::1");
+    }
+
+    /** In the world, because every address of the loopback is answered. */
+    @Test
+    void aStrangersConnectionIsClosedBeforeItAsks(@TempDir Path folder) {
+        try (World world = new World(folder, 1)) {
+            Place lan = world.place(Kind.SYMMETRIC);
+            Node machine = world.machine("machine", lan);
+            Node client = world.machine("client", lan);
+            Node stranger = world.machine("stranger", lan);
+            InetSocketAddress resolver = new InetSocketAddress(machine.address(), NameDuties.DNS_PORT);
+            Directory forClient = new Directory(
+                    Samples.snapshot(),
+                    new NameDuties(List.of(), List.of(), null),
+                    List.of(IpPrefix.host(client.address())),
+                    directory.others());
+            machine.start("resolver", () -> {
+                new DnsServer(Clock.system()).serve(forClient, List.of(resolver));
+                Surroundings.current().pause(WAIT_MILLIS);
+            });
+            world.run(Duration.ofSeconds(1));
+
+            assertThat(client.run(() -> isClosedAtOnce(resolver))).isFalse();
+            assertThat(stranger.run(() -> isClosedAtOnce(resolver))).isTrue();
+        }
+    }
+
+    private static boolean isClosedAtOnce(InetSocketAddress resolver) throws IOException {
+        try (Socket socket = Surroundings.current().tcpSocket()) {
+            socket.connect(resolver);
+            socket.setSoTimeout(1_000);
+            return socket.getInputStream().read() < 0;
+        } catch (SocketTimeoutException stillOpen) {
+            return false;
+        }
     }
 
     @Test
