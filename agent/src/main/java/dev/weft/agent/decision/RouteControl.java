@@ -99,14 +99,16 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
         return list(remarks);
     }
 
-    private static Optional<String> faultOf(OfferedRoute route, View view) {
-        ForwardingFaults faults = ForwardingFaults.statedBy(route.router(), view);
+    private Optional<String> faultOf(OfferedRoute route, View view) {
         String router = NamedNodeJson.of(route.router(), view).name();
+        Optional<String> obstacle = RoutingStatus.obstacle(route, view, machine.status());
         return route.offer().isExit()
-                ? faults.note(Flow.Duty.EXIT, "the exit " + router)
-                : faults.reason(route.offer())
-                        .map(reason ->
-                                router + " does not carry " + route.offer().key() + ", because " + reason);
+                ? ForwardingFaults.statedBy(route.router(), view)
+                        .note(Flow.Duty.EXIT, "the exit " + router)
+                        .filter(note -> obstacle.isEmpty() || !isCarried(route, view))
+                        .or(() -> obstacle.map(reason -> "the exit " + router + " does not work, because " + reason))
+                : obstacle.map(
+                        reason -> router + " does not carry " + route.offer().key() + ", because " + reason);
     }
 
     private RoutesJson.RouteJson json(OfferedRoute route, Snapshot snapshot, Set<NodeId> unreachable) {
@@ -128,20 +130,15 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
         NodeId self = snapshot.self();
         RoutingStatus routing = machine.status();
         IpPrefix range = route.offer().range();
-        ForwardingFaults faults = route.router().equals(self) && routing != null
-                ? routing.faults()
-                : ForwardingFaults.statedBy(route.router(), snapshot.view());
         if (!route.isApproved()) {
             return RoutesJson.UNAPPROVED;
         } else if (!route.router().equals(self) && machine.choices().declined().contains(range)) {
             return routing != null && routing.isSetUp() ? RoutesJson.DECLINED : RoutesJson.PENDING;
-        } else if (!route.router().equals(self)
-                && routing != null
-                && routing.local().contains(range)) {
+        } else if (!route.router().equals(self) && routing != null && routing.isLocal(range)) {
             return RoutesJson.LOCAL;
         } else if (unreachable.contains(route.router())) {
             return RoutesJson.UNREACHABLE;
-        } else if (faults.reason(route.offer()).isPresent()) {
+        } else if (RoutingStatus.obstacle(route, snapshot.view(), routing).isPresent()) {
             return RoutesJson.BLOCKED;
         } else if (route.router().equals(self)) {
             return RoutesJson.OWN;

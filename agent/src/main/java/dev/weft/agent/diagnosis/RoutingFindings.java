@@ -5,7 +5,6 @@ import dev.weft.agent.finding.Finding;
 import dev.weft.agent.link.Link;
 import dev.weft.agent.link.Links;
 import dev.weft.agent.routing.ExitChoice;
-import dev.weft.agent.routing.ForwardingFaults;
 import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.agent.routing.Topology;
 import dev.weft.controlplane.Member;
@@ -63,13 +62,14 @@ public final class RoutingFindings {
         }
 
         View view = links.snapshot().view();
-        if (!exitFault(view, exit, links).isEmpty()) {
+        if (!exitFault(view, exit, status, links).isEmpty()) {
             Finding unusable = Code.EXIT_UNUSABLE.found("nothing reaches the internet, because "
                     + chosen.stream()
-                            .map(each -> exitFault(view, each, links))
+                            .map(each -> exitFault(view, each, status, links))
                             .filter(fault -> !fault.isEmpty())
                             .collect(Collectors.joining(", and ")));
-            return List.of(addingSpare(chosen, links).map(unusable::mendedBy).orElse(unusable));
+            return List.of(
+                    addingSpare(chosen, status, links).map(unusable::mendedBy).orElse(unusable));
         }
         String standIn = exit.equals(chosen.get(0)) ? "" : ", which stands in for " + name(view, chosen.get(0));
         return List.of(
@@ -83,7 +83,7 @@ public final class RoutingFindings {
     /**
      * An exit reads the traffic, so only the user may add one. The command would refuse those that are none any more.
      */
-    private static Optional<Remedy> addingSpare(List<NodeId> chosen, Links links) {
+    private static Optional<Remedy> addingSpare(List<NodeId> chosen, @Nullable RoutingStatus status, Links links) {
         View view = links.snapshot().view();
         Topology topology = Topology.of(view, links.snapshot().self(), 0);
         List<NodeId> kept = chosen.stream()
@@ -93,7 +93,7 @@ public final class RoutingFindings {
         return view.members().stream()
                 .filter(spare -> topology.isExit(spare.id()) && !chosen.contains(spare.id()))
                 .filter(spare -> spare.status().isPresent()
-                        && exitFault(view, spare.id(), links).isEmpty())
+                        && exitFault(view, spare.id(), status, links).isEmpty())
                 .findFirst()
                 .map(spare -> Remedy.here(
                         "To let " + spare.name() + " take over",
@@ -102,7 +102,7 @@ public final class RoutingFindings {
                                 .collect(Collectors.joining(" ", "weft exit use ", ""))));
     }
 
-    private static String exitFault(View view, NodeId exit, Links links) {
+    private static String exitFault(View view, NodeId exit, @Nullable RoutingStatus status, Links links) {
         String name = name(view, exit);
         if (exit.equals(ExitChoice.UNREADABLE)) {
             return "the file '" + ExitChoice.FILE + "' in the state folder does not say which exit to use";
@@ -116,9 +116,13 @@ public final class RoutingFindings {
                 .isPresent();
         return isDown
                 ? "the exit " + name + " does not answer"
-                : ForwardingFaults.statedBy(exit, view).reason(Offer.EXIT).isPresent()
-                        ? "the exit " + name + " cannot forward ('weft exit' says why)"
-                        : "";
+                : OfferedRoute.in(view).stream()
+                        .filter(route ->
+                                route.router().equals(exit) && route.offer().isExit())
+                        .flatMap(route -> RoutingStatus.obstacle(route, view, status).stream())
+                        .map(reason -> "the exit " + name + " cannot forward: " + reason)
+                        .findFirst()
+                        .orElse("");
     }
 
     private static String name(View view, NodeId node) {

@@ -312,6 +312,11 @@ public enum Code {
             Severity.WARNING,
             "This machine routes a network that it was attached to, but its cable is out or its address there is gone. It refuses that network's packets rather than send them to its provider, and the members change to another router.",
             "Reconnect it. If that network is now reached through the default gateway, add a route for it with 'ip route add', or withdraw the offer and make it again."),
+    WAY_BLOCKED(
+            Symptom.ROUTES,
+            Severity.WARNING,
+            "The kernel says that packets of a route, an exit or a guest would not get through this machine: a route is missing, an interface has no link, or another program's routing rule or rp_filter is in the way.",
+            "'ip route' and 'ip rule' show them. Restore the route or the link, or give the other program's rule a priority above 26000."),
     ROUTE_UNUSABLE(
             Symptom.ROUTES,
             Severity.WARNING,
@@ -353,7 +358,7 @@ public enum Code {
     PREFERENCE_IGNORED(
             Symptom.ROUTES,
             Severity.WARNING,
-            "This machine prefers a route for an address that its own connection depends on. Packets for that address stay in the local network.",
+            "A preferred host, or one with a given name, has an address that this machine's own connection depends on. Packets for that address stay in the local network.",
             "Offer the route under another range, with 'weft route add RANGE --as RANGE' on its router."),
     ADVERTISEMENTS_IGNORED(
             Symptom.ROUTES,

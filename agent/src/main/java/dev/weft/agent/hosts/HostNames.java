@@ -5,6 +5,7 @@ import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.NodeName;
 import dev.weft.controlplane.naming.Alias;
@@ -103,7 +104,14 @@ public record HostNames(
     /** All the names that this node's machine knows. Given names go before guests. */
     public static HostNames of(Snapshot snapshot, NameDuties duties) {
         HostNames names = of(snapshot);
-        List<NamedHost> given = new ArrayList<>(GivenNames.of(snapshot.view()));
+        List<NamedHost> given = new ArrayList<>();
+        for (NamedHost host : GivenNames.of(snapshot.view())) {
+            given.add(new NamedHost(
+                    host.name(),
+                    host.addresses().stream()
+                            .filter(address -> !duties.mistaken().contains(IpPrefix.host(address)))
+                            .toList()));
+        }
         names.forEachAlias(snapshot.view(), (member, alias) -> given.add(alias));
         return names.with(given).with(duties.guests());
     }

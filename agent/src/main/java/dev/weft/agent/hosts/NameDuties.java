@@ -13,12 +13,14 @@ import org.jspecify.annotations.Nullable;
  * @param forwardsFor the sources whose questions about other domains are passed on to this machine's own resolvers
  * @param exit the mesh address of the exit that this machine uses, which then answers all of its questions
  * @param closedToGuests the ranges to which this machine forwards nothing from its guests
+ * @param mistaken the addresses of given names that would lead to another host here
  */
 public record NameDuties(
         List<NamedHost> guests,
         List<IpPrefix> forwardsFor,
         @Nullable InetAddress exit,
-        List<IpPrefix> closedToGuests) {
+        List<IpPrefix> closedToGuests,
+        List<IpPrefix> mistaken) {
     /**
      * The resolver's port on every member's mesh addresses. It needs no privilege, and lies above the range from which
      * Linux picks ports for clients.
@@ -38,6 +40,6 @@ public record NameDuties(
 
     /** For a machine that forwards whatever its guests send. */
     public NameDuties(List<NamedHost> guests, List<IpPrefix> forwardsFor, @Nullable InetAddress exit) {
-        this(guests, forwardsFor, exit, List.of());
+        this(guests, forwardsFor, exit, List.of(), List.of());
     }
 }

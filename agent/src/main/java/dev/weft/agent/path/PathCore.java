@@ -1,7 +1,6 @@
 package dev.weft.agent.path;
 
 import dev.weft.agent.kernel.DesiredPeer;
-import dev.weft.agent.routing.ForwardingFaults;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Endpoint;
@@ -206,9 +205,8 @@ public final class PathCore {
                         path.traffic().unansweredMillis(),
                         path.peer().present().allowedIps()))
                 .orElse(RouterChoice.Tunnel.NONE);
-        Predicate<OfferedRoute> isBlocked = route -> ForwardingFaults.statedBy(route.router(), now.view())
-                .reason(route.offer())
-                .isPresent();
+        Predicate<OfferedRoute> isBlocked =
+                route -> now.topology().obstacle(route, now.view()).isPresent();
         Stream.concat(
                         routers.observe(now.topology().remoteRoutes(), tunnels, isBlocked, now.millis()).stream(),
                         exits.observe(now, tunnels, isBlocked).stream())

@@ -57,7 +57,7 @@ public final class RouterChoice {
     /**
      * Returns the routers to probe: those that share a range and owe an answer, unless they have been given up.
      *
-     * @param isBlocked whether a router has said that it cannot carry its offer
+     * @param isBlocked whether a router cannot carry its offer, or the rules close it
      */
     public Set<NodeId> observe(
             Map<IpPrefix, List<OfferedRoute>> routes,

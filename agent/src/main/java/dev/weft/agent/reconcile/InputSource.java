@@ -5,6 +5,7 @@ import dev.weft.agent.kernel.ActualKernel;
 import dev.weft.agent.os.SteadyTime;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.reconcile.desired.Inputs;
+import dev.weft.agent.reconcile.desired.Memo;
 import dev.weft.agent.routing.Topology;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.IpPrefix;
@@ -22,6 +23,7 @@ final class InputSource {
     private final ResidentWatch residents;
     private final NetworkNotes notes;
     private final SteadyTime clock;
+    private final Memo<Topology> ruled = new Memo<>();
     private Set<IpPrefix> attached = Set.of();
 
     InputSource(
@@ -66,14 +68,17 @@ final class InputSource {
     }
 
     Inputs read(Snapshot snapshot, ActualKernel actual, Inputs.Failures failures, boolean hasNft) {
-        Topology topology = topology(snapshot);
+        Inputs.Rules rules = access.rules(snapshot);
+        Topology plain = topology(snapshot);
+        Topology topology =
+                ruled.of(snapshot.view(), List.of(plain, rules.values()), () -> plain.under(rules.rulebook()));
         Inputs.Settings chosen = settings.current();
         ActualInterface mesh = actual.of(chosen.mesh().name());
         return new Inputs(
                 snapshot,
                 topology,
                 chosen,
-                access.rules(snapshot),
+                rules,
                 new Inputs.Host(
                         underlay.mtu(),
                         underlay.addresses(),

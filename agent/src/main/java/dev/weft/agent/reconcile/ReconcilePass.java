@@ -20,6 +20,7 @@ import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.SteadyTime;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.network.InterfaceNames;
+import dev.weft.agent.os.network.Lookup;
 import dev.weft.agent.os.network.NetworkChange;
 import dev.weft.agent.path.Orders;
 import dev.weft.agent.path.PathCore;
@@ -608,7 +609,8 @@ public final class ReconcilePass {
         return Stream.ofNullable(before)
                 .flatMap(result -> result.actual().interfaces().entrySet().stream())
                 .flatMap(named -> named.getValue().peers().values().stream()
-                        .filter(peer -> peer.allowedIps().contains(host) && machine.leadsInto(address, named.getKey())))
+                        .filter(peer -> peer.allowedIps().contains(host)
+                                && machine.deviceFor(Lookup.own(address)).equals(Optional.of(named.getKey()))))
                 .map(PeerState::key)
                 .findFirst();
     }

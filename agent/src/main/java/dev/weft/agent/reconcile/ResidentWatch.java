@@ -1,5 +1,6 @@
 package dev.weft.agent.reconcile;
 
+import dev.weft.agent.hosts.GivenNames;
 import dev.weft.agent.reconcile.desired.Inputs;
 import dev.weft.agent.routing.Topology;
 import dev.weft.agent.wireguard.PeerState;
@@ -102,11 +103,17 @@ final class ResidentWatch {
 
     /**
      * The endpoints in this machine's routed networks that members announce, and at which it has not found them. A
-     * trial in vain stalls a tunnel, so members that no rules restrict are left out.
+     * trial in vain stalls a tunnel, so members that no rules restrict are left out, unless hosts there have names:
+     * only a member that was found in the network reaches those directly.
      */
     static Map<PublicKey32, List<Endpoint>> unproven(Inputs inputs) {
         Topology topology = inputs.topology();
         List<Offer> routes = topology.ownRoutes();
+        boolean hasNames = !routes.isEmpty()
+                && GivenNames.of(inputs.snapshot().view()).stream()
+                        .flatMap(named -> named.addresses().stream())
+                        .anyMatch(address ->
+                                routes.stream().anyMatch(route -> route.lan().contains(address)));
         Map<PublicKey32, List<Endpoint>> unproven = new HashMap<>();
         for (Member member :
                 routes.isEmpty() ? List.<Member>of() : inputs.snapshot().view().members()) {
@@ -118,7 +125,7 @@ final class ResidentWatch {
                     .toList();
             if (!claimed.isEmpty()
                     && MemberNames.isCurrent(member)
-                    && !inputs.rules().rulebook().into(member.id()).isFree()) {
+                    && (hasNames || !inputs.rules().rulebook().into(member.id()).isFree())) {
                 unproven.put(member.wireguardKey(), claimed);
             }
         }

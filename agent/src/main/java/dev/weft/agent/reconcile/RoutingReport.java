@@ -7,6 +7,7 @@ import dev.weft.agent.kernel.Feature;
 import dev.weft.agent.os.InstallHint;
 import dev.weft.agent.reconcile.desired.RoutingLayout;
 import dev.weft.agent.reconcile.desired.StrandedHosts;
+import dev.weft.agent.reconcile.desired.WayCheck;
 import dev.weft.agent.routing.Flow;
 import dev.weft.agent.routing.ForwardingFaults;
 import dev.weft.agent.routing.RoutingStatus;
@@ -18,9 +19,11 @@ import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.Ranges;
 import dev.weft.program.command.Remedy;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -33,16 +36,54 @@ final class RoutingReport {
     private final RoutingLayout layout;
     private final List<Flow.Counted> dropped;
     private final List<IpPrefix> stranded;
+    private final WayCheck ways;
+    private final Map<Offer, String> causes = new LinkedHashMap<>();
+    private final Map<IpPrefix, String> diverted = new TreeMap<>();
+    private final List<Finding> ofWays = new ArrayList<>();
+    private final ForwardingFaults faults;
 
     /**
      * @param dropped the flows that another packet filter drops
      * @param counters the packets that each counter of the tables has seen
      */
-    RoutingReport(PassResult result, List<Flow.Counted> dropped, Map<String, Long> counters) {
+    RoutingReport(PassResult result, List<Flow.Counted> dropped, Map<String, Long> counters, WayCheck ways) {
         this.result = result;
         this.layout = result.desired().routing();
         this.dropped = dropped;
         this.stranded = new StrandedHosts(layout).networks(counters);
+        this.ways = ways;
+        layout.disconnected().forEach(route -> causes.put(route, ForwardingFaults.DISCONNECTED));
+        if (result.isInPlace(Feature.ROUTING) && result.isInPlace(Feature.MESH)) {
+            checkOwnRoutes();
+            checkUsedRoutes();
+        }
+        this.faults = ForwardingFaults.of(layout.inputs().topology(), causes, this::cause);
+    }
+
+    private void checkOwnRoutes() {
+        for (Offer route : layout.topology().ownRoutes()) {
+            if (!causes.containsKey(route) && (route.lan().isIpv4() || forwardsIpv6())) {
+                ways.ofRoute(route).ifPresent(fault -> causes.put(route, note(route.key(), fault)));
+            }
+        }
+    }
+
+    private void checkUsedRoutes() {
+        Stream.concat(layout.carriers().keySet().stream(), Stream.of(Offer.EXIT.range()))
+                .filter(this::hasRoute)
+                .forEach(range -> ways.besideMesh(range).ifPresent(fate -> {
+                    diverted.put(
+                            range,
+                            "another program's routing rule on this machine takes the packets ('ip rule' shows it)");
+                    ofWays.add(Code.WAY_BLOCKED.found("this machine's packets for "
+                            + (range.prefixLength() == 0 ? "the internet" : Ranges.text(range))
+                            + " do not enter the mesh: they " + fate));
+                }));
+    }
+
+    private String note(String what, WayCheck.Fault fault) {
+        ofWays.add(Code.WAY_BLOCKED.found("this machine does not carry " + what + ", because " + fault.evidence()));
+        return fault.cause();
     }
 
     RoutingStatus status() {
@@ -53,18 +94,20 @@ final class RoutingReport {
         return new RoutingStatus(
                 layout.topology(),
                 carriers,
-                layout.carriers().keySet().stream().filter(layout::isLocal).collect(Collectors.toSet()),
+                Set.copyOf(layout.winningNetworks()),
+                layout.carriers().keySet().stream().filter(layout::isResidentIn).collect(Collectors.toSet()),
                 result.isInPlace(Feature.ROUTING) ? layout.preferredHosts() : List.of(),
+                layout.mistakenHosts(),
+                diverted,
                 layout.inputs().host().essentials(),
                 exit == null ? null : exit.member(),
                 exit != null && hasRoute(Offer.EXIT.range()) ? exit.addresses().get(0) : null,
                 result.isInPlace(Feature.ROUTING),
                 gateway(),
-                ForwardingFaults.of(layout.inputs().topology(), layout.disconnected(), this::cause)
-                        .withFiltered(layout.containerRoutes().stream()
-                                .filter(route -> dropped.contains(new Flow.Counted(
-                                        Flow.CONTAINERS_RAW, route.range().isIpv4())))
-                                .toList()));
+                faults.withFiltered(layout.containerRoutes().stream()
+                        .filter(route -> dropped.contains(new Flow.Counted(
+                                Flow.CONTAINERS_RAW, route.range().isIpv4())))
+                        .toList()));
     }
 
     private boolean hasRoute(IpPrefix range) {
@@ -107,7 +150,16 @@ final class RoutingReport {
         } else if (dropped.stream().anyMatch(drop -> drop.flow().duty() == duty && drop.ipv4() == ipv4)) {
             return Optional.of(ForwardingFaults.FILTER);
         }
-        return Optional.of(ForwardingFaults.OFF).filter(off -> !ipv4 && !forwardsIpv6());
+        if (!ipv4 && !forwardsIpv6()) {
+            return Optional.of(ForwardingFaults.OFF);
+        } else if (duty == Flow.Duty.ROUTE || !result.isInPlace(Feature.MESH)) {
+            return Optional.empty();
+        }
+        boolean isExit = duty == Flow.Duty.EXIT;
+        // Many an exit has no IPv6, which is no trouble.
+        return (isExit ? ways.ofExit(ipv4) : ways.ofGuests(ipv4))
+                .map(fault ->
+                        ipv4 ? note(isExit ? "its exit's traffic" : "its guests' traffic", fault) : fault.cause());
     }
 
     private boolean forwardsIpv6() {
@@ -116,7 +168,7 @@ final class RoutingReport {
 
     /** @param deafInterfaces finds the interfaces that ignore router advertisements while the machine forwards IPv6 */
     List<Finding> findings(Supplier<List<String>> deafInterfaces) {
-        List<Finding> findings = new ArrayList<>();
+        List<Finding> findings = new ArrayList<>(ofWays);
         String failures = Stream.of(Feature.GUESTS, Feature.ROUTING)
                 .flatMap(feature -> Stream.ofNullable(result.failures().get(feature)))
                 .collect(Collectors.joining("; "));
@@ -137,15 +189,10 @@ final class RoutingReport {
                                 Code.NETWORK_UNREACHABLE.found(
                                         "this machine does not carry " + route.key()
                                                 + ", because it is not connected to that network: the cable is out, or its address is gone")));
-        if (!result.desired().kernel().rules().isEmpty()) {
-            layout.blockingPriority()
-                    .ifPresent(
-                            priority -> findings.add(
-                                    Code.ROUTE_CONFLICT.found(
-                                            "the routing rule of another VPN at priority " + priority
-                                                    + " takes the traffic of routes, exits and"
-                                                    + " guests, and leaves no room ahead of it; give it a priority above 26000 ('ip rule' shows it)")));
-        }
+        layout.mistakenHosts().stream()
+                .findFirst()
+                .ifPresent(host -> findings.add(Code.PREFERENCE_IGNORED.found("the name of " + Ranges.text(host)
+                        + " does not resolve here, because this machine's own network needs that address")));
         for (IpPrefix lan : stranded) {
             findings.add(Code.HOSTS_STRANDED
                     .found("the hosts in " + Ranges.text(lan)

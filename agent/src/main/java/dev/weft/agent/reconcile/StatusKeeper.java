@@ -11,6 +11,7 @@ import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.network.RouterAdvertisements;
 import dev.weft.agent.path.StandingWish;
 import dev.weft.agent.reconcile.desired.AccessTable;
+import dev.weft.agent.reconcile.desired.WayCheck;
 import dev.weft.agent.routing.DropWatch;
 import dev.weft.agent.routing.Flow;
 import dev.weft.controlplane.Service;
@@ -83,7 +84,8 @@ final class StatusKeeper {
         needsUpdates = true;
         Map<String, Long> counters = new HashMap<>();
         countingTables(result).forEach(table -> counters.putAll(machine.filterCounters(table)));
-        RoutingReport routing = new RoutingReport(result, dropped(counters), counters);
+        RoutingReport routing = new RoutingReport(
+                result, dropped(counters), counters, new WayCheck(result.desired(), machine::deviceFor));
         List<Finding> findings = new ArrayList<>();
         findings.add(Code.INTERFACE_BROKEN.found(result.failures().getOrDefault(Feature.MESH, "")));
         String unenforced = unenforced(result, enforcement.switchedOff());
@@ -113,6 +115,7 @@ final class StatusKeeper {
         interrupted.clear();
         needsUpdates = !countingTables(result).isEmpty()
                 || result.desired().routing().topology().forwards()
+                || !result.desired().routing().carriers().isEmpty()
                 || !fileFailures.stream().allMatch(String::isEmpty);
     }
 

@@ -2,6 +2,7 @@ package dev.weft.agent.routing;
 
 import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.routing.Offer;
 import java.util.List;
@@ -31,10 +32,16 @@ public record ForwardingFaults(Map<String, String> causes) {
     /** The kernel forwards no IPv6. */
     public static final String OFF = "off";
 
-    /** The router has lost that network. */
-    private static final String DISCONNECTED = "disconnected";
+    /** The kernel refuses the packets, or their interface has no link. */
+    public static final String NO_ROUTE = "no-route";
 
-    /** More would not fit into a fact; beyond this, all routes of their address families count as disconnected. */
+    /** The kernel would send the packets or their replies the wrong way. */
+    public static final String MISROUTED = "misrouted";
+
+    /** The router has lost that network. */
+    public static final String DISCONNECTED = "disconnected";
+
+    /** More would not fit into a fact; beyond this, all routes of their address families count as failing. */
     private static final int MAX_RANGES = 8;
 
     public ForwardingFaults {
@@ -44,18 +51,17 @@ public record ForwardingFaults(Map<String, String> causes) {
     /**
      * Collects the faults of a machine.
      *
+     * @param byRoute the causes that concern single routes
      * @param cause gives the cause for one of its duties in IPv4 or IPv6, if that fails
      */
     public static ForwardingFaults of(
-            Topology topology, List<Offer> disconnected, BiFunction<Flow.Duty, Boolean, Optional<String>> cause) {
+            Topology topology, Map<Offer, String> byRoute, BiFunction<Flow.Duty, Boolean, Optional<String>> cause) {
         Map<String, String> causes = new TreeMap<>();
-        for (Offer route : disconnected) {
-            causes.put(
-                    disconnected.size() > MAX_RANGES
-                            ? field(Flow.Duty.ROUTE, route.range().isIpv4())
-                            : route.key(),
-                    DISCONNECTED);
-        }
+        byRoute.forEach((route, found) -> causes.put(
+                byRoute.size() > MAX_RANGES
+                        ? field(Flow.Duty.ROUTE, route.range().isIpv4())
+                        : route.key(),
+                found));
         for (boolean ipv4 : new boolean[] {true, false}) {
             for (Flow.Duty duty : Flow.Duty.values()) {
                 if (has(topology, duty, ipv4)) {
@@ -88,6 +94,11 @@ public record ForwardingFaults(Map<String, String> causes) {
         return new ForwardingFaults(all);
     }
 
+    /** Why packets for this host are not carried. */
+    public Optional<String> reason(Offer offer, IpPrefix host) {
+        return offer.isExit() ? reason(field(Flow.Duty.EXIT, host.isIpv4())) : reason(offer);
+    }
+
     /** What a member has stated. */
     public static ForwardingFaults statedBy(NodeId member, View view) {
         return view.facts().statedBy(member, TOPIC, KEY).orElse(NONE);
@@ -99,7 +110,11 @@ public record ForwardingFaults(Map<String, String> causes) {
 
     /** Whether a gateway passes nothing of this address family between its guests and other hosts. */
     public boolean dropsGuests(boolean ipv4) {
-        return causes.containsKey(field(Flow.Duty.GUESTS, ipv4));
+        return ofGuests(ipv4).isPresent();
+    }
+
+    public Optional<String> ofGuests(boolean ipv4) {
+        return reason(field(Flow.Duty.GUESTS, ipv4));
     }
 
     /** Why an offer is not carried. An exit that lacks only IPv6 still carries. */
@@ -115,6 +130,8 @@ public record ForwardingFaults(Map<String, String> causes) {
         return Optional.ofNullable(causes.get(field)).map(cause -> switch (cause) {
             case DISCONNECTED -> "it is not connected to that network";
             case FILTER -> "its firewall drops packets that it should pass ('sudo weft doctor --fix' there)";
+            case NO_ROUTE -> "it has no working route there ('weft status' there says more)";
+            case MISROUTED -> "it routes the packets or their replies the wrong way ('weft status' there says more)";
             case OFF -> "its kernel forwards no IPv6 ('sudo weft doctor --fix' there)";
             case SETUP -> "its agent cannot set up the forwarding ('weft status' there says why)";
             default -> "of a fault that 'weft status' there names";

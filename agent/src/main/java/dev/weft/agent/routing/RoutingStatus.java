@@ -14,6 +14,7 @@ import dev.weft.controlplane.routing.OfferedRoute;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +24,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param topology the routes and guests that it takes part in
  * @param carriers the router of each range that leads into the mesh
- * @param local the ranges of other routers that its own networks win against
+ * @param local its own networks and routes, as far as they win against the ranges of other routers
+ * @param home the ranges in whose networks their routers have found it
  * @param preferred the hosts that it reaches through a router in spite of that
+ * @param mistaken the addresses of given names that would lead to another host here
+ * @param diverted why its packets for a range or the internet do not enter the mesh as they should
  * @param essentials its own addresses and those of its gateways, which never lead into the mesh
  * @param exitMember the chosen exit whose turn it is, whether or not it works; null for none
  * @param exit the exit's address while the default route leads there; otherwise null
@@ -35,7 +39,10 @@ public record RoutingStatus(
         Topology topology,
         Map<IpPrefix, NodeId> carriers,
         Set<IpPrefix> local,
+        Set<IpPrefix> home,
         List<IpPrefix> preferred,
+        List<IpPrefix> mistaken,
+        Map<IpPrefix, String> diverted,
         Set<IpPrefix> essentials,
         @Nullable NodeId exitMember,
         @Nullable InetAddress exit,
@@ -52,7 +59,25 @@ public record RoutingStatus(
 
     /** Whether all traffic for the internet is confined to the exit. */
     public boolean usesExit() {
-        return exit != null && isSetUp;
+        return exit != null && isSetUp && !diverted.containsKey(Offer.EXIT.range());
+    }
+
+    /** Whether the machine's own networks get the packets for these hosts, although a member routes them. */
+    public boolean isLocal(IpPrefix hosts) {
+        return local.stream().anyMatch(own -> own.contains(hosts)) && !preferred.contains(hosts);
+    }
+
+    /** Why none of this machine's packets pass a route or an exit. Whatever shows or chooses one goes by this. */
+    public static Optional<String> obstacle(OfferedRoute route, View view, @Nullable RoutingStatus status) {
+        if (status == null) {
+            return ForwardingFaults.statedBy(route.router(), view).reason(route.offer());
+        }
+        return route.router().equals(status.topology.self())
+                ? status.faults.reason(route.offer())
+                : status.topology
+                        .obstacle(route, view)
+                        .or(() -> Optional.ofNullable(
+                                status.diverted.get(route.offer().range())));
     }
 
     /** What this means for the machine's resolver. */
@@ -72,7 +97,8 @@ public record RoutingStatus(
                                 topology.isExit() ? topology.mesh().stream() : Stream.empty())
                         .toList(),
                 exit,
-                faults.dropsGuests(false) ? routedIpv6() : List.of());
+                faults.dropsGuests(false) ? routedIpv6() : List.of(),
+                mistaken);
     }
 
     /** Programs try IPv6 first, and many never fall back. A gateway reaches its own guests without forwarding. */

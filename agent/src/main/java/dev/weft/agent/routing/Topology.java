@@ -10,12 +10,14 @@ import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.OfferedRoute;
 import dev.weft.controlplane.routing.Ranges;
 import dev.weft.controlplane.routing.Resident;
+import dev.weft.controlplane.rules.Rulebook;
 import java.net.InetAddress;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -32,6 +34,7 @@ import java.util.stream.Stream;
  * @param routes the approved ones, exits included, in the order of preference
  * @param guests those that have not expired and whose gateway is a member, with their addresses
  * @param residents the members in the networks that this machine offers
+ * @param refusing the routes through which the signed rules let this machine reach nothing
  */
 public record Topology(
         NodeId self,
@@ -39,9 +42,9 @@ public record Topology(
         List<IpPrefix> guestRanges,
         List<OfferedRoute> routes,
         Map<Guest, List<IpPrefix>> guests,
-        SortedSet<Resident> residents) {
-
-    /** Without residents, which only the machine itself can find. */
+        SortedSet<Resident> residents,
+        Set<OfferedRoute> refusing) {
+    /** Without residents, which only the machine itself can find, and without regard to the rules. */
     public static Topology of(View view, NodeId self, long epochSeconds) {
         Map<Guest, List<IpPrefix>> guests = new TreeMap<>(Comparator.comparing(Guest::name));
         for (Fact<Guest> fact : Guest.in(view)) {
@@ -58,11 +61,36 @@ public record Topology(
                 Ranges.guests(view),
                 OfferedRoute.in(view).stream().filter(OfferedRoute::isApproved).toList(),
                 new LinkedHashMap<>(guests),
-                new TreeSet<>());
+                new TreeSet<>(),
+                Set.of());
     }
 
     public Topology with(SortedSet<Resident> found) {
-        return new Topology(self, mesh, guestRanges, routes, guests, found);
+        return new Topology(self, mesh, guestRanges, routes, guests, found, refusing);
+    }
+
+    /** With regard to these rules. */
+    public Topology under(Rulebook rulebook) {
+        Set<OfferedRoute> closed = routes.stream()
+                .filter(route -> !route.router().equals(self))
+                .filter(route -> Stream.concat(Stream.of(route.offer().range()), rulebook.namedRanges())
+                        .filter(hosts -> route.offer().isExit()
+                                ? route.offer().leadsInto(hosts)
+                                : route.offer().range().contains(hosts))
+                        .distinct()
+                        .allMatch(hosts -> rulebook.behind(route.router(), route.offer(), hosts)
+                                .from(self)
+                                .isEmpty()))
+                .collect(Collectors.toSet());
+        return new Topology(self, mesh, guestRanges, routes, guests, residents, closed);
+    }
+
+    /** Why none of this machine's packets pass another member's route or exit; empty if some do. */
+    public Optional<String> obstacle(OfferedRoute route, View view) {
+        return ForwardingFaults.statedBy(route.router(), view)
+                .reason(route.offer())
+                .or(() -> Optional.of("the access rules let this machine reach nothing there")
+                        .filter(any -> refusing.contains(route)));
     }
 
     /** The ranges of members and of guests. */
@@ -80,7 +108,7 @@ public record Topology(
 
     /** For a machine that must not take part, since it is not a member or cannot enforce the rules. */
     public Topology empty() {
-        return new Topology(self, mesh, guestRanges, List.of(), Map.of(), residents);
+        return new Topology(self, mesh, guestRanges, List.of(), Map.of(), residents, refusing);
     }
 
     /** Without the routes of other members to these ranges. */
@@ -94,7 +122,8 @@ public record Topology(
                                 || !declined.contains(route.offer().range()))
                         .toList(),
                 guests,
-                residents);
+                residents,
+                refusing);
     }
 
     /** The networks that this machine routes; not its exit. */

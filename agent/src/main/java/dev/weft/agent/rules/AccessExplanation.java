@@ -1,5 +1,6 @@
 package dev.weft.agent.rules;
 
+import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.agent.rules.AccessJson.ReasonJson;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.SignedRules;
@@ -45,6 +46,7 @@ final class AccessExplanation {
             String from,
             String to,
             Map<IpPrefix, NodeId> carriers,
+            @Nullable RoutingStatus routing,
             long epochSeconds) {
         MemberFinder finder = MemberFinder.in(snapshot.view());
         this.snapshot = snapshot;
@@ -58,12 +60,14 @@ final class AccessExplanation {
         }
         this.sender = finder.find(known.unaliased(from));
         this.destination = Destination.of(
-                known.unaliased(to).toLowerCase(Locale.ROOT),
-                sender,
-                snapshot.view(),
-                rulebook,
-                sender.equals(snapshot.self()) ? carriers : Map.of(),
-                epochSeconds);
+                        known.unaliased(to).toLowerCase(Locale.ROOT),
+                        sender,
+                        snapshot.view(),
+                        rulebook,
+                        sender.equals(snapshot.self()) ? carriers : Map.of(),
+                        sender.equals(snapshot.self()) ? routing : null,
+                        epochSeconds)
+                .from(sender, !to.contains(":"), snapshot.view());
         this.obstacle = Destination.Obstacle.ofGuest(sender, snapshot.view(), epochSeconds)
                 .orElse(destination.obstacle());
         this.receiver = destination.enforcer();
@@ -86,7 +90,7 @@ final class AccessExplanation {
                     false,
                     AccessDifference.text(PortSet.NONE),
                     List.of(),
-                    "on an owner: " + obstacle.remedy(),
+                    obstacle.remedy(),
                     List.of(),
                     List.of(),
                     obstacle.cause());

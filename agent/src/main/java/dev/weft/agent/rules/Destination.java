@@ -1,5 +1,7 @@
 package dev.weft.agent.rules;
 
+import dev.weft.agent.routing.ForwardingFaults;
+import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.EntryRef;
@@ -46,14 +48,35 @@ record Destination(
         this(name, enforcer, incoming, path, List.of(), obstacle);
     }
 
+    private Destination blockedBy(Optional<Obstacle> found) {
+        return obstacle != null ? this : new Destination(name, enforcer, incoming, path, residents, found.orElse(null));
+    }
+
     /** Why no packet gets there, and the command that changes that. */
     record Obstacle(String cause, String remedy) {
+        /** @param reason what a router, an exit or a gateway has stated */
+        static Optional<Obstacle> ofForwarder(String name, Optional<String> reason) {
+            return reason.map(
+                    cause -> new Obstacle(name + " cannot forward: " + cause, "on " + name + ": weft doctor"));
+        }
+
+        /** Empty unless the node is a guest whose gateway passes nothing on to the other end. */
+        static Optional<Obstacle> ofGateway(NodeId node, NodeId otherEnd, boolean ipv4, View view) {
+            return guest(node, view)
+                    .map(fact -> fact.value().gateway())
+                    .filter(gateway -> !gateway.equals(otherEnd))
+                    .flatMap(gateway -> ofForwarder(
+                            new MemberNames(view).label(gateway),
+                            ForwardingFaults.statedBy(gateway, view).ofGuests(ipv4)));
+        }
+
         /** Empty unless the node is a guest that cannot connect. */
         static Optional<Obstacle> ofGuest(NodeId node, View view, long epochSeconds) {
             return guest(node, view)
                     .flatMap(fact -> Optional.of(GuestState.of(fact, view, epochSeconds))
                             .filter(state -> state != GuestState.VALID)
-                            .map(state -> new Obstacle(state.cause(fact.value()), state.remedy(fact.value(), view))));
+                            .map(state -> new Obstacle(
+                                    state.cause(fact.value()), "on an owner: " + state.remedy(fact.value(), view))));
         }
     }
 
@@ -65,6 +88,7 @@ record Destination(
 
     /**
      * @param carriers the sender's router for each range, as far as it is known
+     * @param routing the sender's, if that is this machine
      * @throws IllegalArgumentException if nothing leads there
      */
     static Destination of(
@@ -73,13 +97,14 @@ record Destination(
             View view,
             Rulebook rulebook,
             Map<IpPrefix, NodeId> carriers,
+            @Nullable RoutingStatus routing,
             long epochSeconds) {
         if (!word.matches("[0-9.]+\\.[0-9]+|.*:.*")) {
             KnownNames.Host given = KnownNames.in(view).host(word).orElse(null);
             if (given == null) {
                 return named(MemberFinder.in(view).find(word), view, rulebook, epochSeconds);
             }
-            return of(Ranges.text(given.addresses().get(0)), sender, view, rulebook, carriers, epochSeconds)
+            return of(Ranges.text(given.addresses().get(0)), sender, view, rulebook, carriers, routing, epochSeconds)
                     .firstOf(given);
         }
         IpPrefix host = Ranges.parse(word);
@@ -89,7 +114,29 @@ record Destination(
                                 || host.address().equals(member.meshIp6())))
                 .findFirst()
                 .map(member -> named(member.id(), view, rulebook, epochSeconds))
-                .orElseGet(() -> routed(host, sender, view, rulebook, carriers));
+                .orElseGet(() -> routed(host, sender, view, rulebook, carriers)
+                        .blockedBy(Optional.ofNullable(routing).flatMap(own -> ofOwnRouting(host, own))));
+    }
+
+    /** With the gateways at either end. */
+    Destination from(NodeId sender, boolean ipv4, View view) {
+        return blockedBy(Obstacle.ofGateway(sender, enforcer, ipv4, view))
+                .blockedBy(Obstacle.ofGateway(incoming.receiver(), sender, ipv4, view));
+    }
+
+    private static Optional<Obstacle> ofOwnRouting(IpPrefix host, RoutingStatus routing) {
+        if (routing.isLocal(host)) {
+            return Optional.of(new Obstacle(
+                            "its own network has that address too, and gets the packets",
+                            "run: weft route prefer " + Ranges.text(host)))
+                    .filter(any -> routing.home().stream().noneMatch(range -> range.contains(host)));
+        }
+        return routing.diverted().entrySet().stream()
+                .filter(range -> range.getKey().prefixLength() == 0
+                        ? !Ranges.isPrivate(host)
+                        : range.getKey().contains(host))
+                .map(range -> new Obstacle(range.getValue(), "run: weft doctor"))
+                .findFirst();
     }
 
     /** Says which address the answer is about, if the name has several. */
@@ -160,12 +207,12 @@ record Destination(
                     guest.exit()
                             ? new Obstacle(
                                     "the exit of a guest is its gateway, and " + gateway + " is no approved exit",
-                                    "weft exit approve " + gateway)
+                                    "on an owner: weft exit approve " + gateway)
                             : new Obstacle(
                                     "the guest " + guest.name()
                                             + " uses no exit, so its own connection leads to the internet",
-                                    "weft guest renew " + guest.name() + " --via " + names.of(route.router())
-                                            + " --exit"));
+                                    "on an owner: weft guest renew " + guest.name() + " --via "
+                                            + names.of(route.router()) + " --exit"));
         }
         List<IpPrefix> own = route.ownAddresses(view);
         if (own.contains(host)) {
@@ -206,6 +253,16 @@ record Destination(
                                     + router + " and add it again."));
         }
         return new Destination(
-                Ranges.text(host), route.router(), members.into(rulebook, offer, host), path, members.at(host), null);
+                        Ranges.text(host),
+                        route.router(),
+                        members.into(rulebook, offer, host),
+                        path,
+                        members.at(host),
+                        null)
+                .blockedBy(Obstacle.ofForwarder(
+                        router,
+                        ForwardingFaults.statedBy(route.router(), view)
+                                .reason(offer, host)
+                                .filter(any -> !sender.equals(route.router()))));
     }
 }

@@ -234,7 +234,13 @@ public final class SignedRulesControl implements RulesControl {
     public AccessJson explain(String from, String to, int port, @Nullable Protocol protocol) {
         Snapshot snapshot = controlPlane.snapshot();
         return new AccessExplanation(
-                        snapshot, access.rulebook(snapshot), from, to, carriers(snapshot.view()), access.epochSeconds())
+                        snapshot,
+                        access.rulebook(snapshot),
+                        from,
+                        to,
+                        carriers(snapshot.view()),
+                        reconciler.status().routing(),
+                        access.epochSeconds())
                 .of(port, protocol);
     }
 }

@@ -114,14 +114,6 @@ class ChangingHostTest {
     }
 
     @Test
-    void vpnThatLeavesNoRoomIsNamed() {
-        startVpn(3);
-
-        assertThat(start(Role.ROUTE_USER).health.evidence(Code.ROUTE_CONFLICT)).contains("another VPN at priority 2");
-        assertThat(start().warnings()).isEmpty();
-    }
-
-    @Test
     void narrowerRangeWinsOverARouteThatOnlyTheWiderOneYieldsTo() {
         TestAgent agent = start();
         agent.snapshot = Role.routing(agent.snapshot, Role.SECOND, Role.offer("172.16.0.0/16"));

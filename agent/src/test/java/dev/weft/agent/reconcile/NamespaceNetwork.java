@@ -5,6 +5,7 @@ import dev.weft.agent.os.netlink.Netlink;
 import dev.weft.agent.os.network.Ipv4Settings;
 import dev.weft.agent.os.network.Link;
 import dev.weft.agent.os.network.LinkState;
+import dev.weft.agent.os.network.Lookup;
 import dev.weft.agent.os.network.NetworkChange;
 import dev.weft.agent.os.network.NetworkState;
 import dev.weft.agent.os.network.Route;
@@ -75,6 +76,11 @@ final class NamespaceNetwork implements NetworkState, AutoCloseable {
     @Override
     public Optional<InetAddress> sourceTo(InetAddress address) {
         return call(() -> netlink.sourceTo(address));
+    }
+
+    @Override
+    public Optional<String> deviceFor(Lookup packet) {
+        return call(() -> netlink.deviceFor(packet));
     }
 
     @Override

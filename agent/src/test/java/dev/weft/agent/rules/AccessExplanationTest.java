@@ -34,7 +34,8 @@ class AccessExplanationTest {
 
     private AccessJson explain(String from, String to) {
         Rulebook rulebook = new RulesInForce().at(mesh.view(), NOW * 1_000, 0);
-        return new AccessExplanation(SampleLedger.snapshot(mesh.copy()), rulebook, from, to, Map.of(), NOW).of(0, null);
+        return new AccessExplanation(SampleLedger.snapshot(mesh.copy()), rulebook, from, to, Map.of(), null, NOW)
+                .of(0, null);
     }
 
     private void addPhone(@Nullable Instant expires, boolean exit) {

@@ -61,7 +61,7 @@ class GivenNamesInRulesTest {
     }
 
     private AccessJson explain(String from, String to, int port) {
-        return new AccessExplanation(SampleLedger.snapshot(mesh.copy()), rulebook(), from, to, Map.of(), 0)
+        return new AccessExplanation(SampleLedger.snapshot(mesh.copy()), rulebook(), from, to, Map.of(), null, 0)
                 .of(port, null);
     }
 

@@ -2,6 +2,7 @@ package dev.weft.agent.world;
 
 import dev.weft.agent.hosts.NameDuties;
 import dev.weft.agent.os.network.Link;
+import dev.weft.agent.os.network.Lookup;
 import dev.weft.agent.os.network.NetworkChange;
 import dev.weft.agent.os.network.TableRoute;
 import dev.weft.agent.testing.FakeKernel;
@@ -367,10 +368,13 @@ final class Kernel extends FakeKernel {
     }
 
     @Override
-    public boolean leadsInto(InetAddress address, String name) {
-        return hop(Way.ANY, address, null)
-                .filter(hop -> hop.device.equals(name))
-                .isPresent();
+    public Optional<String> deviceFor(Lookup packet) {
+        // The world reads no routing rules, so it knows only the ways of the main table.
+        return packet.source() != null
+                ? Optional.empty()
+                : hop(Way.ANY, packet.destination(), null)
+                        .map(hop -> hop.device)
+                        .filter(device -> device.startsWith("wg"));
     }
 
     /** Returns false where the sender would get an error. */

@@ -1,6 +1,5 @@
 package dev.weft.controlplane.time;
 
-import dev.weft.controlplane.identity.NodeId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -56,7 +55,7 @@ public final class AgeClock {
     private boolean isConfirmed;
 
     /** The readings of other clocks, as of the running time 0. */
-    private final Map<NodeId, Reading> others = new HashMap<>();
+    private final Map<Object, Reading> others = new HashMap<>();
 
     private long compareAtMillis;
 
@@ -154,7 +153,7 @@ public final class AgeClock {
     }
 
     /** Takes what another member's clock shows at the time of the last reading. */
-    public void hear(NodeId member, Reading reading) {
+    public void hear(Object member, Reading reading) {
         if (others.isEmpty()) {
             compareAtMillis = ranMillis + COMPARISON_MILLIS;
         }

@@ -100,7 +100,7 @@ final class Ways {
                         .thenComparing(route -> !route.router().equals(self))
                         .thenComparing(route -> !isChosen(route))
                         .thenComparing(route ->
-                                faults(route.router()).reason(route.offer()).isPresent()));
+                                RoutingStatus.obstacle(route, view, routing).isPresent()));
     }
 
     private boolean isChosen(OfferedRoute route) {
@@ -118,7 +118,8 @@ final class Ways {
         String router = names.label(route.router());
         String word = names.of(route.router());
         String what = offer.isExit() ? "an exit" : offer.key();
-        Optional<String> fault = faults(route.router()).reason(offer);
+        Optional<String> fault = RoutingStatus.obstacle(route, view, routing)
+                .or(() -> faults(route.router()).reason(offer, host));
         if (!route.isApproved()) {
             return blocked(
                     host,
@@ -130,9 +131,7 @@ final class Ways {
             return blocked(
                     host,
                     "this machine has declined the route to " + what + "; to use it again: weft route reset " + what);
-        } else if (routing != null
-                && routing.local().contains(offer.range())
-                && !routing.preferred().contains(host)) {
+        } else if (routing != null && routing.isLocal(host)) {
             return new PathJson(
                     Ranges.text(host),
                     null,

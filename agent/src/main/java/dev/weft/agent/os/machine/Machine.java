@@ -12,6 +12,7 @@ import dev.weft.agent.os.network.Ipv4Settings;
 import dev.weft.agent.os.network.Link;
 import dev.weft.agent.os.network.LinkState;
 import dev.weft.agent.os.network.LocalAddresses;
+import dev.weft.agent.os.network.Lookup;
 import dev.weft.agent.os.network.NetworkChange;
 import dev.weft.agent.os.network.NetworkState;
 import dev.weft.agent.os.network.Route;
@@ -141,9 +142,9 @@ public final class Machine {
         return network.sourceTo(address);
     }
 
-    /** Whether other programs' packets to the address enter this interface. Nothing is sent. */
-    public boolean leadsInto(InetAddress address, String name) {
-        return network.leadsInto(address, name);
+    /** See {@link NetworkState#deviceFor}. */
+    public Optional<String> deviceFor(Lookup packet) {
+        return network.deviceFor(packet);
     }
 
     /** Whether the kernel forwards IPv6 packets; an interface's own flag does not indicate this. */

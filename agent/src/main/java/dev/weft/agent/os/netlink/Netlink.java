@@ -6,6 +6,7 @@ import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.network.Ipv4Settings;
 import dev.weft.agent.os.network.Link;
 import dev.weft.agent.os.network.LinkState;
+import dev.weft.agent.os.network.Lookup;
 import dev.weft.agent.os.network.NetworkChange;
 import dev.weft.agent.os.network.NetworkState;
 import dev.weft.agent.os.network.Route;
@@ -76,14 +77,15 @@ public final class Netlink implements NetworkState {
     }
 
     @Override
-    public synchronized boolean leadsInto(InetAddress address, String name) {
+    public synchronized Optional<String> deviceFor(Lookup packet) {
         try {
-            List<RouteMessage> links = list(() -> NetlinkRequest.link(name));
-            return list(() -> NetlinkRequest.ordinaryRouteTo(address), RouteMessage::routeLookup).stream()
-                    .anyMatch(path -> links.stream().anyMatch(link -> link.index() == path.index()));
+            int input = packet.source() == null ? 0 : indexOf(packet.input());
+            return list(() -> NetlinkRequest.routeOf(packet, input), RouteMessage::routeLookup).stream()
+                    .findFirst()
+                    .flatMap(path -> linkOf(path.index()))
+                    .map(RouteMessage.OfLink::name);
         } catch (NetlinkException e) {
-            // No such interface, or no route.
-            return false;
+            return Optional.of(Lookup.REFUSED);
         }
     }
 
@@ -130,11 +132,14 @@ public final class Netlink implements NetworkState {
     }
 
     private int mtuOf(int index) {
+        return linkOf(index).map(RouteMessage.OfLink::mtu).orElse(0);
+    }
+
+    private Optional<RouteMessage.OfLink> linkOf(int index) {
         return list(() -> NetlinkRequest.link(index)).stream()
                 .filter(message -> message instanceof RouteMessage.OfLink && message.index() == index)
-                .mapToInt(message -> ((RouteMessage.OfLink) message).mtu())
-                .findFirst()
-                .orElse(0);
+                .map(RouteMessage.OfLink.class::cast)
+                .findFirst();
     }
 
     @Override

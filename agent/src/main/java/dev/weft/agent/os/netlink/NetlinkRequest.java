@@ -1,6 +1,7 @@
 package dev.weft.agent.os.netlink;
 
 import dev.weft.agent.os.LibC;
+import dev.weft.agent.os.network.Lookup;
 import dev.weft.agent.os.network.Rule;
 import dev.weft.agent.os.network.TableRoute;
 import dev.weft.controlplane.identity.IpPrefix;
@@ -42,6 +43,9 @@ final class NetlinkRequest {
     private static final int ADDRESS_BYTES = 8;
     private static final int ROUTE_BYTES = 12;
     private static final int ROUTE_TYPE_OFFSET = 7;
+    private static final int SOURCE_LENGTH_OFFSET = 18;
+    private static final int ROUTE_FROM = 2;
+    private static final int ROUTE_IN = 3;
     private static final int ROUTE_MARK = 16;
     private static final int ROUTE_USER = 25;
     private static final int SCOPE_UNIVERSE = 0;
@@ -122,7 +126,8 @@ final class NetlinkRequest {
     /** It is marked as the kernel's own, since systemd-networkd removes all others. */
     static NetlinkRequest newRoute(TableRoute route, int index, Optional<InetAddress> source) {
         NetlinkRequest request = new NetlinkRequest(NEW_ROUTE, ACKNOWLEDGE | CREATE | REPLACE);
-        boolean isOnLink = route.destination().isIpv4() && !route.isUnreachable();
+        // The kernel looks for a new route's gateway among the routes of this scope, and a routed host is none.
+        boolean isOnLink = route.destination().isIpv4() && !route.isUnreachable() && route.table() == TableRoute.MAIN;
         request.route(route, index, RouteMessage.KERNEL_PROTOCOL, isOnLink ? SCOPE_LINK : SCOPE_UNIVERSE);
         source.ifPresent(own -> request.attribute(RouteMessage.ROUTE_SOURCE, own.getAddress()));
         return request;
@@ -155,9 +160,18 @@ final class NetlinkRequest {
         buffer.put((byte) (destination.isIpv4() ? LibC.AF_INET : LibC.AF_INET6)).put((byte) destination.prefixLength());
     }
 
-    /** The route for other programs. The agent's user is exempt from its own routing rules, and root never is. */
-    static NetlinkRequest ordinaryRouteTo(InetAddress address) {
-        return routeTo(address, ROUTE_USER, 0);
+    /** @param input the index of the interface on which it arrives, if it has a source */
+    static NetlinkRequest routeOf(Lookup packet, int input) {
+        InetAddress source = packet.source();
+        if (source == null) {
+            // The agent's user is exempt from its own routing rules, and root never is.
+            return routeTo(packet.destination(), ROUTE_USER, 0);
+        }
+        NetlinkRequest request = routeTo(packet.destination(), ROUTE_MARK, packet.mark());
+        request.buffer.put(SOURCE_LENGTH_OFFSET, (byte) IpPrefix.host(source).prefixLength());
+        request.attribute(ROUTE_FROM, source.getAddress());
+        request.number(ROUTE_IN, input);
+        return request;
     }
 
     static NetlinkRequest newWireGuard(String name) {

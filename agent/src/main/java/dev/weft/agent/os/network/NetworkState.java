@@ -26,9 +26,12 @@ public interface NetworkState {
         return Optional.empty();
     }
 
-    /** Whether other programs' packets to the address enter this interface. Nothing is sent. */
-    default boolean leadsInto(InetAddress address, String name) {
-        return false;
+    /**
+     * The interface by which a packet would leave, or {@link Lookup#REFUSED}; empty if the kernel does not tell. It
+     * applies its routing rules, its settings for forwarding and its check of sources. Nothing is sent.
+     */
+    default Optional<String> deviceFor(Lookup packet) {
+        return Optional.empty();
     }
 
     /** The path MTU to the address, as far as the kernel knows; empty if there is no route. Nothing is sent. */

@@ -106,7 +106,27 @@ final class AddressTable {
                                 topology.mesh().stream().filter(range -> !range.isIpv4() || !collision.exists()),
                                 topology.guestRanges().stream().filter(range -> !range.isIpv4()))
                         .toList()));
+        rules.addAll(keepingRangesOffTheUplinks());
         return rules;
+    }
+
+    /** The routing rules do the same, unless another program has put its own ahead of them. */
+    private List<String> keepingRangesOffTheUplinks() {
+        List<String> uplinks = new OwnNetworks(layout.host()).uplinks();
+        if (layout.remoteRanges().isEmpty() || uplinks.isEmpty()) {
+            return List.of();
+        }
+        return join(
+                List.of("oifname != " + quoted(uplinks) + " accept"),
+                new ExitChains(layout).exemptions(),
+                perRange(
+                        "%s daddr %s accept",
+                        join(
+                                layout.winningNetworks(),
+                                layout.topology().ownRoutes().stream()
+                                        .map(Offer::lan)
+                                        .toList())),
+                perRange("%1$s daddr %2$s rt %1$s nexthop != %2$s drop", layout.remoteRanges()));
     }
 
     private static String set(Collection<?> elements) {

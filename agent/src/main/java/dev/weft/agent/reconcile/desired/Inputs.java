@@ -58,7 +58,7 @@ public record Inputs(
      */
     public record Rules(Rulebook rulebook, List<RulesInForce.TrialEnd> trialEnds) {
         /** What tells the rules of one view apart, since rulebooks cannot be compared. */
-        List<?> values() {
+        public List<?> values() {
             return List.of(
                     rulebook.ruleSets(),
                     trialEnds.stream().map(RulesInForce.TrialEnd::trial).toList());

@@ -1,5 +1,6 @@
 package dev.weft.agent.reconcile.desired;
 
+import dev.weft.agent.hosts.GivenNames;
 import dev.weft.agent.kernel.Feature;
 import dev.weft.agent.kernel.Footprint;
 import dev.weft.agent.kernel.Sysctl;
@@ -17,6 +18,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.OfferedRoute;
 import dev.weft.controlplane.routing.Ranges;
+import dev.weft.controlplane.routing.Resident;
 import dev.weft.controlplane.rules.MemberNames;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -26,7 +28,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -56,6 +57,9 @@ public record RoutingLayout(
         List<IpPrefix> neighbours) {
     /** A host of containers may have an interface for each, and every receipt is a routing rule. */
     private static final int MAX_SOURCE_MARKS = 256;
+
+    /** Each takes routing rules. The names of further hosts do not resolve where they would mislead. */
+    private static final int MAX_NAMED_HOSTS = 64;
 
     /** @param addresses its mesh addresses; none if it is no longer an exit, so that nothing gets out */
     public record Exit(NodeId member, List<InetAddress> addresses) {}
@@ -122,9 +126,67 @@ public record RoutingLayout(
 
     /** The hosts that a route leads to even if the machine's own network has the same range. */
     public List<IpPrefix> preferredHosts() {
-        return inputs.settings().choices().preferred().stream()
+        return Stream.concat(
+                        inputs.settings().choices().preferred().stream(),
+                        namedHosts().limit(MAX_NAMED_HOSTS))
                 .filter(address -> !host().essentials().contains(address)
                         && remoteRanges().stream().anyMatch(range -> range.contains(address)))
+                .distinct()
+                .toList();
+    }
+
+    /** The hosts with a given name in networks that the machine is not known to be in. Only IPv4 ranges recur. */
+    private Stream<IpPrefix> namedHosts() {
+        Set<IpPrefix> away = remoteRanges().stream()
+                .filter(range -> range.isIpv4() && !isResidentIn(range))
+                .collect(Collectors.toSet());
+        return GivenNames.of(inputs.snapshot().view()).stream()
+                .flatMap(named -> named.addresses().stream())
+                .map(IpPrefix::host)
+                .filter(address -> away.stream().anyMatch(range -> range.contains(address)))
+                .filter(address ->
+                        remoteRanges().stream().noneMatch(range -> range.contains(address) && !away.contains(range)));
+    }
+
+    /** The addresses of given names that would lead to another host here. */
+    public List<IpPrefix> mistakenHosts() {
+        List<IpPrefix> preferred = preferredHosts();
+        return namedHosts()
+                .filter(address -> !preferred.contains(address)
+                        && (host().essentials().contains(address)
+                                || winningNetworks().stream().anyMatch(own -> own.contains(address))))
+                .toList();
+    }
+
+    /** Whether a router of that range has found this machine there, at an address that it still has. */
+    public boolean isResidentIn(IpPrefix range) {
+        return inputs.topology().routes().stream()
+                .filter(route -> route.offer().range().equals(range)
+                        && route.offer().lan().equals(range))
+                .flatMap(route ->
+                        Resident.statedBy(route.router(), inputs.snapshot().view()).stream())
+                .anyMatch(resident -> resident.member().equals(topology.self())
+                        && range.contains(resident.address())
+                        && host().addresses().contains(resident.address()));
+    }
+
+    /** The machine's own networks and routes, as far as they win against the ranges of other members. */
+    public List<IpPrefix> winningNetworks() {
+        return remoteRanges().stream()
+                .flatMap(range -> isLocal(range)
+                        ? Stream.of(range)
+                        : host().routes().stream()
+                                .filter(route -> route.table() == TableRoute.MAIN)
+                                .map(Route::destination)
+                                .filter(range::contains))
+                .distinct()
+                .toList();
+    }
+
+    /** Its own routes that members know under another range. */
+    List<Offer> mappedRoutes() {
+        return topology.ownRoutes().stream()
+                .filter(route -> forwards() && !route.range().equals(route.lan()))
                 .toList();
     }
 
@@ -172,7 +234,7 @@ public record RoutingLayout(
     }
 
     /** Whether the machine is in that range itself, or in a wider network that contains it. */
-    public boolean isLocal(IpPrefix range) {
+    boolean isLocal(IpPrefix range) {
         return host().onLink().stream().anyMatch(lan -> lan.contains(range));
     }
 
@@ -280,6 +342,10 @@ public record RoutingLayout(
     Map<TableRoute, Optional<InetAddress>> routes() {
         List<TableRoute> routes = new ArrayList<>();
         carriers.forEach((range, router) -> routes.add(through(router, range, names().routesTable())));
+        // The machine's own packets need some route before they are translated.
+        mappedRoutes()
+                .forEach(own ->
+                        routes.add(new TableRoute(own.range(), names().meshInterface(), names().routesTable(), 0)));
         // Those go with the interface, and the default route must not take their place.
         remoteRanges()
                 .forEach(range -> routes.add(TableRoute.unreachable(range, names().routesTable(), Footprint.METRIC)));
@@ -332,13 +398,5 @@ public record RoutingLayout(
                     .forEach(of.apply(exit.member())::add);
         }
         return ranges;
-    }
-
-    /** The priority of another program's rules if they leave no room for Weft's ahead of them. */
-    public OptionalInt blockingPriority() {
-        return meshRanges().stream()
-                .flatMapToInt(mesh -> OtherVpns.firstPriority(this, mesh.isIpv4()).stream())
-                .filter(first -> !RoutingRules.fitAheadOf(first))
-                .min();
     }
 }

@@ -5,7 +5,10 @@ import dev.weft.agent.kernel.Footprint;
 import dev.weft.agent.os.UnderlayUser;
 import dev.weft.agent.os.network.Rule;
 import dev.weft.agent.os.network.UnderlayRoutes;
+import dev.weft.agent.routing.Topology;
 import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.routing.Offer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -24,6 +27,8 @@ final class RoutingRules {
 
     private static final int INPUT_PRIORITIES = 6;
     private static final String MAIN = Rule.LOOKUP_MAIN;
+    private static final String MAIN_WITHOUT_DEFAULT =
+            MAIN + " suppress_prefixlength " + UnderlayRoutes.MAX_DEFAULT_PREFIX_LENGTH;
     private static final String LOCAL = "lo";
 
     /** Neither matches a connection that has no source yet. */
@@ -35,6 +40,7 @@ final class RoutingRules {
     private final Footprint names;
     private final IpPrefix mesh;
     private final Set<Rule> rules;
+    private final List<IpPrefix> preferred;
 
     /** The priority right ahead of another VPN's rules; empty if there are none to get ahead of. */
     private final OptionalInt lead;
@@ -44,8 +50,11 @@ final class RoutingRules {
         this.names = layout.names();
         this.mesh = mesh;
         this.rules = rules;
+        this.preferred = layout.preferredHosts().stream()
+                .filter(host -> host.isIpv4() == mesh.isIpv4())
+                .toList();
         this.lead = OtherVpns.firstPriority(layout, mesh.isIpv4()).stream()
-                .filter(RoutingRules::fitAheadOf)
+                .filter(first -> first > (layout.isRelay() || layout.wouldForward() ? INPUT_PRIORITIES + 1 : 0))
                 .map(first -> first - 1)
                 .findFirst();
     }
@@ -60,13 +69,12 @@ final class RoutingRules {
                     || layout.topology().forwards()) {
                 family.addBlock();
             }
+            if (layout.forwards()) {
+                family.getAheadOfOthers();
+            }
         }
         layout.otherSysctls().forEach(setting -> rules.add(layout.names().receipt(setting)));
         return rules;
-    }
-
-    static boolean fitAheadOf(int priority) {
-        return priority > INPUT_PRIORITIES + 1;
     }
 
     private void input(int offset, String input, @Nullable IpPrefix destination, String effect) {
@@ -127,6 +135,47 @@ final class RoutingRules {
         }
     }
 
+    /**
+     * Whatever another program's rules are for, such as several uplinks, they know nothing of the mesh. So what is
+     * forwarded to an own network or into the mesh gets ahead of them all, and so do the machine's own replies.
+     */
+    private void getAheadOfOthers() {
+        int priority = layout.host().routing().otherRules().stream()
+                        .filter(rule -> rule.ipv4() == mesh.isIpv4() && !rule.lasts())
+                        .mapToInt(Rule::priority)
+                        .filter(first -> first > 0 && first < names.priority(0))
+                        .min()
+                        .orElse(0)
+                - 1;
+        if (priority < 0) {
+            return;
+        }
+        Topology topology = layout.topology();
+        String admitted = Rule.marked(Marks.ADMITTED) + " ";
+        List<Rule> ahead = new ArrayList<>();
+        for (IpPrefix range : topology.devices()) {
+            ahead.add(new Rule(priority, range.isIpv4(), "", range, admitted + names.jump()));
+            ahead.add(new Rule(priority, range.isIpv4(), LOCAL, range, names.jump()));
+        }
+        for (IpPrefix range : layout.carriers().keySet()) {
+            ahead.add(new Rule(priority, range.isIpv4(), "", range, admitted + names.jump()));
+            topology.ownRoutes().stream()
+                    .filter(site -> !site.masquerade() && site.lan().isIpv4() == range.isIpv4())
+                    .forEach(site -> ahead.add(new Rule(
+                            priority, range.isIpv4(), LOCAL, range, "from " + site.lan() + " " + names.jump())));
+        }
+        for (Offer own : topology.ownRoutes()) {
+            for (String input : layout.forwardingInputs()) {
+                ahead.add(new Rule(priority, own.lan().isIpv4(), input, own.lan(), admitted + MAIN_WITHOUT_DEFAULT));
+            }
+        }
+        for (Offer own : layout.mappedRoutes()) {
+            ahead.add(new Rule(priority, own.lan().isIpv4(), LOCAL, own.lan(), names.jump()));
+            ahead.add(new Rule(priority, own.lan().isIpv4(), LOCAL, own.range(), names.jump()));
+        }
+        ahead.stream().filter(rule -> rule.ipv4() == mesh.isIpv4()).forEach(rules::add);
+    }
+
     private void block(int offset, String input, @Nullable IpPrefix destination, String effect) {
         rules.add(new Rule(names.priority(offset), mesh.isIpv4(), input, destination, effect));
     }
@@ -157,11 +206,9 @@ final class RoutingRules {
         layout.remoteRanges().stream()
                 .filter(range -> range.isIpv4() == mesh.isIpv4() && !layout.isLocal(range))
                 .forEach(this::prefer);
-        layout.preferredHosts().stream()
-                .filter(host -> host.isIpv4() == mesh.isIpv4())
-                .forEach(this::sendToRouter);
+        preferred.forEach(this::preferHost);
         // Otherwise every route of the machine's own wins, except those that stand for its default route.
-        block(3, "", null, MAIN + " suppress_prefixlength " + UnderlayRoutes.MAX_DEFAULT_PREFIX_LENGTH);
+        block(3, "", null, MAIN_WITHOUT_DEFAULT);
         block(4, "", null, "lookup " + names.routesTable());
         if (layout.exit() != null) {
             addExit();
@@ -178,11 +225,19 @@ final class RoutingRules {
                         .toList();
             }
         }
-        for (IpPrefix host : layout.preferredHosts()) {
+        for (IpPrefix host : preferred) {
             parts = parts.stream().flatMap(part -> part.minus(host).stream()).toList();
         }
         parts.forEach(part -> block(1, "", part, MAIN + " suppress_prefixlength " + (range.prefixLength() - 1)));
         sendToRouter(range);
+    }
+
+    private void preferHost(IpPrefix host) {
+        // A local host with that address still gets its replies.
+        layout.host().onLink().stream()
+                .filter(lan -> lan.contains(host))
+                .forEach(lan -> block(1, "", host, "from " + lan + " " + MAIN));
+        sendToRouter(host);
     }
 
     private void sendToRouter(IpPrefix range) {
@@ -192,6 +247,10 @@ final class RoutingRules {
 
     private void addExit() {
         lead("", null, "");
+        if (mesh.isIpv4()) {
+            // Multicast and broadcast, with which printers and the like are found.
+            block(3, "", IpPrefix.parse("224.0.0.0/3"), MAIN);
+        }
 
         // A new connection has no source address yet. One with an address of another interface is a reply, which
         // leaves where its request came in; the nftables table drops whatever else has such a source.

@@ -55,6 +55,7 @@ final class RoutingTable {
             translate();
             admit();
             masquerade();
+            passErrorsOn();
             protect();
             chains.append(FlowCounters.of(layout));
         }
@@ -81,11 +82,22 @@ final class RoutingTable {
 
     private void translate() {
         List<String> rules = new ArrayList<>();
-        for (Offer route : topology.ownRoutes()) {
-            if (!route.range().equals(route.lan())) {
-                rules.add("iifname %1$s %2$s daddr %3$s dnat %2$s prefix to %4$s"
-                        .formatted(inside, family(route.range()), route.range(), route.lan()));
+        List<String> mapping = new ArrayList<>();
+        List<String> astray = new ArrayList<>();
+        for (Offer route : layout.mappedRoutes()) {
+            String family = family(route.range());
+            String map = "%1$s daddr %2$s dnat %1$s prefix to %3$s".formatted(family, route.range(), route.lan());
+            mapping.add(map);
+            rules.add("iifname " + quoted(join(layout.forwardingInputs(), layout.containerBridges())) + " " + map);
+            if (layout.host().attached().contains(route.lan())) {
+                astray.add("ct direction original ct original %s daddr %s oifname != %s drop"
+                        .formatted(family, route.range(), quoted(join(List.of("lo"), layout.devicesTo(route)))));
             }
+        }
+        if (!mapping.isEmpty()) {
+            // The machine itself and its containers use the same addresses as the members, since names stand for those.
+            chain("own_translate", "nat hook output priority -100", mapping);
+            chain("astray", "filter hook postrouting priority filter", astray);
         }
         for (InetAddress own :
                 layout.addresses().stream().map(IpPrefix::address).toList()) {
@@ -159,8 +171,11 @@ final class RoutingTable {
     }
 
     private void masquerade() {
-        List<String> rules =
-                new ArrayList<>(List.of("iifname != " + inside + " accept", "oifname " + inside + " accept"));
+        List<String> rules = join(
+                perRange(
+                        "oifname != \"lo\" ct status dnat ct original %s daddr %s masquerade",
+                        layout.mappedRoutes().stream().map(Offer::range).toList()),
+                List.of("iifname != " + inside + " accept", "oifname " + inside + " accept"));
         // A member in that network would reply through its own tunnel, from an address that no peer accepts.
         rules.addAll(perRange("%s daddr %s masquerade", layout.neighbours()));
         rules.addAll(perRange("%s daddr %s accept", lans(route -> !route.masquerade())));
@@ -169,6 +184,29 @@ final class RoutingTable {
             rules.addAll(List.of("ct status dnat accept", "masquerade"));
         }
         chain("masquerading", "nat hook postrouting priority srcnat", rules);
+    }
+
+    /**
+     * WireGuard takes no packet from an address that it does not route here, such as that of a gateway on the way. Its
+     * "packet too big" or "host unreachable" therefore goes on in this machine's name.
+     */
+    private void passErrorsOn() {
+        List<String> rules = join(
+                List.of(
+                        "oifname != " + inside + " accept",
+                        "iifname " + inside + " accept",
+                        "ct state != related accept"),
+                perRange(
+                        "%s saddr %s accept",
+                        topology.ownRoutes().stream().map(Offer::range).toList()));
+        for (IpPrefix own : layout.addresses()) {
+            rules.add("%s %s saddr set %s"
+                    .formatted(
+                            own.isIpv4() ? "icmp type 3 icmp code != 3" : "icmpv6 type { 1, 2 } icmpv6 code != 4",
+                            family(own),
+                            own.address().getHostAddress()));
+        }
+        chain("errors", "filter hook postrouting priority srcnat + 5", rules);
     }
 
     /** Forwarding for the members must open nothing to the neighbours, and nothing more of this machine. */
