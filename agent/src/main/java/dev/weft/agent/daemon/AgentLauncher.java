@@ -16,6 +16,7 @@ import dev.weft.agent.endpoint.SuccessorSource;
 import dev.weft.agent.finding.Health;
 import dev.weft.agent.finding.Remedies;
 import dev.weft.agent.hook.EventHook;
+import dev.weft.agent.hosts.ConnectivityCheck;
 import dev.weft.agent.hosts.DomainConsent;
 import dev.weft.agent.hosts.HostKeyPublisher;
 import dev.weft.agent.hosts.HostsKeeper;
@@ -322,6 +323,7 @@ public final class AgentLauncher {
                         START_TIME_FACTOR * startMillis),
                 hosts == null ? null : MachineNames.of(hosts, paths.wantedNames(), consent),
                 new HostKeyPublisher(config.sshHostKey(), plane::governance),
+                new ConnectivityCheck(paths.wantedNames(), Clock.system()),
                 dns,
                 config.interfaceName(),
                 network::links,

@@ -3,6 +3,7 @@ package dev.weft.agent.dns;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.finding.Health;
+import dev.weft.agent.hosts.ConnectivityCheck;
 import dev.weft.agent.hosts.DomainConsent;
 import dev.weft.agent.hosts.HostKeyPublisher;
 import dev.weft.agent.hosts.HostsKeeper;
@@ -43,6 +44,7 @@ public final class NameService implements AutoCloseable {
     private final HostsKeeper hosts;
     private final @Nullable MachineNames machine;
     private final HostKeyPublisher hostKey;
+    private final ConnectivityCheck connectivity;
     private final String meshInterface;
     private final DnsSettings settings;
     private final Failover failover = new Failover(Clock.system());
@@ -62,6 +64,7 @@ public final class NameService implements AutoCloseable {
             HostsKeeper hosts,
             @Nullable MachineNames machine,
             HostKeyPublisher hostKey,
+            ConnectivityCheck connectivity,
             DnsSettings settings,
             String meshInterface,
             Supplier<List<Link>> links,
@@ -72,6 +75,7 @@ public final class NameService implements AutoCloseable {
         this.hosts = hosts;
         this.machine = machine;
         this.hostKey = hostKey;
+        this.connectivity = connectivity;
         this.meshInterface = meshInterface;
     }
 
@@ -82,6 +86,7 @@ public final class NameService implements AutoCloseable {
             return;
         }
         hostKey.update(snapshot);
+        connectivity.update(settings.usesExit().getAsBoolean());
         if (machine != null) {
             machine.knownHosts().update(snapshot);
         }
@@ -225,6 +230,7 @@ public final class NameService implements AutoCloseable {
     /** Removes the names; later updates are ignored. systemd-resolved forgets the resolver with the interface. */
     public synchronized void remove(Snapshot snapshot) {
         gone = true;
+        connectivity.update(false);
         if (machine != null) {
             machine.resolved().update(null, null, false);
             machine.knownHosts().remove(snapshot.view().network());

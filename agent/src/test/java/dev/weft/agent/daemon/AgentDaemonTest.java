@@ -13,6 +13,7 @@ import dev.weft.agent.dns.DnsSettings;
 import dev.weft.agent.dns.NameService;
 import dev.weft.agent.endpoint.EndpointSources;
 import dev.weft.agent.finding.Health;
+import dev.weft.agent.hosts.ConnectivityCheck;
 import dev.weft.agent.hosts.HostKeyPublisher;
 import dev.weft.agent.hosts.HostsKeeper;
 import dev.weft.agent.http.client.AgentClient;
@@ -105,6 +106,7 @@ class AgentDaemonTest {
                                 new HostsKeeper(folder.resolve("hosts"), folder.resolve("run/hosts"), Clock.system()),
                                 null,
                                 new HostKeyPublisher(null, controlPlane::governance),
+                                new ConnectivityCheck(folder.resolve("run/hosts"), Clock.system()),
                                 DnsSettings.DEFAULT,
                                 "wg0",
                                 List::of,

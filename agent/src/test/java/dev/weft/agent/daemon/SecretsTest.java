@@ -11,6 +11,7 @@ import dev.weft.agent.dns.DnsSettings;
 import dev.weft.agent.dns.NameService;
 import dev.weft.agent.endpoint.EndpointSources;
 import dev.weft.agent.finding.Health;
+import dev.weft.agent.hosts.ConnectivityCheck;
 import dev.weft.agent.hosts.HostKeyPublisher;
 import dev.weft.agent.hosts.HostsKeeper;
 import dev.weft.agent.http.client.AgentClient;
@@ -96,6 +97,7 @@ class SecretsTest {
                                 new HostsKeeper(null, state, Clock.system()),
                                 null,
                                 new HostKeyPublisher(null, plane::governance),
+                                new ConnectivityCheck(state.resolve("hosts"), Clock.system()),
                                 DnsSettings.DEFAULT,
                                 "wg0",
                                 List::of,
