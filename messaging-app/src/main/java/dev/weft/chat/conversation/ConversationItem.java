@@ -28,6 +28,8 @@ public sealed interface ConversationItem {
         /** By its author's clock. */
         long writtenAtMillis();
 
+        boolean isUnread();
+
         default NodeId author() {
             return position().author();
         }

@@ -7,11 +7,13 @@ import dev.weft.chat.conversation.ChatView;
 import dev.weft.chat.conversation.ConversationItem;
 import dev.weft.chat.conversation.DirectState;
 import dev.weft.chat.conversation.Gap;
+import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.conversation.Position;
 import dev.weft.chat.conversation.Preferences;
 import dev.weft.chat.conversation.Scope;
 import dev.weft.chat.core.attention.Additions;
 import dev.weft.chat.core.attention.Targets;
+import dev.weft.chat.core.attention.UnreadTexts;
 import dev.weft.chat.core.files.FileExchange;
 import dev.weft.chat.core.frame.Frame;
 import dev.weft.chat.core.people.People;
@@ -28,6 +30,7 @@ import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.time.Moment;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
@@ -190,7 +193,13 @@ public final class ChatCore {
         return parts.rooms;
     }
 
-    /** Marks a part of the conversation as read up to a position. */
+    /** Marks messages as read because the user has been shown them. Ids of other messages are ignored. */
+    public void markShown(Collection<MessageId> messages, Moment time) {
+        now = time;
+        parts.attention.shown(messages);
+    }
+
+    /** Marks all of a part of the conversation as read up to a position, shown or not, because the user says so. */
     public void markRead(Scope scope, Position upTo, Moment time) {
         now = time;
         context.outbox.write(new StoreWrite.MarkedRead(scope, upTo));
@@ -222,9 +231,14 @@ public final class ChatCore {
         parts.attention.prefer(preferences);
     }
 
-    /** How many unread group messages mention this machine. */
+    /** The counts of unread messages, and the unread mentions. */
+    public UnreadTexts unread() {
+        return parts.attention.unread();
+    }
+
+    /** How many unread messages mention this machine, in all conversations. */
     public int unreadMentions() {
-        return parts.attention.unreadMentions();
+        return unread().mentions(Scope.ALL).size();
     }
 
     /** Runs the timers; called when {@link #nextWakeMillis} is reached. */

@@ -77,9 +77,9 @@ final class Parts {
         directInbox = new DirectInbox(context, peers);
         people = new People(context, peers, connections, state.claims(), this::peopleChanged);
         MemberViews views = new MemberViews(context, this);
-        attention = new Notifier(context.outbox, context.store, state.preferences(), views::self);
         targets = new Targets(context, peers, feeds);
         additions = new Additions(context, targets);
+        attention = new Notifier(context, targets, additions, state.preferences(), views::self);
         rooms = new Rooms(context, peers, connections);
         files = new FileExchange(context, connections, this::mayRead);
     }

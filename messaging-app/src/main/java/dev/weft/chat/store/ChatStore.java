@@ -74,8 +74,8 @@ public interface ChatStore extends AutoCloseable {
     /** The newest messages whose text contains any of {@code parts}, sorted oldest first. */
     List<ConversationItem> containing(List<String> parts, int limit);
 
-    /** Unread group messages, newest first. */
-    List<ConversationItem.Group> newestUnread(int limit);
+    /** The newest unread messages from others, sorted oldest first. */
+    List<ConversationItem.Message> newestUnread(int limit);
 
     /** The position of the first unread message. */
     Optional<Position> firstUnread(Scope scope);

@@ -27,6 +27,7 @@ public sealed interface StoreWrite {
         HELD_ELSEWHERE,
         EVIDENCE_ADDED,
         MARKED_READ,
+        FLAGGED,
         OLD_DROPPED,
         AGED,
         PREFERRED,
@@ -156,6 +157,14 @@ public sealed interface StoreWrite {
         @Override
         public Kind kind() {
             return Kind.MARKED_READ;
+        }
+    }
+
+    /** Marks one message as read, or as unread again. */
+    record Flagged(MessageId id, boolean isUnread) implements StoreWrite {
+        @Override
+        public Kind kind() {
+            return Kind.FLAGGED;
         }
     }
 

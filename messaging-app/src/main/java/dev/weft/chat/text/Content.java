@@ -70,6 +70,11 @@ public record Content(Kind kind, Target target, String words) {
         return kind != Kind.TEXT && kind != Kind.REPLY;
     }
 
+    /** Whether it is an edit or a deletion. */
+    public boolean isChange() {
+        return isEdit() || kind == Kind.DELETION;
+    }
+
     public boolean isEdit() {
         return kind == Kind.EDIT || kind == Kind.EDIT_CONTINUED;
     }

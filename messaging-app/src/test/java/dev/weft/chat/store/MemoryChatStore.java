@@ -1,6 +1,7 @@
 package dev.weft.chat.store;
 
 import dev.weft.chat.conversation.ConversationItem;
+import dev.weft.chat.conversation.ConversationItem.Message;
 import dev.weft.chat.conversation.DirectState;
 import dev.weft.chat.conversation.Evidence;
 import dev.weft.chat.conversation.MessageId;
@@ -23,6 +24,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -145,7 +147,9 @@ public final class MemoryChatStore implements ChatStore {
         } else if (write instanceof StoreWrite.EvidenceAdded added) {
             evidence.add(added.evidence());
         } else if (write instanceof StoreWrite.MarkedRead read) {
-            markRead(read);
+            flag(item -> read.scope().contains(item) && item.position().compareTo(read.upTo()) <= 0, false);
+        } else if (write instanceof StoreWrite.Flagged flagged) {
+            flag(item -> item.id().equals(flagged.id()), flagged.isUnread());
         } else if (write instanceof StoreWrite.OldDropped old) {
             dropOld(old);
         } else if (write instanceof StoreWrite.Aged aged) {
@@ -202,11 +206,11 @@ public final class MemoryChatStore implements ChatStore {
                 && group.sequence() < dropped.base());
     }
 
-    private void markRead(StoreWrite.MarkedRead read) {
+    private void flag(Predicate<Message> isMeant, boolean isUnread) {
         directs.replaceAll((id, item) ->
-                isMarked(read, item) ? new ConversationItem.Direct(item.arrival(), item.message(), false) : item);
+                isMeant.test(item) ? new ConversationItem.Direct(item.arrival(), item.message(), isUnread) : item);
         feeds.values()
-                .forEach(feed -> feed.replaceAll((sequence, item) -> isMarked(read, item)
+                .forEach(feed -> feed.replaceAll((sequence, item) -> isMeant.test(item)
                         ? new ConversationItem.Group(
                                 item.arrival(),
                                 item.entry(),
@@ -216,12 +220,8 @@ public final class MemoryChatStore implements ChatStore {
                                 item.origin(),
                                 item.from(),
                                 item.connection(),
-                                false)
+                                isUnread)
                         : item));
-    }
-
-    private static boolean isMarked(StoreWrite.MarkedRead read, ConversationItem item) {
-        return read.scope().contains(item) && item.position().compareTo(read.upTo()) <= 0;
     }
 
     private void dropOld(StoreWrite.OldDropped old) {
@@ -372,13 +372,15 @@ public final class MemoryChatStore implements ChatStore {
     }
 
     @Override
-    public List<ConversationItem.Group> newestUnread(int limit) {
-        return feeds.values().stream()
-                .flatMap(feed -> feed.values().stream())
-                .filter(ConversationItem.Group::isUnread)
-                .sorted(Comparator.comparing(ConversationItem.Group::position).reversed())
-                .limit(limit)
+    public List<Message> newestUnread(int limit) {
+        List<Message> found = all(Scope.ALL).stream()
+                .filter(Message.class::isInstance)
+                .map(Message.class::cast)
+                .filter(item -> item.isUnread()
+                        && !(item instanceof ConversationItem.Direct direct
+                                && direct.message().isOutgoing()))
                 .toList();
+        return found.subList(Math.max(0, found.size() - limit), found.size());
     }
 
     @Override
@@ -391,7 +393,12 @@ public final class MemoryChatStore implements ChatStore {
                 givenUp.merge(item.message().peer(), 1L, Long::sum);
             }
         });
-        return new Unread(newestUnread(Integer.MAX_VALUE).size(), direct, givenUp);
+        return new Unread(
+                newestUnread(Integer.MAX_VALUE).stream()
+                        .filter(Scope.GROUP::contains)
+                        .count(),
+                direct,
+                givenUp);
     }
 
     /** The author's messages below this sequence number were pruned. */

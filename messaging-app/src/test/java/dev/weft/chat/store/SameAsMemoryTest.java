@@ -116,7 +116,9 @@ class SameAsMemoryTest {
                     case 1 -> Scope.GROUP;
                     default -> Scope.with(author.id);
                 };
-                return new StoreWrite.MarkedRead(scope, anyPosition(samples));
+                return samples.random.nextBoolean()
+                        ? new StoreWrite.MarkedRead(scope, anyPosition(samples))
+                        : new StoreWrite.Flagged(anyId(samples), samples.random.nextBoolean());
             }
             case 12 -> {
                 return new StoreWrite.PeerKnown(

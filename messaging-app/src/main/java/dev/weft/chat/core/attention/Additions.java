@@ -143,11 +143,7 @@ public final class Additions {
     private boolean isCertain(Given given) {
         return given.id instanceof MessageId.Direct
                 || given.content.target().shortHash().isPresent()
-                || context.store
-                        .item(given.id)
-                        .map(Message.class::cast)
-                        .flatMap(targets::of)
-                        .isPresent();
+                || context.message(given.id).flatMap(targets::of).isPresent();
     }
 
     /** A message's reactions: each emoji with its authors. Only reactions from the same conversation count. */
@@ -167,8 +163,37 @@ public final class Additions {
 
     /** The author's edits and deletions of a message, oldest first. */
     public List<Change> changesOf(Message target) {
+        return changes(to(target));
+    }
+
+    /** Whether its author has deleted the message. That is final, whatever edits follow. */
+    public boolean isDeleted(Message target) {
+        return to(target).anyMatch(given -> given.content.kind() == Content.Kind.DELETION);
+    }
+
+    /** What the message says after its edits. */
+    Content current(Message target) {
+        return edited(target, changesOf(target));
+    }
+
+    /** What it would say if one of its edits had not come. */
+    Content without(MessageId edit, Message target) {
+        return edited(target, changes(to(target).filter(given -> !given.id.equals(edit))));
+    }
+
+    private static Content edited(Message target, List<Change> changes) {
+        Content first = target.content();
+        return changes.isEmpty()
+                ? first
+                : new Content(
+                        first.kind(),
+                        first.target(),
+                        changes.get(changes.size() - 1).text());
+    }
+
+    private static List<Change> changes(Stream<Given> additions) {
         List<Change> changes = new ArrayList<>();
-        to(target)
+        additions
                 .filter(given -> given.content.kind() != Content.Kind.REACTION)
                 // A restored chat can use a number in a room twice.
                 .sorted(Comparator.comparingLong(Given::order).thenComparingLong(Given::atMillis))

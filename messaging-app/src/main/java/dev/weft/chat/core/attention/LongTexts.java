@@ -5,10 +5,12 @@ import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.conversation.Position;
 import dev.weft.chat.conversation.Scope;
 import dev.weft.chat.conversation.TextParts;
+import dev.weft.chat.core.step.CoreContext;
 import dev.weft.chat.store.ChatStore;
 import dev.weft.chat.text.Content;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -18,8 +20,18 @@ import java.util.Optional;
 public final class LongTexts {
     private final ChatStore store;
 
+    private final Map<MessageId, Message> fresh;
+
+    /** Looks at the stored messages. */
     public LongTexts(ChatStore store) {
         this.store = store;
+        this.fresh = Map.of();
+    }
+
+    /** Looks at those of the current step, too. */
+    public LongTexts(CoreContext context) {
+        this.store = context.store;
+        this.fresh = context.outbox.added();
     }
 
     /** The first part of the text that a message belongs to; usually the message itself. */
@@ -62,6 +74,20 @@ public final class LongTexts {
     }
 
     private Optional<Message> neighbour(Message of, int step) {
+        return storedNeighbour(of, step)
+                .filter(found -> isBeside(found, of, step))
+                .or(() -> fresh.values().stream()
+                        .filter(found -> isBeside(found, of, step))
+                        .findFirst());
+    }
+
+    private static boolean isBeside(Message found, Message of, int step) {
+        return found.position().time() == of.position().time() + step
+                && found.author().equals(of.author())
+                && Scope.of(found).equals(Scope.of(of));
+    }
+
+    private Optional<Message> storedNeighbour(Message of, int step) {
         if (of.id() instanceof MessageId.Group id) {
             return store.item(new MessageId.Group(id.author(), id.sequence() + step))
                     .map(Message.class::cast);

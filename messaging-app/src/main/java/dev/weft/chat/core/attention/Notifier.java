@@ -1,19 +1,21 @@
 package dev.weft.chat.core.attention;
 
-import dev.weft.chat.conversation.ConversationItem;
-import dev.weft.chat.conversation.Position;
+import dev.weft.chat.conversation.ConversationItem.Message;
+import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.conversation.Preferences;
 import dev.weft.chat.conversation.Scope;
+import dev.weft.chat.core.step.CoreContext;
 import dev.weft.chat.core.step.Notice;
 import dev.weft.chat.core.step.Outbox;
-import dev.weft.chat.store.ChatStore;
 import dev.weft.chat.store.StoreWrite;
-import dev.weft.chat.text.Content;
 import dev.weft.chat.text.Mentions;
 import dev.weft.controlplane.time.Moment;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,10 +30,12 @@ public final class Notifier {
     /** The minimum interval between notifications for one conversation; messages in between share one notification. */
     public static final long MIN_INTERVAL_MILLIS = 5_000;
 
+    private final CoreContext context;
     private final Outbox outbox;
-    private final ChatStore store;
+    private final Targets targets;
+    private final Additions additions;
     private final Supplier<Mentions.Callee> asked;
-    private final UnreadMentions mentions = new UnreadMentions();
+    private final UnreadTexts unread;
     private final Map<Scope, PendingNotification> waiting = new HashMap<>();
     private final Map<Scope, Long> notifiedAtMillis = new HashMap<>();
     private Preferences preferences;
@@ -45,9 +49,17 @@ public final class Notifier {
      *
      * @param self supplies the names of this machine and its user
      */
-    public Notifier(Outbox outbox, ChatStore store, Preferences preferences, Supplier<Mentions.Callee> self) {
-        this.outbox = outbox;
-        this.store = store;
+    public Notifier(
+            CoreContext context,
+            Targets targets,
+            Additions additions,
+            Preferences preferences,
+            Supplier<Mentions.Callee> self) {
+        this.context = context;
+        this.outbox = context.outbox;
+        this.targets = targets;
+        this.additions = additions;
+        this.unread = new UnreadTexts(context, additions);
         this.preferences = preferences;
         this.asked = self;
     }
@@ -57,10 +69,8 @@ public final class Notifier {
         Mentions.Callee now = asked.get();
         if (!now.equals(self)) {
             self = now;
-            mentions.clear();
-            store.newestUnread(UnreadMentions.MAX_COUNTED).stream()
-                    .filter(item -> now.isCalled(item.content()))
-                    .forEach(item -> mentions.add(item.position()));
+            unread.forget(place -> true);
+            context.store.newestUnread(UnreadTexts.MAX_NOTED).forEach(message -> unread.note(message, now));
         }
     }
 
@@ -79,9 +89,19 @@ public final class Notifier {
         outbox.viewChanged();
     }
 
-    /** How many unread group messages mention this machine. */
-    public int unreadMentions() {
-        return mentions.count();
+    public UnreadTexts unread() {
+        return unread;
+    }
+
+    /** Marks those of the messages as read that are stored and unread. */
+    public void shown(Collection<MessageId> ids) {
+        List<MessageId> read = ids.stream()
+                .filter(id -> context.message(id).filter(Message::isUnread).isPresent())
+                .toList();
+        if (!read.isEmpty()) {
+            read.forEach(id -> outbox.write(new StoreWrite.Flagged(id, false)));
+            outbox.notice(new Notice.Shown(read));
+        }
     }
 
     /** Examines the current step and adds the notifications that are due. */
@@ -90,16 +110,30 @@ public final class Notifier {
             haveNamesChanged = false;
             rosterChanged();
         }
-        for (Notice notice : List.copyOf(outbox.notices())) {
-            if (notice instanceof Notice.ItemAdded added) {
-                came(added.item(), now);
+        // The list grows when a deleted message stops being unread.
+        for (int next = 0; next < outbox.notices().size(); next++) {
+            Notice notice = outbox.notices().get(next);
+            if (notice instanceof Notice.ItemAdded added && added.item() instanceof Message message) {
+                came(message, now);
             } else if (notice instanceof Notice.MarkedRead read) {
-                read(read.scope(), read.upTo());
+                forget(place -> (read.scope().equals(Scope.ALL) || read.scope().equals(place.with()))
+                        && place.position().compareTo(read.upTo()) <= 0);
+            } else if (notice instanceof Notice.Shown shown) {
+                Set<MessageId> ids = Set.copyOf(shown.messages());
+                forget(place -> ids.contains(place.id()));
             }
         }
         for (StoreWrite write : outbox.writes()) {
             if (write instanceof StoreWrite.FeedDropped dropped) {
-                mentions.drop(dropped.author(), dropped.base());
+                unread.forget(place -> place.id() instanceof MessageId.Group id
+                        && id.author().equals(dropped.author())
+                        && id.sequence() < dropped.base());
+            } else if (write instanceof StoreWrite.OldDropped old) {
+                unread.forget(place -> place.id() instanceof MessageId.Direct id
+                        && context.store
+                                .direct(id)
+                                .filter(kept -> kept.storedAtMillis() < old.itemsBeforeMillis())
+                                .isPresent());
             }
         }
         if (nextWakeMillis() <= now.millis()) {
@@ -107,27 +141,52 @@ public final class Notifier {
         }
     }
 
-    private void came(ConversationItem item, Moment now) {
-        boolean isMention = false;
-        if (item instanceof ConversationItem.Group group && group.isUnread()) {
-            isMention = isCalled(group.content());
-            if (isMention) {
-                mentions.add(group.position());
+    private void came(Message message, Moment now) {
+        if (message.isUnread()) {
+            if (additions.isDeleted(message)) {
+                shown(List.of(message.id()));
+                return;
             }
-        } else if (!(item instanceof ConversationItem.Direct direct) || !direct.isUnread()) {
-            return;
-        } else {
-            isMention = isCalled(direct.content());
-        }
-        Scope with = Scope.of(item);
-        if (!preferences.isQuiet(now.wallMillis()) && (isMention || !preferences.isMuted(with))) {
-            waiting.computeIfAbsent(with, scope -> new PendingNotification(due(scope, now)))
-                    .add(item, isMention);
+            boolean isMention = unread.note(message, callee());
+            // Later parts may have come first.
+            new LongTexts(context)
+                    .from(message).stream()
+                            .skip(1)
+                            .filter(Message::isUnread)
+                            .forEach(part -> unread.note(part, callee()));
+            if (isMention || !unread.continues(message.position(), message.writtenAtMillis())) {
+                announce(message, isMention, now);
+            }
+        } else if (message.content().isChange()) {
+            targets.of(message)
+                    .filter(target -> !context.isOwn(target.author()))
+                    .ifPresent(target -> changed(target, message.id(), now));
         }
     }
 
-    private boolean isCalled(Content content) {
-        return (self == null ? asked.get() : self).isCalled(content);
+    /** An edit that adds a mention makes its message unread again, and a deleted message has nothing to read. */
+    private void changed(Message target, MessageId change, Moment now) {
+        if (additions.isDeleted(target)) {
+            shown(List.of(target.id()));
+        } else if (callee().isCalled(additions.current(target))
+                && !callee().isCalled(additions.without(change, target))) {
+            outbox.write(new StoreWrite.Flagged(target.id(), true));
+            announce(target, unread.note(target, callee()), now);
+        } else if (target.isUnread()) {
+            unread.note(target, callee());
+        }
+    }
+
+    private void announce(Message message, boolean isMention, Moment now) {
+        Scope with = Scope.of(message);
+        if (!preferences.isQuiet(now.wallMillis()) && (isMention || !preferences.isMuted(with))) {
+            waiting.computeIfAbsent(with, scope -> new PendingNotification(due(scope, now)))
+                    .add(message, isMention);
+        }
+    }
+
+    private Mentions.Callee callee() {
+        return self == null ? asked.get() : self;
     }
 
     private long due(Scope with, Moment now) {
@@ -135,15 +194,10 @@ public final class Notifier {
         return Math.max(now.millis() + UNREAD_MILLIS, free);
     }
 
-    private void read(Scope scope, Position upTo) {
-        if (scope.kind() != Scope.Kind.DIRECT) {
-            mentions.read(upTo);
-        }
-        waiting.forEach((with, messages) -> {
-            if (scope.equals(Scope.ALL) || scope.equals(with)) {
-                messages.read(upTo);
-            }
-        });
+    private void forget(Predicate<UnreadTexts.Mention> isRead) {
+        unread.forget(isRead);
+        waiting.forEach((with, messages) ->
+                messages.read(message -> isRead.test(new UnreadTexts.Mention(message.id(), with, message.position()))));
     }
 
     private void notifyDue(Moment now) {

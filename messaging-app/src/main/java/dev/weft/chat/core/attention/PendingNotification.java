@@ -5,6 +5,7 @@ import dev.weft.chat.conversation.Position;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** One conversation's new messages that are waiting for a notification. */
 final class PendingNotification {
@@ -15,13 +16,13 @@ final class PendingNotification {
     private final TreeMap<Position, Message> kept = new TreeMap<>();
     private int more;
 
-    private record Message(ConversationItem item, boolean isMention) {}
+    private record Message(ConversationItem.Message item, boolean isMention) {}
 
     PendingNotification(long dueMillis) {
         this.dueMillis = dueMillis;
     }
 
-    void add(ConversationItem item, boolean isMention) {
+    void add(ConversationItem.Message item, boolean isMention) {
         kept.put(item.position(), new Message(item, isMention));
         if (kept.size() > MAX_KEPT) {
             kept.pollFirstEntry();
@@ -29,10 +30,9 @@ final class PendingNotification {
         }
     }
 
-    /** Removes the messages read up to a position; those that were only counted come before the kept ones. */
-    void read(Position upTo) {
-        if (!kept.headMap(upTo, true).isEmpty()) {
-            kept.headMap(upTo, true).clear();
+    /** Removes the messages that were read. The user has then looked, so those that were only counted go too. */
+    void read(Predicate<ConversationItem.Message> isRead) {
+        if (kept.values().removeIf(message -> isRead.test(message.item()))) {
             more = 0;
         }
     }

@@ -52,8 +52,7 @@ public final class Targets {
     /** The message that is stored under a name; of an original and its copies, the one that came first. */
     public Optional<Message> find(Content.Target target) {
         return idsOf(target).stream()
-                .flatMap(id -> context.store.item(id).stream())
-                .map(Message.class::cast)
+                .flatMap(id -> context.message(id).stream())
                 .min(Comparator.comparingLong(Message::arrival));
     }
 

@@ -51,6 +51,7 @@ public record ChatStep(
                     FORKED,
                     EVIDENCE_ADDED,
                     MARKED_READ,
+                    FLAGGED,
                     OLD_DROPPED,
                     PREFERRED,
                     ROOM_CHANGED,

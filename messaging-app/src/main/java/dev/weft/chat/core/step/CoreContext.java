@@ -2,6 +2,7 @@ package dev.weft.chat.core.step;
 
 import dev.weft.chat.conversation.ChatIdentity;
 import dev.weft.chat.conversation.ChatLimits;
+import dev.weft.chat.conversation.ConversationItem.Message;
 import dev.weft.chat.conversation.Evidence;
 import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.core.frame.Frame;
@@ -14,6 +15,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.time.AgeClock;
 import dev.weft.controlplane.time.Moment;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
@@ -86,6 +88,12 @@ public final class CoreContext {
 
     public void own(Set<NodeId> machines) {
         own = machines;
+    }
+
+    /** A message in the store or of the current step. */
+    public Optional<Message> message(MessageId id) {
+        return Optional.ofNullable(outbox.added().get(id))
+                .or(() -> store.item(id).map(Message.class::cast));
     }
 
     public long start() {

@@ -6,6 +6,7 @@ import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.conversation.Position;
 import dev.weft.chat.conversation.Scope;
 import dev.weft.controlplane.identity.NodeId;
+import java.util.List;
 
 /** An event that a user interface may want to show immediately. */
 public sealed interface Notice {
@@ -33,6 +34,9 @@ public sealed interface Notice {
 
     /** A conversation was marked as read up to a position. */
     record MarkedRead(Scope scope, Position upTo) implements Notice {}
+
+    /** These messages are no longer unread, because they were shown or deleted. */
+    record Shown(List<MessageId> messages) implements Notice {}
 
     /** The author's items numbered below {@code base} were pruned. */
     record Dropped(NodeId author, long base) implements Notice {}

@@ -1,5 +1,7 @@
 package dev.weft.chat.core.step;
 
+import dev.weft.chat.conversation.ConversationItem.Message;
+import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.core.frame.Frame;
 import dev.weft.chat.core.frame.FrameCodec;
 import dev.weft.chat.store.StoreWrite;
@@ -17,10 +19,19 @@ public final class Outbox {
     private List<ChatStep.Closing> closes = new ArrayList<>();
     private List<Notice> notices = new ArrayList<>();
     private List<ChatStep.LogLine> logs = new ArrayList<>();
+    private final Map<MessageId, Message> added = new LinkedHashMap<>();
     private boolean viewChanged;
 
     public void write(StoreWrite write) {
         writes.add(write);
+        if (write instanceof StoreWrite.ItemAdded item && item.item() instanceof Message message) {
+            added.put(message.id(), message);
+        }
+    }
+
+    /** The messages of this step, which are not in the store yet. */
+    public Map<MessageId, Message> added() {
+        return Collections.unmodifiableMap(added);
     }
 
     public void send(long connection, long start, Frame frame) {
@@ -73,6 +84,7 @@ public final class Outbox {
         closes = new ArrayList<>();
         notices = new ArrayList<>();
         logs = new ArrayList<>();
+        added.clear();
         viewChanged = false;
         return step;
     }

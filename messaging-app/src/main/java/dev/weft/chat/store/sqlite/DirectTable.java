@@ -95,6 +95,15 @@ final class DirectTable {
         sql.update("DELETE FROM direct_gone WHERE stored_at < ?", idsBeforeMillis);
     }
 
+    void flag(MessageId.Direct id, boolean isUnread) throws SQLException {
+        sql.update("UPDATE direct SET unread = ? WHERE id = ?", isUnread, id.toBytes());
+    }
+
+    List<Direct> newestUnread(int limit) throws SQLException {
+        return sql.query(
+                COLUMNS + "WHERE unread = 1 AND outgoing = 0 ORDER BY position DESC LIMIT ?", DirectTable::read, limit);
+    }
+
     void markRead(@Nullable NodeId peer, Position upTo) throws SQLException {
         byte[] position = Columns.position(upTo);
         if (peer == null) {

@@ -103,6 +103,14 @@ final class MessageTable {
                 Columns.position(head.at()));
     }
 
+    void flag(MessageId.Group id, boolean isUnread) throws SQLException {
+        sql.update(
+                "UPDATE message SET unread = ? WHERE author = ? AND sequence = ?",
+                isUnread,
+                id.author().toBytes(),
+                id.sequence());
+    }
+
     void markRead(Position upTo) throws SQLException {
         sql.update("UPDATE message SET unread = 0 WHERE unread = 1 AND position <= ?", Columns.position(upTo));
     }

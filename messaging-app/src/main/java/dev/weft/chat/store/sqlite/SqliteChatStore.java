@@ -209,6 +209,7 @@ public final class SqliteChatStore implements ChatStore {
             case HELD_ELSEWHERE -> evidence.add((StoreWrite.HeldElsewhere) write);
             case EVIDENCE_ADDED -> lines.add(((StoreWrite.EvidenceAdded) write).evidence());
             case MARKED_READ -> markRead((StoreWrite.MarkedRead) write);
+            case FLAGGED -> flag((StoreWrite.Flagged) write);
             case AGED -> Schema.ageNote(sql, ((StoreWrite.Aged) write).note());
             case PREFERRED -> Schema.preferences(sql, ((StoreWrite.Preferred) write).preferences());
             case PERSON_CLAIMED -> people.put((StoreWrite.PersonClaimed) write);
@@ -246,6 +247,14 @@ public final class SqliteChatStore implements ChatStore {
             words.add(direct.arrival(), direct.message().text());
         } else if (item instanceof ConversationItem.Membership membership) {
             memberships.add(membership);
+        }
+    }
+
+    private void flag(StoreWrite.Flagged flagged) throws SQLException {
+        if (flagged.id() instanceof MessageId.Group group) {
+            messages.flag(group, flagged.isUnread());
+        } else {
+            directs.flag((MessageId.Direct) flagged.id(), flagged.isUnread());
         }
     }
 
@@ -367,17 +376,20 @@ public final class SqliteChatStore implements ChatStore {
 
     @Override
     public List<ConversationItem> containing(List<String> parts, int limit) {
-        return ask(() -> {
-            List<ConversationItem> found = new ArrayList<>(messages.containing(parts, limit));
-            found.addAll(directs.containing(parts, limit));
-            found.sort(Comparator.comparing(ConversationItem::position));
-            return List.copyOf(found.subList(Math.max(0, found.size() - limit), found.size()));
-        });
+        return ask(() -> newest(messages.containing(parts, limit), directs.containing(parts, limit), limit));
     }
 
     @Override
-    public List<ConversationItem.Group> newestUnread(int limit) {
-        return ask(() -> messages.newestUnread(limit));
+    public List<ConversationItem.Message> newestUnread(int limit) {
+        return ask(() -> newest(messages.newestUnread(limit), directs.newestUnread(limit), limit));
+    }
+
+    private static <T extends ConversationItem> List<T> newest(
+            List<? extends T> some, List<? extends T> others, int limit) {
+        List<T> found = new ArrayList<>(some);
+        found.addAll(others);
+        found.sort(Comparator.comparing(ConversationItem::position));
+        return List.copyOf(found.subList(Math.max(0, found.size() - limit), found.size()));
     }
 
     @Override
