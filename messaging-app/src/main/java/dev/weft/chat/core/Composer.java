@@ -73,6 +73,10 @@ public final class Composer {
     public List<Message> edit(Message part, String words) throws ChatRefusedException {
         List<Message> whole = ownText(part);
         Message first = whole.get(0);
+        if (parts.additions.isDeleted(first)) {
+            throw new ChatRefusedException(
+                    Reason.CONFLICT, "this message was deleted, so it cannot be edited: write a new one");
+        }
         List<Message> later = whole.subList(1, whole.size());
         // The first part takes the whole new text, including the files of the other parts, which are deleted.
         String text = FileLink.appended(

@@ -58,7 +58,12 @@ public interface ChatStore extends AutoCloseable {
     List<ConversationItem> arrivedAfter(long arrival, int limit);
 
     /** Messages with these words, the newest first. */
-    List<ConversationItem> search(String words, int limit);
+    default List<ConversationItem> search(String words, int limit) {
+        return search(words, null, limit);
+    }
+
+    /** The same for those before a position, exclusive. */
+    List<ConversationItem> search(String words, @Nullable Position before, int limit);
 
     /** What happened to a message, in order. */
     List<Evidence> evidence(MessageId message);

@@ -49,6 +49,11 @@ public record FileLink(String name, String hash, long size) {
                 : text;
     }
 
+    /** The text with each link replaced by the file's name. */
+    public static String named(String text) {
+        return text.contains(SIGN) ? FORM.matcher(text).replaceAll(" $1 ") : text;
+    }
+
     /** The text, followed by those of the links that it lacks. */
     public static String appended(String text, List<FileLink> links) {
         return Stream.concat(

@@ -309,8 +309,9 @@ public final class MemoryChatStore implements ChatStore {
     }
 
     @Override
-    public List<ConversationItem> search(String words, int limit) {
+    public List<ConversationItem> search(String words, @Nullable Position before, int limit) {
         List<ConversationItem> found = new ArrayList<>(containing(List.of(words), Integer.MAX_VALUE));
+        found.removeIf(item -> before != null && item.position().compareTo(before) >= 0);
         java.util.Collections.reverse(found);
         return found.subList(0, Math.min(limit, found.size()));
     }

@@ -251,6 +251,8 @@ class SameAsMemoryTest {
                     .containsExactlyInAnyOrderElementsOf(memory.heldElsewhere(sequence));
         }
         same(memory.search("gamma", 10_000), disk.search("gamma", 10_000), when);
+        Position before = anyPosition(samples);
+        same(memory.search("gamma", before, 5), disk.search("gamma", before, 5), when);
     }
 
     private static void compareRooms(RoomStore memory, RoomStore disk, Samples samples, String when) {

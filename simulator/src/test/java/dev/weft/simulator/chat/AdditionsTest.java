@@ -87,10 +87,13 @@ class AdditionsTest {
         circle.say(beta, answer(lunch(beta), QuotingChat.EDIT + "never"));
         assertThat(beta.core.additions().changesOf(lunch(beta))).isEmpty();
         circle.say(alpha, answer(lunch(alpha), QuotingChat.EDIT + "lunch?"));
+        assertThat(beta.core.additions().changesOf(lunch(beta)))
+                .extracting(Additions.Change::text)
+                .containsExactly("lunch?");
         circle.say(alpha, answer(lunch(alpha), QuotingChat.DELETION));
         assertThat(beta.core.additions().changesOf(lunch(beta)))
                 .extracting(Additions.Change::text)
-                .containsExactly("lunch?", "");
+                .containsExactly("");
         assertThat(beta.store.all(Scope.GROUP).stream().filter(beta.core.additions()::isAddition))
                 .hasSize(2);
     }

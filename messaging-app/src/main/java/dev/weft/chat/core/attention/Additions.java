@@ -161,9 +161,14 @@ public final class Additions {
         return authors;
     }
 
-    /** The author's edits and deletions of a message, oldest first. */
+    /** The author's edits of a message, oldest first; of a deleted message only the deletion. */
     public List<Change> changesOf(Message target) {
-        return changes(to(target));
+        List<Change> changes = changes(to(target));
+        return changes.stream()
+                .filter(Change::isDeletion)
+                .findFirst()
+                .map(List::of)
+                .orElse(changes);
     }
 
     /** Whether its author has deleted the message. That is final, whatever edits follow. */

@@ -215,12 +215,13 @@ final class DirectTable {
                 Stream.concat(parts.stream(), Stream.of(limit)).toArray());
     }
 
-    List<Direct> search(String match, int limit) throws SQLException {
+    List<Direct> search(String match, byte[] before, int limit) throws SQLException {
         return sql.query(
-                COLUMNS + WordsTable.MATCHING + "ORDER BY position DESC LIMIT ?",
+                COLUMNS + WordsTable.MATCHING + "AND position < ? ORDER BY position DESC LIMIT ?",
                 DirectTable::read,
                 match,
                 match,
+                before,
                 limit);
     }
 

@@ -186,12 +186,13 @@ final class MessageTable {
         return sql.query(COLUMNS + "WHERE arrival > ? ORDER BY arrival LIMIT ?", MessageTable::read, arrival, limit);
     }
 
-    List<Group> search(String match, int limit) throws SQLException {
+    List<Group> search(String match, byte[] before, int limit) throws SQLException {
         return sql.query(
-                COLUMNS + WordsTable.MATCHING + "ORDER BY position DESC LIMIT ?",
+                COLUMNS + WordsTable.MATCHING + "AND position < ? ORDER BY position DESC LIMIT ?",
                 MessageTable::read,
                 match,
                 match,
+                before,
                 limit);
     }
 

@@ -1,6 +1,7 @@
 package dev.weft.chat.store.sqlite;
 
 import dev.weft.chat.conversation.Texts;
+import dev.weft.chat.text.FileLink;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.stream.Collectors;
@@ -14,7 +15,7 @@ final class SearchWords {
     static final int MAX_WORDS = 16;
 
     /** Must change whenever {@link #words} does; an index in a different form is rebuilt. */
-    static final int FORM = 3;
+    static final int FORM = 4;
 
     /** Prefix of the word that represents an emoji; a character that users do not type. */
     private static final char EMOJI = '\ue000';
@@ -35,9 +36,12 @@ final class SearchWords {
         return Character.isLetterOrDigit(point) || point == EMOJI;
     }
 
-    /** What is indexed of a message: its author's own words, never the header or a quote in it. */
+    /**
+     * What is indexed of a message: its author's own words and the names of its files, never the header or a quote in
+     * it.
+     */
     static String ofMessage(String text) {
-        return words(Texts.ownWords(text));
+        return words(FileLink.named(Texts.ownWords(text)));
     }
 
     /** Whether the text must be transformed before it is indexed. */

@@ -340,15 +340,16 @@ public final class SqliteChatStore implements ChatStore {
     }
 
     @Override
-    public List<ConversationItem> search(String typed, int limit) {
+    public List<ConversationItem> search(String typed, @Nullable Position before, int limit) {
+        byte[] from = before == null ? LAST_POSITION : Columns.position(before);
         String match = SearchWords.match(typed);
         if (match.isEmpty()) {
             return List.of();
         }
         return ask(() -> {
             words.prepareSearch();
-            List<ConversationItem> found = new ArrayList<>(messages.search(match, limit));
-            found.addAll(directs.search(match, limit));
+            List<ConversationItem> found = new ArrayList<>(messages.search(match, from, limit));
+            found.addAll(directs.search(match, from, limit));
             found.sort(Collections.reverseOrder(Comparator.comparing(ConversationItem::position)));
             return List.copyOf(found.subList(0, Math.min(limit, found.size())));
         });
