@@ -48,7 +48,8 @@ final class MemberMapper {
                     member.since().toEpochMilli(),
                     member.reason(),
                     member.entry(),
-                    announcement(view, member).orElse(null)));
+                    announcement(view, member).orElse(null),
+                    member.planned().equals("restarting")));
         }
         return new Roster(true, members);
     }

@@ -3,12 +3,15 @@ package dev.weft.chat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weft.chat.conversation.ChatView;
 import dev.weft.chat.terminal.DaemonClient;
 import dev.weft.chat.terminal.DaemonException;
 import dev.weft.chat.terminal.FileSaver;
 import dev.weft.chat.web.Await;
+import dev.weft.controlplane.identity.NodeId;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -96,7 +99,10 @@ class MixedVersionsChatTest {
             beta.operate(typo, "edit", "text", "lunch?");
             beta.operate(typo, "react", "emoji", "🎉");
             beta.say(to, "✎ is only a character", typo);
-            beta.operate(beta.say(to, LONG, ""), "delete");
+            String regretted = beta.say(to, LONG, "");
+            beta.operate(regretted, "edit", "text", "in short");
+            awaitSameMessages();
+            beta.operate(regretted, "delete");
         }
         awaitSameMessages();
         List<String> eachTime =
@@ -105,6 +111,36 @@ class MixedVersionsChatTest {
                 .isEqualTo(Stream.of(eachTime, eachTime, eachTime)
                         .flatMap(List::stream)
                         .toList());
+    }
+
+    @Test
+    void previousVersionIsKnownNotToEraseAndGetsAllButWhatWasDeletedBeforeItCame() throws Exception {
+        NodeId old = betaDaemon.ask(chat -> chat.view().members().stream()
+                .filter(member -> member.name().equals("alpha"))
+                .map(ChatView.MemberView::chatId)
+                .findFirst()
+                .orElseThrow());
+        assertThat(betaDaemon.<Boolean>ask(chat -> chat.core().erases(old))).isFalse();
+        assertThat(betaDaemon.<Boolean>ask(chat -> chat.core().erases(gammaDaemon.chatId())))
+                .isTrue();
+        addToRoom(beta, "/v1/rooms", "alpha");
+        process.destroy();
+        assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
+        // More than the false claims after which it stops believing a peer.
+        for (String to : List.of("", "", "", "", "", "alpha", "#vault")) {
+            beta.operate(beta.say(to, "swordfish", ""), "delete");
+            beta.say(to, "sorry", "");
+        }
+        Files.deleteIfExists(folder.resolve("state-" + machine.number).resolve("daemon.json"));
+        process = ChatClient.launch(machine, folder);
+        alpha = ChatClient.ofLaunched(machine, folder);
+        Await.until("alpha has caught up", () -> alpha.shown().size() == 7);
+
+        assertThat(alpha.shown()).containsOnly("sorry");
+        assertThat(ErasureTest.filesWith("swordfish", folder)).isEmpty();
+        assertThat(alpha.get("/v1/status", Map.of()).toString()).doesNotContain("bad-signature", "entries.fork");
+        alpha.say("", "never mind", "");
+        Await.until("beta hears alpha", () -> beta.shown().contains("never mind"));
     }
 
     @Test
@@ -170,6 +206,9 @@ class MixedVersionsChatTest {
         assertThat(upgraded.messages().keySet()).containsExactlyElementsOf(ids);
         assertThat(upgraded.shown()).startsWith(shown.toArray(String[]::new)).hasSize(shown.size() + 260);
         assertThat(upgraded.messages().toString()).doesNotContain("swordfish", "one of many");
+        for (String deleted : List.of("swordfish", "one of many")) {
+            assertThat(ErasureTest.filesWith(deleted, folder)).isEmpty();
+        }
         assertThat(upgraded.get("/v1/search", Map.of("q", "swordfish")).path("items"))
                 .isEmpty();
         assertThat(upgraded.get("/v1/search", Map.of("q", "lunch"))

@@ -22,7 +22,7 @@ public sealed interface ConversationItem {
     sealed interface Message extends ConversationItem {
         MessageId id();
 
-        /** As it was signed; see {@link #content}. */
+        /** As it was signed, unless it was erased; see {@link #content}. */
         String text();
 
         /** By its author's clock. */
@@ -39,6 +39,11 @@ public sealed interface ConversationItem {
             return new Content.Target(authorName, id().shortText());
         }
 
+        /** Whether it was deleted, and only its {@link Stubs stub} is left. */
+        default boolean isErased() {
+            return Stubs.isErased(text());
+        }
+
         default Content content() {
             return ContentCodec.decode(text());
         }
@@ -47,7 +52,7 @@ public sealed interface ConversationItem {
     /**
      * A message to everyone.
      *
-     * @param entry as its author signed it; verified before it was stored
+     * @param entry as its author signed it, or its stub; verified before it was stored
      * @param text the message text
      * @param writtenAtMillis by its author's clock
      * @param storedAtMillis when it was stored here, by this machine's clock
@@ -90,10 +95,21 @@ public sealed interface ConversationItem {
 
         @Override
         public Content.Target asTarget(String authorName) {
+            return targetOf(entry, authorName);
+        }
+
+        /** How an operation names the message in an entry. */
+        public static Content.Target targetOf(Entry entry, String authorName) {
             return new Content.Target(
                     authorName,
-                    id().shortText(),
+                    new MessageId.Group(entry.author(), entry.sequence()).shortText(),
                     OptionalLong.of(Original.of(entry).shortHash()));
+        }
+
+        /** With what is left after an erasure. */
+        public Group erased(String newText, Entry stub) {
+            return new Group(
+                    arrival, stub, newText, writtenAtMillis, storedAtMillis, origin, from, connection, isUnread);
         }
 
         public static Position positionOf(Entry entry) {

@@ -14,7 +14,7 @@ public record Original(long sequence, long shortHash, long time) {
     /** The entry itself, unless it is a copy. */
     public static Original of(Entry entry) {
         return ofCopy(entry, GroupBody.ofStored(entry))
-                .orElseGet(() -> new Original(entry.sequence(), entry.shortHash(), entry.time()));
+                .orElseGet(() -> new Original(entry.sequence(), Stubs.shortHash(entry), entry.time()));
     }
 
     /** Empty if the entry is no copy. */

@@ -1,5 +1,7 @@
 package dev.weft.chat.conversation;
 
+import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.identity.Hashes;
 import dev.weft.controlplane.identity.NodeId;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param storedAtMillis when it was stored here, by this machine's clock
  * @param expiresAtMillis when delivery is abandoned, by the sender's clock; 0 for an incoming message
  * @param text the plaintext
- * @param wire the sealed and signed form, exactly as it goes over the wire
+ * @param wire the sealed and signed form, exactly as it goes over the wire; once erased, its hash, or in a room its
+ *     stub
  * @param state the delivery state; always delivered for an incoming message
  * @param reason explains the state to the user
  * @param receipt the receipt received or issued for it; null when there is none
@@ -48,6 +51,30 @@ public record StoredDirect(
 
     public Position position() {
         return new Position(time, from, isToRoom() ? number : id.high() >>> 1);
+    }
+
+    /** The hash that a receipt names. No sealed message is as short as a hash. */
+    public byte[] wireHash() {
+        return wire.length == Entry.HASH_BYTES ? wire : Hashes.sha256(wire);
+    }
+
+    /** With what is left after an erasure. */
+    public StoredDirect erased(String newText, byte[] newWire) {
+        return new StoredDirect(
+                id,
+                from,
+                to,
+                isOutgoing,
+                time,
+                writtenAtMillis,
+                storedAtMillis,
+                expiresAtMillis,
+                newText,
+                newWire,
+                state,
+                reason,
+                receipt,
+                number);
     }
 
     public StoredDirect moved(DirectState newState, String newReason, byte @Nullable [] newReceipt) {

@@ -25,7 +25,7 @@ public final class TextParts {
     private static final int ZERO_WIDTH_JOINER = 0x200d;
 
     /** No part but the last is this short. */
-    private static final int MIN_CHARACTERS = 400;
+    static final int MIN_CHARACTERS = 400;
 
     private TextParts() {}
 

@@ -17,8 +17,9 @@ import java.util.Optional;
  *
  * @param key Ed25519
  * @param seal X25519
+ * @param erases whether it erases deleted messages and takes stubs, which 0.8 does not
  */
-public record Announcement(PublicKey32 key, PublicKey32 seal) {
+public record Announcement(PublicKey32 key, PublicKey32 seal, boolean erases) {
     /** Name of the service that carries it. */
     public static final String SERVICE = "chat";
 
@@ -28,6 +29,11 @@ public record Announcement(PublicKey32 key, PublicKey32 seal) {
     private static final String ROOMS = "3";
 
     private static final byte[] DOMAIN = "weft-chat-announcement-1\0".getBytes(StandardCharsets.US_ASCII);
+
+    /** That of a chat of this version. */
+    public Announcement(PublicKey32 key, PublicKey32 seal) {
+        this(key, seal, true);
+    }
 
     public NodeId chatId() {
         return NodeId.of(key);
@@ -47,7 +53,9 @@ public record Announcement(PublicKey32 key, PublicKey32 seal) {
                 "proof",
                 Base64.getEncoder().encodeToString(proof),
                 "rooms",
-                ROOMS);
+                ROOMS,
+                "erases",
+                "1");
     }
 
     /** Reads the attributes that a member announces; empty when they are not complete, not valid or not its own. */
@@ -56,7 +64,8 @@ public record Announcement(PublicKey32 key, PublicKey32 seal) {
         try {
             Announcement read = new Announcement(
                     PublicKey32.parse(attributes.getOrDefault("key", "")),
-                    PublicKey32.parse(attributes.getOrDefault("seal", "")));
+                    PublicKey32.parse(attributes.getOrDefault("seal", "")),
+                    attributes.containsKey("erases"));
             byte[] proof = Base64.getDecoder().decode(attributes.getOrDefault("proof", ""));
             boolean isOwn = PROTOCOL.equals(attributes.get("protocol"))
                     && crypto.verify(read.key, proven(network, member, read.seal), proof);

@@ -221,6 +221,11 @@ public final class ChatCore {
         return parts.additions;
     }
 
+    /** Whether a chat erases what is deleted. One of version 0.8 only hides it, and one that is not known here may. */
+    public boolean erases(NodeId chatId) {
+        return chatId.equals(context.self) || parts.peers.erases(chatId);
+    }
+
     /** The user's notification preferences. */
     public Preferences preferences() {
         return parts.attention.preferences();
@@ -255,6 +260,7 @@ public final class ChatCore {
         if (now.millis() >= housekeepingAt) {
             housekeepingAt = now.millis() + HOUSEKEEPING_MILLIS;
             parts.retention.age(now);
+            parts.rosterChanges.noteOverdue(now);
             parts.changed();
         }
     }
@@ -286,6 +292,7 @@ public final class ChatCore {
         }
         parts.rooms.runDueWork(now);
         parts.additions.processStep();
+        parts.eraser.processStep(now);
         parts.attention.processStep(now);
         parts.files.processStep(now);
         context.noteAge(now);

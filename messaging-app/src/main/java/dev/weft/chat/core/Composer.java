@@ -15,8 +15,10 @@ import dev.weft.chat.text.FileLink;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.time.Moment;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * Writes this chat's messages. An operation names its target by id and carries none of its text. Each call writes all
@@ -68,7 +70,7 @@ public final class Composer {
 
     /**
      * Replaces the words of a text, given any of its parts; its files stay. The new words usually repeat most of the
-     * old ones, so in a room they go only to the members who can read the original.
+     * old ones, so in a room they go only to the members who can read the original, and are in the room now.
      */
     public List<Message> edit(Message part, String words) throws ChatRefusedException {
         List<Message> whole = ownText(part);
@@ -85,8 +87,12 @@ public final class Composer {
                         .flatMap(each -> FileLink.in(each.text()).stream())
                         .toList());
         List<Draft> drafts = new ArrayList<>();
+        Content.Target target = parts.targets.naming(first);
+        if (isInRoom(first)) {
+            target = target.noted(HexFormat.of().toHexDigits(context.nextTime(now)));
+        }
         drafts.add(new Draft(
-                TextParts.of(operation(Content.Kind.EDIT, first, text)),
+                TextParts.of(new Content(Content.Kind.EDIT, target, text)),
                 OptionalLong.of(first.position().time())));
         drafts.addAll(deletions(later));
         return write(Scope.of(first), drafts);
@@ -97,11 +103,35 @@ public final class Composer {
         return write(Scope.of(part), deletions(ownText(part)));
     }
 
-    /** One deletion for each part, because earlier versions treat the parts as separate messages. */
+    /**
+     * One deletion for each part, copy and edit, with the digest of its stub. In a room it has the time of its target,
+     * and so the same readers.
+     */
     private List<Draft> deletions(List<Message> messages) {
         return messages.stream()
-                .map(each -> draft(operation(Content.Kind.DELETION, each, "")))
+                .flatMap(this::withEdits)
+                .flatMap(each -> parts.targets.withCopies(each).stream())
+                .map(each -> new Draft(
+                        TextParts.of(new Content(
+                                Content.Kind.DELETION,
+                                each.asTarget(parts.peers.nameOf(context.self)).noted(Eraser.digest(each)),
+                                "")),
+                        OptionalLong.of(each.position().time())))
                 .toList();
+    }
+
+    /** Nobody passes a direct message on, so its edits need no deletions of their own. */
+    private Stream<Message> withEdits(Message message) {
+        Stream<Message> edits = parts.additions.changesOf(message).stream()
+                .flatMap(change -> change.carriers().stream())
+                .flatMap(id -> context.message(id).stream());
+        return Stream.concat(
+                Stream.of(message), edits.filter(edit -> edit instanceof ConversationItem.Group || isInRoom(edit)));
+    }
+
+    private static boolean isInRoom(Message message) {
+        return message instanceof ConversationItem.Direct direct
+                && direct.message().isToRoom();
     }
 
     private List<Message> ownText(Message part) throws ChatRefusedException {

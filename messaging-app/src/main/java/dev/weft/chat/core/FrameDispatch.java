@@ -2,6 +2,7 @@ package dev.weft.chat.core;
 
 import dev.weft.chat.conversation.ChatLimits;
 import dev.weft.chat.conversation.Origin;
+import dev.weft.chat.conversation.Stubs;
 import dev.weft.chat.core.frame.Frame;
 import dev.weft.chat.core.frame.FrameCodec;
 import dev.weft.chat.core.group.GroupIntake;
@@ -14,6 +15,7 @@ import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.time.Moment;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -162,8 +164,10 @@ final class FrameDispatch {
      * A bad entry discredits the peer as a source but keeps the connection open, as the peer may only be relaying it.
      */
     private void entries(Connection connection, Frame.Entries answer, Moment now) {
-        List<Entry> given = parts.pulls.answered(connection, answer);
+        List<Entry> given = new ArrayList<>(parts.pulls.answered(connection, answer));
         given.forEach(parts.signatures::came);
+        // A stub is accepted on account of its deletion, which has a higher number.
+        given.sort(Comparator.comparing(entry -> Stubs.isStub(entry.wire())));
         for (Entry entry : given) {
             if (entry.author().equals(context.self)) {
                 returned(connection, entry, now);
@@ -200,6 +204,7 @@ final class FrameDispatch {
             }
             // The peer does hold what it reported, and must remain a source for the author's other entries.
             case MISFIT -> parts.changed();
+            case UNBACKED -> connection.removeHeld(author, entry.sequence(), entry.sequence(), false);
             case NOBODYS, FORGED -> parts.pulls.rejectEntry(connection, entry);
         }
     }

@@ -53,17 +53,19 @@ final class Parts {
     final Targets targets;
     final Additions additions;
     final Rooms rooms;
+    final Eraser eraser;
     final FileExchange files;
 
     /** Whether the local messages, or those that peers report, have changed since the last check. */
     private boolean isChanged = true;
 
     Parts(CoreContext context, StoredState state, Moment now) {
+        eraser = new Eraser(context, this);
         feeds = new Feeds(context.store, state);
         peers = new Peers(context, state);
         parents = new Parents(context, feeds, peers);
         signatures = new Signatures(context, feeds);
-        intake = new GroupIntake(context, feeds, peers, parents, signatures);
+        intake = new GroupIntake(context, feeds, peers, parents, signatures, eraser::backing);
         marks = new DeliveryMarks(context, feeds, state);
         haves = new Haves(context, feeds, connections);
         retention = new Retention(context, feeds, marks, haves);
@@ -80,7 +82,7 @@ final class Parts {
         targets = new Targets(context, peers, feeds);
         additions = new Additions(context, targets);
         attention = new Notifier(context, targets, additions, state.preferences(), views::self);
-        rooms = new Rooms(context, peers, connections);
+        rooms = new Rooms(context, peers, connections, eraser::backing);
         files = new FileExchange(context, connections, this::mayRead);
     }
 

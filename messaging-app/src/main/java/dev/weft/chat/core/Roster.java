@@ -26,6 +26,7 @@ public record Roster(boolean isAgentReachable, List<Member> members) {
      * @param reason the agent's explanation of the status; may be empty
      * @param entry the agent's reference to the entry that caused the status; may be empty
      * @param chat its chat announcement, read by {@link Announcement#read}; null when it has none
+     * @param isRestarting whether its agent has given notice that it will be right back
      */
     public record Member(
             NodeId id,
@@ -34,7 +35,20 @@ public record Roster(boolean isAgentReachable, List<Member> members) {
             long sinceMillis,
             String reason,
             String entry,
-            @Nullable Announcement chat) {
+            @Nullable Announcement chat,
+            boolean isRestarting) {
+        /** A member that has given no notice. */
+        public Member(
+                NodeId id,
+                String name,
+                MemberStatus status,
+                long sinceMillis,
+                String reason,
+                String entry,
+                @Nullable Announcement chat) {
+            this(id, name, status, sinceMillis, reason, entry, chat, false);
+        }
+
         /** A member whose state counts from the moment that it is reported. */
         public Member(
                 NodeId id, String name, MemberStatus status, String reason, String entry, @Nullable Announcement chat) {

@@ -15,7 +15,9 @@ import dev.weft.controlplane.time.Moment;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -25,9 +27,17 @@ final class RosterChanges {
     /** The most members that are tracked; any others are ignored. */
     private static final int MAX_MEMBERS = 2 * ChatLimits.MAX_AUTHORS;
 
+    /** A restart that takes longer is an absence. The agent waits as long before it alerts anybody. */
+    private static final long RESTART_MILLIS = 60_000;
+
     private final CoreContext context;
     private final Peers peers;
     private final ToLongFunction<NodeId> lastGiven;
+
+    /** The absent members whose absence is not shown yet; at most {@link #MAX_MEMBERS}. */
+    private final Map<NodeId, Restart> restarts = new TreeMap<>();
+
+    private record Restart(Roster.Member member, long untilMillis) {}
 
     /** @param lastGiven the hybrid time of the latest thing that a chat is known here to have been given */
     RosterChanges(CoreContext context, Peers peers, ToLongFunction<NodeId> lastGiven) {
@@ -47,6 +57,16 @@ final class RosterChanges {
             take(member, isFirst, now);
             if (member.status() == MemberStatus.REVOKED) {
                 revoke(member, before == null || before.status() != MemberStatus.REVOKED, now);
+            }
+        }
+    }
+
+    /** Shows the absence of those that have not come back from a restart. */
+    void noteOverdue(Moment now) {
+        for (Restart restart : List.copyOf(restarts.values())) {
+            if (now.millis() >= restart.untilMillis) {
+                restarts.remove(restart.member.id());
+                note(restart.member, Change.FAILED, restart.member.reason(), now);
             }
         }
     }
@@ -101,7 +121,10 @@ final class RosterChanges {
         MemberStatus shown = before == null || isNameless(before.member(), before.name()) ? null : before.status();
         Change change =
                 isFirst || isSelf || isNameless(member.id(), member.name()) ? null : change(shown, member.status());
-        if (change != null) {
+        boolean wasRestarting = member.status() != MemberStatus.DEAD && restarts.remove(member.id()) != null;
+        if (change == Change.FAILED && member.isRestarting()) {
+            restarts.put(member.id(), new Restart(member, now.millis() + RESTART_MILLIS));
+        } else if (change != null && !(change == Change.BACK && wasRestarting)) {
             note(member, change, member.reason(), now);
         }
         NodeId former = before == null ? null : before.chatId();
@@ -141,7 +164,8 @@ final class RosterChanges {
                 member.id(),
                 member.name(),
                 false,
-                known == null ? 0 : known.highestStart());
+                known == null ? 0 : known.highestStart(),
+                chat.erases());
         if (!now.equals(known)) {
             peers.put(now);
         }
@@ -181,7 +205,8 @@ final class RosterChanges {
                         peer.member(),
                         peer.name(),
                         true,
-                        peer.highestStart())));
+                        peer.highestStart(),
+                        peer.erases())));
     }
 
     private static boolean isNameless(NodeId member, String name) {

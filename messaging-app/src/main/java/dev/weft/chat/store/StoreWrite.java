@@ -20,6 +20,7 @@ public sealed interface StoreWrite {
         PEER_KNOWN,
         MEMBER_KNOWN,
         ITEM_ADDED,
+        ERASED,
         DIRECT_MOVED,
         FEED_DROPPED,
         FORKED,
@@ -54,6 +55,7 @@ public sealed interface StoreWrite {
      * @param name that member's name
      * @param isReplaced whether its member has announced another key since
      * @param highestStart the highest start number seen from it
+     * @param erases whether it announces that it erases deleted messages, which 0.8 does not
      */
     record PeerKnown(
             NodeId chatId,
@@ -62,7 +64,8 @@ public sealed interface StoreWrite {
             NodeId member,
             String name,
             boolean isReplaced,
-            long highestStart)
+            long highestStart,
+            boolean erases)
             implements StoreWrite {
         @Override
         public Kind kind() {
@@ -92,6 +95,17 @@ public sealed interface StoreWrite {
         }
     }
 
+    /**
+     * Replaces the text and the wire form of a stored message by those of its stub, and forgets who has its files. The
+     * store keeps no trace of the former ones.
+     */
+    record Erased(MessageId id, String text, byte[] wire) implements StoreWrite {
+        @Override
+        public Kind kind() {
+            return Kind.ERASED;
+        }
+    }
+
     /** Changes the state of a direct message; the receipt arrives only once. */
     record DirectMoved(MessageId.Direct id, DirectState state, String reason, byte @Nullable [] receipt)
             implements StoreWrite {
@@ -113,10 +127,10 @@ public sealed interface StoreWrite {
     }
 
     /**
-     * Stores the conflicting entry as proof that an author signed two with the same number. Only the first proof per
-     * author is kept.
+     * Records that an author signed two entries with the same number. Of the other entry only the hash is kept, since
+     * its text may be deleted; only the first record per author counts.
      */
-    record Forked(NodeId author, long sequence, byte[] otherWire) implements StoreWrite {
+    record Forked(NodeId author, long sequence, byte[] otherHash) implements StoreWrite {
         @Override
         public Kind kind() {
             return Kind.FORKED;

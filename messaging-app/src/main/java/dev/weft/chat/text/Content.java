@@ -39,8 +39,27 @@ public record Content(Kind kind, Target target, String words) {
     public record Target(String author, String reference, OptionalLong shortHash) {
         public static final Target NONE = new Target("", "");
 
+        private static final String NOTE = " #";
+
+        /** Leaves room in a header for a note of 32 digits. */
+        private static final int MAX_NOTED_AUTHOR = 46;
+
         public Target(String author, String reference) {
             this(author, reference, OptionalLong.empty());
+        }
+
+        /** With hexadecimal digits after the author's name, the one place in a header where 0.8 accepts anything. */
+        public Target noted(String digits) {
+            return new Target(
+                    author.substring(0, Math.min(author.length(), MAX_NOTED_AUTHOR)) + NOTE + digits,
+                    reference,
+                    shortHash);
+        }
+
+        /** What {@link #noted} was given; empty if there is no note. */
+        public String note() {
+            int start = author.lastIndexOf(NOTE);
+            return start < 0 ? "" : author.substring(start + NOTE.length());
         }
 
         /** The same message under the id of a copy. */

@@ -25,6 +25,7 @@ public final class ContentCodec {
 
     private static final String DELETION = "✕ taken back";
     private static final String NO_QUOTE = "…";
+
     private static final Pattern HEADER =
             Pattern.compile("> ([^\\n(]{1,80}) \\(([a-z2-7]{8}/[1-9][0-9]{0,12}|[0-9a-f]{32})\\): ([^\\n]{0,1000})\\n");
     private static final Pattern HASH = Pattern.compile(NO_QUOTE + "#([0-9a-f]{16})");
@@ -88,6 +89,12 @@ public final class ContentCodec {
         return header(text)
                 .map(header -> header.group(3))
                 .filter(quote -> !quote.equals(NO_QUOTE) && !HASH.matcher(quote).matches());
+    }
+
+    /** A text field without its words. An edit keeps its header, and so stays hidden; any other gets the padding. */
+    public static String emptied(String text, String padding) {
+        Content content = decode(text);
+        return content.isEdit() ? encode(new Content(Content.Kind.EDIT, content.target(), "")) : ESCAPE + padding;
     }
 
     private static Optional<Matcher> header(String text) {

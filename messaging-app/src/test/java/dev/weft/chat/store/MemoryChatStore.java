@@ -10,6 +10,7 @@ import dev.weft.chat.conversation.Preferences;
 import dev.weft.chat.conversation.Ranges;
 import dev.weft.chat.conversation.Scope;
 import dev.weft.chat.conversation.StoredDirect;
+import dev.weft.chat.core.group.GroupIntake;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.ArrayList;
@@ -134,6 +135,8 @@ public final class MemoryChatStore implements ChatStore {
             members.put(member.member(), member);
         } else if (write instanceof StoreWrite.ItemAdded added) {
             add(added.item());
+        } else if (write instanceof StoreWrite.Erased erased) {
+            erase(erased);
         } else if (write instanceof StoreWrite.DirectMoved moved) {
             move(moved);
         } else if (write instanceof StoreWrite.FeedDropped dropped) {
@@ -184,6 +187,24 @@ public final class MemoryChatStore implements ChatStore {
         }
         if (isSecond) {
             throw new IllegalStateException(item.key() + " is stored already");
+        }
+    }
+
+    private void erase(StoreWrite.Erased erased) {
+        evidence.removeIf(line -> line.message().equals(erased.id())
+                && (line.what() == Evidence.What.FILE_STORED || line.what() == Evidence.What.FILE_REMOVED));
+        if (erased.id() instanceof MessageId.Group id) {
+            feed(id.author())
+                    .computeIfPresent(
+                            id.sequence(),
+                            (sequence, item) -> item.erased(
+                                    erased.text(),
+                                    GroupIntake.read(erased.wire()).orElseThrow()));
+        } else {
+            directs.computeIfPresent(
+                    (MessageId.Direct) erased.id(),
+                    (id, item) -> new ConversationItem.Direct(
+                            item.arrival(), item.message().erased(erased.text(), erased.wire()), item.isUnread()));
         }
     }
 

@@ -12,6 +12,7 @@ import dev.weft.chat.conversation.Ranges;
 import dev.weft.chat.conversation.Room;
 import dev.weft.chat.conversation.Scope;
 import dev.weft.chat.conversation.StoredDirect;
+import dev.weft.chat.conversation.Stubs;
 import dev.weft.chat.store.sqlite.SqliteChatStore;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.feed.Entry;
@@ -93,6 +94,9 @@ class SameAsMemoryTest {
             }
             case 9 -> {
                 MessageId id = anyId(samples);
+                if (id instanceof MessageId.Direct && samples.random.nextBoolean()) {
+                    return new StoreWrite.Erased(id, Stubs.textFor("text"), new byte[] {3});
+                }
                 return id instanceof MessageId.Direct direct
                         ? new StoreWrite.DirectMoved(
                                 direct,
@@ -128,7 +132,8 @@ class SameAsMemoryTest {
                         author.id,
                         "name" + samples.random.nextInt(9),
                         samples.random.nextBoolean(),
-                        samples.random.nextInt(50));
+                        samples.random.nextInt(50),
+                        samples.random.nextBoolean());
             }
             case 13 -> {
                 return new StoreWrite.MemberKnown(

@@ -6,6 +6,7 @@ import dev.weft.chat.conversation.GroupBody;
 import dev.weft.chat.conversation.Ranges;
 import dev.weft.chat.conversation.Scope;
 import dev.weft.chat.conversation.StoredDirect;
+import dev.weft.chat.conversation.Stubs;
 import dev.weft.chat.core.frame.Receipt;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.feed.Entry;
@@ -81,13 +82,13 @@ public final class StoreOracles {
                     where + " shows " + group.key() + " after number " + before);
             Entry previous = kept.get(new EntryRef(entry.author(), entry.sequence() - 1));
             require(
-                    previous == null || !isHonest.test(entry.author()) || entry.follows(previous),
+                    previous == null || !isHonest.test(entry.author()) || Stubs.follows(entry, previous),
                     where + " keeps " + group.key() + ", which does not follow the one before it");
             for (GroupBody.Parent parent : parents(entry)) {
                 EntryRef ref = new EntryRef(parent.author(), parent.sequence());
                 Entry held = kept.get(ref);
                 require(
-                        held == null || held.shortHash() != parent.shortHash() || shown.contains(ref),
+                        held == null || Stubs.shortHash(held) != parent.shortHash() || shown.contains(ref),
                         where + " shows " + group.key() + " before " + ref + ", on which it builds");
             }
             shown.add(entry.ref());
@@ -128,7 +129,7 @@ public final class StoreOracles {
                 String what = where + " says delivered of " + message.id();
                 require(stored != null && !stored.isOutgoing(), what + ", which its receiver has not");
                 require(
-                        stored != null && Arrays.equals(stored.wire(), message.wire()),
+                        stored != null && Arrays.equals(stored.wireHash(), message.wireHash()),
                         what + ", of which its receiver has something else");
                 byte[] receipt = message.receipt();
                 require(
@@ -197,7 +198,7 @@ public final class StoreOracles {
     public static List<String> order(ChatStore store, Predicate<Entry> isWanted) {
         return groups(store).stream()
                 .filter(group -> isWanted.test(group.entry()))
-                .map(group -> group.key() + " " + group.entry().shortHash() + " " + group.text())
+                .map(group -> group.key() + " " + Stubs.shortHash(group.entry()) + " " + group.text())
                 .toList();
     }
 

@@ -191,7 +191,10 @@ final class ChatConvergence {
             checkDirects(machine);
             ShownOracle oracle = new ShownOracle(world, machine);
             oracle.check();
-            good.stream().filter(other -> !other.equals(machine)).forEach(oracle::checkAtRest);
+            good.stream().filter(other -> !other.equals(machine)).forEach(other -> {
+                oracle.checkAtRest(other);
+                new RoomOracle(world).check(machine, other);
+            });
             new GapOracle(world).check(machine);
             StoreOracles.checkFeeds("on " + machine + ": it", machine.disk, this::writesOnce);
         }

@@ -1,6 +1,8 @@
 package dev.weft.simulator.chat;
 
 import dev.weft.chat.conversation.ChatIdentity;
+import dev.weft.chat.conversation.ConversationItem.Message;
+import dev.weft.chat.conversation.Scope;
 import dev.weft.chat.core.ChatCore;
 import dev.weft.chat.core.step.ChatConfig;
 import dev.weft.chat.store.MemoryChatStore;
@@ -69,6 +71,8 @@ final class ChatMachine {
     /** Frames that a malicious machine has seen and may replay. */
     final List<byte[]> overheard = new ArrayList<>();
 
+    final ReadOracle reading = new ReadOracle(this);
+
     final List<SimulatedConnection.End> ends = new ArrayList<>();
     long lastConnection;
     /** The core has received input for which no step has been taken yet. */
@@ -104,6 +108,14 @@ final class ChatMachine {
 
     NodeId chatId() {
         return identity.chatId();
+    }
+
+    /** All on its disk, in the order of the conversation. */
+    List<Message> messages() {
+        return disk.all(Scope.ALL).stream()
+                .filter(Message.class::isInstance)
+                .map(Message.class::cast)
+                .toList();
     }
 
     boolean isRunning() {

@@ -10,6 +10,8 @@ import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.conversation.Origin;
 import dev.weft.chat.conversation.Scope;
 import dev.weft.chat.conversation.StoredDirect;
+import dev.weft.chat.conversation.Stubs;
+import dev.weft.chat.conversation.Texts;
 import dev.weft.chat.core.group.GroupIntake;
 import dev.weft.chat.core.step.ChatStep;
 import dev.weft.chat.core.step.Notice;
@@ -32,11 +34,13 @@ final class ChatOracles {
     private final ChatWorld world;
     private final ChatTruth truth;
     private final GapOracle gaps;
+    private final ErasureOracle erasure;
 
     ChatOracles(ChatWorld world) {
         this.world = world;
         this.truth = world.truth;
         this.gaps = new GapOracle(world);
+        this.erasure = new ErasureOracle(world);
     }
 
     /** Runs after each transaction. */
@@ -61,6 +65,10 @@ final class ChatOracles {
                         id,
                         "which that one never stored");
             }
+        }
+        if (!machine.isBad) {
+            erasure.checkStore(machine, writes);
+            machine.reading.check(world.truth, writes);
         }
     }
 
@@ -169,7 +177,7 @@ final class ChatOracles {
                 GroupIntake.bodyOf(entry).map(GroupBody::parents).orElse(List.of())) {
             machine.disk
                     .entry(parent.author(), parent.sequence())
-                    .filter(held -> held.shortHash() == parent.shortHash())
+                    .filter(held -> Stubs.shortHash(held) == parent.shortHash())
                     .ifPresent(
                             held -> require(held.time() < entry.time(), machine, "shows", entry, "before its parent"));
         }
@@ -183,15 +191,18 @@ final class ChatOracles {
         StoredDirect sent = truth.directs.get(message.id());
         if (world.isGood(message.from())) {
             boolean isGenuine = sent != null
-                    && Arrays.equals(sent.wire(), message.wire())
-                    && sent.text().equals(message.text())
+                    && Arrays.equals(sent.wireHash(), message.wireHash())
+                    && (sent.text().equals(message.text())
+                            || Stubs.isErased(sent.text())
+                            || Stubs.isErased(message.text()))
                     && sent.to().equals(machine.chatId());
             require(isGenuine, machine, "shows a direct message that was not written so", message.id());
             long shown = machine.disk.all(Scope.with(message.from())).stream()
                     .filter(item -> item instanceof ConversationItem.Direct direct
                             && direct.message().text().equals(message.text()))
                     .count();
-            require(shown == 1, machine, "shows a direct message", shown, "times:", message.text());
+            boolean hasWords = !Texts.ownWords(message.text()).isEmpty();
+            require(shown == 1 || !hasWords, machine, "shows a direct message", shown, "times:", message.text());
         }
     }
 
@@ -215,7 +226,7 @@ final class ChatOracles {
         for (long sequence = held.first(); sequence <= held.last(); sequence++) {
             require(
                     machine.disk.item(new MessageId.Group(machine.chatId(), sequence)).stream()
-                            .allMatch(item -> truth.wasOnDisk(held.peer(), ChatTruth.Said.of((Message) item))),
+                            .allMatch(item -> truth.wasOnDisk(held.peer(), truth.said((Message) item))),
                     machine,
                     "says that a peer has message",
                     sequence,

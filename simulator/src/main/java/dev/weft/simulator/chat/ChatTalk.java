@@ -9,12 +9,15 @@ import dev.weft.chat.core.Composer;
 import dev.weft.chat.core.rooms.Rooms;
 import dev.weft.chat.text.Content;
 import dev.weft.controlplane.time.Moment;
+import dev.weft.simulator.chat.ChatTruth.Said;
 import java.util.HashSet;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Simulates users who write messages. Every text is unique. */
+/** Simulates users who write, delete and read messages. Every text is unique. */
 final class ChatTalk {
+    private static final int LINES_IN_VIEW = 4;
+
     private final ChatWorld world;
     private final ChatMachines machines;
     private final RandomGenerator random;
@@ -37,6 +40,36 @@ final class ChatTalk {
 
     private void write() {
         write(world.anyMachine(), random.nextInt(3) == 0);
+        if (random.nextInt(5) == 0) {
+            read(world.anyMachine());
+        }
+    }
+
+    /** The user looks at a few lines anywhere in the conversation, or marks all up to them as read. */
+    private void read(ChatMachine machine) {
+        if (!machine.isRunning() || machine.pausedUntil > world.now()) {
+            return;
+        }
+        machines.event(machine, () -> {
+            List<Message> all = machine.messages();
+            int end = random.nextInt(all.size() + 1);
+            if (end > 0 && random.nextInt(8) == 0) {
+                machine.reading.saw(all.subList(0, end));
+                machine.core().markRead(Scope.ALL, all.get(end - 1).position(), world.clock(machine));
+            } else {
+                List<Message> shown = all.subList(Math.max(0, end - LINES_IN_VIEW), end);
+                machine.reading.saw(shown);
+                machine.core().markShown(shown.stream().map(Message::id).toList(), world.clock(machine));
+            }
+        });
+    }
+
+    private String words(String kind) {
+        return kind + " " + written++ + ".";
+    }
+
+    private void said(Message message) {
+        world.truth.typed(message, message);
     }
 
     void write(ChatMachine machine, boolean isDirect) {
@@ -49,41 +82,71 @@ final class ChatTalk {
     private void write(ChatMachine machine, boolean isDirect, ChatMachine to) {
         try {
             Moment now = world.clock(machine);
-            int kind = machine.isBad ? -1 : random.nextInt(8);
-            if (kind == 0) {
+            int kind = machine.isBad ? -1 : random.nextInt(12);
+            if (kind >= 9) {
                 writeToRoom(machine, to, now);
+            } else if (kind == 0 || kind == 8) {
+                change(machine, now);
             } else if (kind == 1 || kind == 2) {
                 operate(machine, now);
             } else if (isDirect) {
-                machine.core().sendDirect(to.chatId(), "direct " + written++, now);
+                said(machine.core().sendDirect(to.chatId(), words("direct"), now));
                 world.report.directs++;
             } else {
-                machine.core().sendGroup("group " + written++, now);
+                said(machine.core().sendGroup(words("group"), now));
                 world.report.groups++;
             }
-            if (random.nextInt(20) == 0) {
-                List<ConversationItem> items = machine.disk.all(Scope.ALL);
-                if (!items.isEmpty()) {
-                    machine.core()
-                            .markRead(Scope.ALL, items.get(items.size() - 1).position(), now);
-                }
-            }
+
         } catch (ChatRefusedException e) {
             world.report.refused++;
         }
     }
 
-    /** Makes a room, or adds a machine's present chat to one, and writes there. */
+    /** Makes a room, or adds a machine's present chat to one or removes it, and writes there. */
     private void writeToRoom(ChatMachine machine, ChatMachine with, Moment now) throws ChatRefusedException {
         Rooms rooms = machine.core().rooms();
-        Room room = rooms.all().stream().findFirst().orElse(null);
+        Room room = rooms.all().stream()
+                .filter(each -> each.isMember(machine.chatId()))
+                .findFirst()
+                .orElse(null);
         if (room == null) {
             room = rooms.make("room " + written++, List.of(with.chatId()), now);
             world.truth.rooms.put(room.id(), new HashSet<>(List.of(machine, with)));
         } else if (!room.isMember(with.chatId()) && random.nextBoolean()) {
             rooms.add(room.id(), List.of(with.chatId()), now);
+        } else if (room.isMember(with.chatId()) && random.nextInt(5) == 0) {
+            rooms.remove(room.id(), with.chatId(), now);
+            world.truth.rooms.getOrDefault(room.id(), new HashSet<>()).remove(with);
         }
-        machine.core().sendDirect(room.id(), "in a room " + written++, now);
+        said(machine.core().sendDirect(room.id(), words("in a room"), now));
+    }
+
+    /** Deletes or edits one of the machine's own messages, in any conversation. */
+    private void change(ChatMachine machine, Moment now) throws ChatRefusedException {
+        List<Message> own = machine.messages().stream()
+                .filter(message -> message.author().equals(machine.chatId())
+                        && !message.content().isAddition()
+                        && !message.isErased())
+                .toList();
+        if (own.isEmpty()) {
+            return;
+        }
+        Message target = own.get(own.size() - 1 - random.nextInt(Math.min(own.size(), 6)));
+        if (random.nextBoolean()) {
+            edit(machine, target, now);
+            return;
+        }
+        for (Message deletion : machine.core().composer(now).delete(target)) {
+            if (deletion.content().target().key().equals(target.asTarget("").key())) {
+                world.truth.deleted(target, deletion);
+            }
+        }
+    }
+
+    private void edit(ChatMachine machine, Message target, Moment now) throws ChatRefusedException {
+        Message edit = machine.core().composer(now).edit(target, words("edit")).get(0);
+        world.truth.targets.put(Said.of(edit), Said.of(target));
+        world.truth.typed(edit, target);
     }
 
     /** Replies to, reacts to or edits one of the newest messages to everyone. */
@@ -98,11 +161,18 @@ final class ChatTalk {
         }
         Composer composer = machine.core().composer(now);
         String emoji = Content.EMOJI.get((int) (written++ % Content.EMOJI.size()));
-        List<Message> operation = random.nextInt(3) == 0
-                ? composer.react(target, emoji)
-                : target.author().equals(machine.chatId())
-                        ? composer.edit(target, "edit " + written)
-                        : composer.reply(Scope.GROUP, target, List.of("reply " + written));
-        world.truth.targets.put(ChatTruth.Said.of(operation.get(0)), ChatTruth.Said.of(target));
+        boolean reacts = random.nextInt(3) == 0;
+        if (!reacts && target.author().equals(machine.chatId())) {
+            edit(machine, target, now);
+            return;
+        }
+        Message operation = (reacts
+                        ? composer.react(target, emoji)
+                        : composer.reply(Scope.GROUP, target, List.of(words("reply"))))
+                .get(0);
+        world.truth.targets.put(Said.of(operation), world.truth.said(target));
+        if (!reacts) {
+            said(operation);
+        }
     }
 }

@@ -5,6 +5,7 @@ import dev.weft.chat.conversation.GroupBody;
 import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.conversation.Ranges;
 import dev.weft.chat.conversation.StoredDirect;
+import dev.weft.chat.conversation.Stubs;
 import dev.weft.chat.core.frame.DirectMessage;
 import dev.weft.chat.core.frame.Frame;
 import dev.weft.chat.core.frame.FrameCodec;
@@ -47,7 +48,8 @@ final class ChatTraitor {
             if (own.frame() instanceof Frame.Entries entries && !entries.wires().isEmpty()) {
                 List<byte[]> wires = new ArrayList<>(entries.wires());
                 int at = world.random.nextInt(wires.size());
-                wires.set(at, alter(wires.get(at), world.random));
+                wires.set(
+                        at, world.random.nextInt(3) == 0 ? censor(wires.get(at)) : alter(wires.get(at), world.random));
                 if (at + 1 < wires.size()) {
                     wires.set(at + 1, following(wires.get(at), wires.get(at + 1), world));
                 }
@@ -61,6 +63,12 @@ final class ChatTraitor {
         } catch (MalformedException e) {
             throw new AssertionError(e);
         }
+    }
+
+    /** Passes a message off as deleted. */
+    private static byte[] censor(byte[] wire) throws MalformedException {
+        Entry entry = Entry.decode(wire, ChatLimits.MAX_ENTRY_BYTES);
+        return Stubs.of(entry, Stubs.textFor(GroupBody.ofStored(entry).text())).wire();
     }
 
     /** Changes only the entry's text. */

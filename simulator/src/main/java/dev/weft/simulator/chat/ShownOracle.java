@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Holds what one honest machine shows against what the users did and what the other stores hold. */
 final class ShownOracle {
@@ -37,11 +38,9 @@ final class ShownOracle {
     }
 
     private Map<Said, List<Message>> messagesOf(ChatMachine holder) {
-        return holder.disk.all(Scope.ALL).stream()
-                .filter(Message.class::isInstance)
-                .map(Message.class::cast)
+        return holder.messages().stream()
                 .filter(message -> world.isGood(message.author()))
-                .collect(Collectors.groupingBy(Said::of, LinkedHashMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(world.truth::said, LinkedHashMap::new, Collectors.toList()));
     }
 
     /** Each message is shown once, with the replies, edits and reactions that were meant for it and no others. */
@@ -53,8 +52,8 @@ final class ShownOracle {
                     copies.stream().filter(copy -> !targets.isDuplicate(copy)).count();
             require(shown == 1, machine, "shows", said, shown, "times");
             Said meant = world.truth.targets.get(said);
-            if (meant != null) {
-                Optional<Said> found = targets.of(copies.get(0)).map(Said::of);
+            if (meant != null && copies.stream().noneMatch(Message::isErased)) {
+                Optional<Said> found = targets.of(copies.get(0)).map(world.truth::said);
                 require(
                         found.equals(Optional.of(meant).filter(held::containsKey)),
                         machine,
@@ -72,6 +71,9 @@ final class ShownOracle {
 
     private void checkAdditions(Message message, List<Message> operations) {
         Set<String> meant = new TreeSet<>();
+        if (message.isErased() && !message.content().isEdit()) {
+            meant.add(" by " + message.author());
+        }
         for (Message operation : operations) {
             String addition = operation.content().words() + " by " + operation.author();
             if (operation.content().isAddition() && !meant.remove(addition)) {
@@ -87,7 +89,10 @@ final class ShownOracle {
         require(shown.equals(meant), machine, "shows", Said.of(message), "with", shown, "and not with", meant);
     }
 
-    /** Once all is calm, a peer has this machine's messages unless it keeps none so old, and the marks say so. */
+    /**
+     * Once all is calm, a peer has this machine's messages unless it keeps none so old, and the marks say so. A deleted
+     * message that a lost one displaces is not sent again.
+     */
     void checkAtRest(ChatMachine peer) {
         Set<Said> there = messagesOf(peer).keySet();
         held.forEach((said, copies) -> {
@@ -99,7 +104,9 @@ final class ShownOracle {
                 boolean isMarked = machine.disk.heldElsewhere(number).stream()
                         .anyMatch(mark -> mark.peer().equals(peer.chatId()));
                 require(
-                        there.contains(said) || number < peer.disk.base(said.author()),
+                        there.contains(said)
+                                || (group.isErased() && machine.mayFork)
+                                || number < peer.disk.base(said.author()),
                         machine,
                         "never got",
                         said,
@@ -118,7 +125,7 @@ final class ShownOracle {
                         number);
             } else if (copies.get(0) instanceof ConversationItem.Direct direct
                     && direct.message().isToRoom()) {
-                checkRoom(direct.message(), peer);
+                checkRoom(direct, peer);
             }
         });
         for (Gap gap : machine.core().view().gaps()) {
@@ -138,7 +145,8 @@ final class ShownOracle {
         }
     }
 
-    private void checkRoom(StoredDirect message, ChatMachine peer) {
+    private void checkRoom(ConversationItem.Direct item, ChatMachine peer) {
+        StoredDirect message = item.message();
         ChatView view = machine.core().view();
         Room room = view.rooms().stream()
                 .filter(each -> each.id().equals(message.to()))
@@ -154,6 +162,10 @@ final class ShownOracle {
                 peer,
                 "out of the count of",
                 message.text());
+        if (Stream.of(machine, peer)
+                .anyMatch(each -> !room.isMember(each.chatId()) || !RoomOracle.wasIn(room, each.chatId(), item))) {
+            return;
+        }
         boolean isThere = peer.disk.item(message.id()).isPresent();
         require(
                 isThere

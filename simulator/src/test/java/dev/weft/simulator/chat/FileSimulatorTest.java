@@ -208,15 +208,27 @@ class FileSimulatorTest {
         circle.pass(1_000);
         assertThat(disk(alpha).whole).isEmpty();
         assertThat(disk(beta).whole).isEmpty();
-        assertThat(holders(alpha, file))
+        assertThat(disk(gamma).whole)
                 .as("the holder that has not seen the deletion")
-                .containsExactly("gamma");
+                .containsKey(file);
         restart(alpha, false);
         join(alpha, gamma);
         circle.pass(15_000);
         assertThat(disk(gamma).whole).isEmpty();
         assertThat(holders(alpha, file)).isEmpty();
         assertThat(gamma.core.files().want(file, circle.time())).contains("no message offers");
+    }
+
+    @Test
+    void aPeerThatHasAFileFromElsewhereIsNoHolderOfADirectMessage() {
+        Circle.Chat alpha = beginAroundAlpha();
+        Circle.Chat gamma = circle.get("gamma");
+        FileLink link = offer(alpha, 100);
+        circle.pass(1_000);
+        ConversationItem.Direct direct = circle.sendDirect(alpha, gamma, link.toString());
+        circle.pass(1_000);
+        assertThat(Evidence.holders(alpha.store.evidence(direct.id()), new FileId(link.hash())))
+                .containsExactly(gamma.id());
     }
 
     @Test

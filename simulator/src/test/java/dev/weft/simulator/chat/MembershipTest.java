@@ -55,6 +55,24 @@ class MembershipTest {
     }
 
     @Test
+    void aRestartThatTakesAMinuteIsShownAsAnAbsence() {
+        reportRoster(new Roster.Member(
+                beta.member,
+                "beta",
+                MemberStatus.DEAD,
+                0,
+                "",
+                "",
+                member(beta, MemberStatus.DEAD).chat(),
+                true));
+        circle.pass(55_000);
+        assertThat(shownChanges()).isEmpty();
+        circle.pass(15_000);
+        reportRoster(member(beta, MemberStatus.ALIVE));
+        assertThat(shownChanges()).containsExactly("beta failed", "beta back");
+    }
+
+    @Test
     void aMachineThatLeftAndJoinedAgainKeepsItsChat() {
         reportRoster(member(beta, MemberStatus.LEFT));
         assertThatThrownBy(() -> alpha.core.sendDirect(beta.id(), "psst", circle.time()))

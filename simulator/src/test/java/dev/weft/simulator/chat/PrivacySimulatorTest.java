@@ -7,6 +7,7 @@ import dev.weft.chat.conversation.ChatRefusedException;
 import dev.weft.chat.conversation.ConversationItem.Message;
 import dev.weft.chat.conversation.Scope;
 import dev.weft.chat.core.Composer;
+import dev.weft.chat.core.attention.Additions;
 import dev.weft.chat.text.Content;
 import dev.weft.chat.text.ContentCodec;
 import dev.weft.controlplane.identity.NodeId;
@@ -49,19 +50,26 @@ class PrivacySimulatorTest {
                         .filter(chat -> isMember(chat, room)
                                 && isMember(author, room)
                                 && chat.store.item(message.id()).isPresent())
-                        .forEach(chat -> assertThat(chat
-                                        .core
-                                        .additions()
-                                        .changesOf((Message)
-                                                chat.store.item(message.id()).orElseThrow())
-                                        .stream()
-                                        .filter(change -> !change.isDeletion()))
+                        .forEach(chat -> assertThat(edits(chat, message, author))
                                 .as("seed %d: the edits of %s at %s", seed, message.text(), chat.name)
-                                .containsExactlyElementsOf(author.core.additions().changesOf(message).stream()
-                                        .filter(change -> !change.isDeletion())
-                                        .toList()));
+                                .containsExactlyElementsOf(edits(author, message, chat)));
             }
         }
+    }
+
+    /** The edits that a chat has, less those that were written while the other was out of the room. */
+    private static List<Additions.Change> edits(Circle.Chat chat, Message message, Circle.Chat other) {
+        return chat
+                .core
+                .additions()
+                .changesOf((Message) chat.store.item(message.id()).orElseThrow())
+                .stream()
+                .filter(change -> !change.isDeletion())
+                .filter(change -> chat.core.rooms().all().stream()
+                        .filter(room -> Scope.with(room.id()).contains(message))
+                        .allMatch(room -> RoomOracle.wasIn(room, other.id(), (Message)
+                                chat.store.item(change.carriers().get(0)).orElseThrow())))
+                .toList();
     }
 
     @ParameterizedTest
@@ -181,6 +189,7 @@ class PrivacySimulatorTest {
     private void operate(Circle.Chat chat, Content.Kind kind, Writer writer) throws ChatRefusedException {
         boolean isForAuthors = kind == Content.Kind.EDIT || kind == Content.Kind.DELETION;
         List<Message> targets = messages(chat).stream()
+                .filter(message -> !message.isErased())
                 .filter(message -> !isForAuthors || message.author().equals(chat.id()))
                 .toList();
         if (targets.isEmpty()) {

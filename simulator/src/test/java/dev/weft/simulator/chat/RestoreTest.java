@@ -91,7 +91,8 @@ class RestoreTest {
         assertThat(shown(beta))
                 .extracting(item -> item.text() + ": "
                         + beta.core.additions().changesOf(item).size())
-                .containsExactly("lost 1: 0", "new: 1");
+                .containsExactly("lost 1: 0");
+        assertThat(alpha.texts()).doesNotContain("new");
     }
 
     @Test

@@ -62,8 +62,33 @@ class PlantedChatBugsTest extends PlantedBugs {
                 bug(
                         "another message with the same number counts as delivered",
                         "core/group/DeliveryMarks.java",
-                        "if (here.equals(entry)) {",
+                        "if (Stubs.isSame(here, entry)) {",
                         "if (true) {"),
+                bug(
+                        "an erased direct message keeps its sealed form",
+                        "core/Eraser.java",
+                        ": stored.wireHash();",
+                        ": stored.wire();"),
+                bug(
+                        "the edits of a deleted message keep their words",
+                        "core/Eraser.java",
+                        "return content.isEdit()",
+                        "return false && content.isEdit()"),
+                bug(
+                        "anybody can pass a message off as deleted",
+                        "core/group/GroupIntake.java",
+                        "isStub && !isBacked(entry, body, from)",
+                        "false"),
+                bug(
+                        "all above a message that was shown counts as read",
+                        "core/attention/Notifier.java",
+                        "new StoreWrite.Flagged(id, false)",
+                        "new StoreWrite.MarkedRead(Scope.ALL, context.message(id).orElseThrow().position())"),
+                bug(
+                        "what a member wrote before it heard of its removal stays with those who got it",
+                        "core/rooms/RoomReaders.java",
+                        "room.isMember(from)",
+                        "false"),
                 bug("a displaced message is not sent again", "core/group/Resends.java", "displaced.add(sequence);", ""),
                 bug(
                         "a reply finds its target by the number alone",
@@ -109,7 +134,7 @@ class PlantedChatBugsTest extends PlantedBugs {
                 bug(
                         "the signature of a group message is not looked at",
                         "core/group/GroupIntake.java",
-                        "if (body == null || !signatures.isGood(entry)) {",
+                        "if (body == null || (!isStub && !signatures.isGood(entry))) {",
                         "if (body == null) {"),
                 bug(
                         "a forged message speaks for the one before it",

@@ -33,6 +33,9 @@ public final class Additions {
     /** By the target's key, because its author may not be known yet. */
     private final Map<String, List<Given>> byTarget = new LinkedHashMap<>();
 
+    /** How many notices of the current step have been looked at. */
+    private int noticesSeen;
+
     /**
      * @param key the same for an addition and its copies
      * @param order among its author's additions to one message
@@ -92,11 +95,8 @@ public final class Additions {
 
     /** Processes the new messages of the current step. */
     public void processStep() {
-        for (Notice notice : List.copyOf(context.outbox.notices())) {
-            if (notice instanceof Notice.ItemAdded added) {
-                add(added.item()).forEach(target -> context.outbox.notice(new Notice.MessageMarked(target)));
-            }
-        }
+        catchUp();
+        noticesSeen = 0;
         for (StoreWrite write : context.outbox.writes()) {
             if (write instanceof StoreWrite.FeedDropped dropped) {
                 byTarget.values()
@@ -107,9 +107,37 @@ public final class Additions {
         }
     }
 
+    /** Takes in the messages that the current step has brought so far. */
+    public void catchUp() {
+        List<Notice> notices = context.outbox.notices();
+        while (noticesSeen < notices.size()) {
+            if (notices.get(noticesSeen++) instanceof Notice.ItemAdded added) {
+                add(added.item()).forEach(target -> context.outbox.notice(new Notice.MessageMarked(target)));
+            }
+        }
+    }
+
+    /** This author's deletions under these keys, each with its note. Their target need not be here. */
+    public Map<MessageId, String> deletionsOf(List<String> keys, NodeId author) {
+        Map<MessageId, String> found = new LinkedHashMap<>();
+        keys.stream()
+                .flatMap(key -> byTarget.getOrDefault(key, List.of()).stream())
+                .filter(given -> given.content.kind() == Content.Kind.DELETION && given.author.equals(author))
+                .forEach(given -> found.put(given.id, given.content.target().note()));
+        return found;
+    }
+
+    /** Drops the words of an edit that is being erased. */
+    public void forget(Message edit) {
+        byTarget.computeIfPresent(edit.content().target().key(), (key, all) -> {
+            all.removeIf(given -> given.id.equals(edit.id()));
+            return all;
+        });
+    }
+
     /** Records the item if it is an addition, and returns the ids of its target. */
     private List<MessageId> add(ConversationItem item) {
-        if (!(item instanceof Message message) || !message.content().isAddition()) {
+        if (!(item instanceof Message message) || !message.content().isAddition() || message.isErased()) {
             return List.of();
         }
         Given next = Given.of(message);
@@ -163,17 +191,15 @@ public final class Additions {
 
     /** The author's edits of a message, oldest first; of a deleted message only the deletion. */
     public List<Change> changesOf(Message target) {
-        List<Change> changes = changes(to(target));
-        return changes.stream()
-                .filter(Change::isDeletion)
-                .findFirst()
-                .map(List::of)
-                .orElse(changes);
+        if (target.content().isAddition()) {
+            return List.of();
+        }
+        return isDeleted(target) ? List.of(new Change("", target.writtenAtMillis(), List.of())) : changes(to(target));
     }
 
     /** Whether its author has deleted the message. That is final, whatever edits follow. */
     public boolean isDeleted(Message target) {
-        return to(target).anyMatch(given -> given.content.kind() == Content.Kind.DELETION);
+        return target.isErased() || to(target).anyMatch(given -> given.content.kind() == Content.Kind.DELETION);
     }
 
     /** What the message says after its edits. */

@@ -4,6 +4,7 @@ import dev.weft.chat.conversation.ConversationItem;
 import dev.weft.chat.conversation.ConversationItem.Message;
 import dev.weft.chat.conversation.GroupBody;
 import dev.weft.chat.conversation.MessageId;
+import dev.weft.chat.conversation.Stubs;
 import dev.weft.chat.core.group.Feeds;
 import dev.weft.chat.core.step.CoreContext;
 import dev.weft.chat.core.step.Peers;
@@ -56,6 +57,13 @@ public final class Targets {
                 .min(Comparator.comparingLong(Message::arrival));
     }
 
+    /** A message and its copies. */
+    public List<Message> withCopies(Message message) {
+        return idsOf(message.asTarget("")).stream()
+                .flatMap(id -> context.message(id).stream())
+                .toList();
+    }
+
     /** Whether the same message was here before, under another number. */
     public boolean isDuplicate(Message message) {
         return !shown(message).id().equals(message.id());
@@ -74,7 +82,7 @@ public final class Targets {
         if (operation instanceof ConversationItem.Group toAll) {
             for (GroupBody.Parent seen : GroupBody.ofStored(toAll.entry()).parents()) {
                 if (seen.author().equals(entry.author()) && seen.sequence() == entry.sequence()) {
-                    return seen.shortHash() == entry.shortHash();
+                    return seen.shortHash() == Stubs.shortHash(entry);
                 }
             }
         }

@@ -16,6 +16,7 @@ import dev.weft.chat.core.step.Peers;
 import dev.weft.chat.store.StoreWrite;
 import dev.weft.chat.text.ContentCodec;
 import dev.weft.controlplane.encoding.MalformedException;
+import dev.weft.controlplane.identity.Hashes;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.time.Moment;
 import java.util.Arrays;
@@ -109,7 +110,7 @@ public final class DirectInbox {
     private void repeat(Connection connection, StoredDirect known, byte[] wire, Moment now) {
         boolean isSame = !known.isOutgoing()
                 && known.from().equals(connection.peer)
-                && (known.wire().length == 0 || Arrays.equals(known.wire(), wire));
+                && (known.wire().length == 0 || Arrays.equals(known.wireHash(), Hashes.sha256(wire)));
         context.counters.count(isSame ? "directs.repeated" : "directs.id-of-another");
         if (isSame) {
             sendReceipt(connection, known, Evidence.What.REPEATED, now);

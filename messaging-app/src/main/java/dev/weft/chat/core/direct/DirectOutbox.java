@@ -19,6 +19,8 @@ import dev.weft.chat.core.step.Notice;
 import dev.weft.chat.core.step.Peers;
 import dev.weft.chat.store.StoreWrite;
 import dev.weft.chat.store.StoredState;
+import dev.weft.chat.text.Content;
+import dev.weft.chat.text.ContentCodec;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PrivateKey32;
@@ -243,7 +245,10 @@ public final class DirectOutbox {
             String gone = peers.hasLost(found.message.to(), found.message.time())
                     ? Peers.REMOVED
                     : peers.goneBecause(found.message.to());
-            if (!gone.isEmpty() || aged >= found.message.expiresAtMillis()) {
+            // The receiver keeps a deleted text for as long as it is off.
+            boolean isOver = aged >= found.message.expiresAtMillis()
+                    && ContentCodec.decode(found.message.text()).kind() != Content.Kind.DELETION;
+            if (!gone.isEmpty() || isOver) {
                 expire(found, gone.isEmpty() ? "it expired before a receipt came" : gone, now);
             } else if (now.millis() >= found.retryAtMillis) {
                 connections.get(found.connection).ifPresent(connection -> transmit(found, connection, now));
@@ -265,6 +270,22 @@ public final class DirectOutbox {
                 move(found, message.state(), reason, null);
             }
         }
+    }
+
+    /** Stops sending a message that was erased. If it has arrived, its receipt still counts. */
+    public void erased(StoredDirect stub, Moment now) {
+        Open found = open.get(stub.id());
+        if (found != null) {
+            found.message = found.message.erased(stub.text(), stub.wire());
+            expire(
+                    found,
+                    found.message.state() == DirectState.QUEUED
+                            ? "it was deleted before it was sent"
+                            : "it was deleted before a receipt came",
+                    now);
+            context.outbox.write(new StoreWrite.Flagged(stub.id(), false));
+        }
+        expired.computeIfPresent(stub.id(), (id, message) -> message.erased(stub.text(), stub.wire()));
     }
 
     private void expire(Open found, String reason, Moment now) {

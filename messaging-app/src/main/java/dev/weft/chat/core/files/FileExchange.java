@@ -2,6 +2,7 @@ package dev.weft.chat.core.files;
 
 import dev.weft.chat.conversation.ConversationItem;
 import dev.weft.chat.conversation.FileId;
+import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.core.files.FileState.Kind;
 import dev.weft.chat.core.frame.Frame;
 import dev.weft.chat.core.step.Connection;
@@ -12,6 +13,7 @@ import dev.weft.chat.store.StoreWrite;
 import dev.weft.chat.text.FileLink;
 import dev.weft.controlplane.time.Moment;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +46,10 @@ public final class FileExchange {
     private final Set<FileId> unwanted = new TreeSet<>();
 
     private final Map<FileId, Download> downloads = new LinkedHashMap<>();
+
+    /** The messages with files that the current step has erased. */
+    private final Set<MessageId> withdrawn = new HashSet<>();
+
     private List<FileWork> work = new ArrayList<>();
 
     /** @param readers decides who may read a room's messages */
@@ -67,7 +73,7 @@ public final class FileExchange {
     /** Registers a file found on disk at startup; removes it if no message offers it. */
     public void found(FileId file, long bytes, boolean isWhole) {
         Offers.Offered offered = offers.get(file);
-        if (offered == null || !offered.isOpen()) {
+        if (offered == null) {
             work.add(new FileWork.Remove(file));
         } else if (isWhole) {
             here.put(file, bytes);
@@ -99,7 +105,7 @@ public final class FileExchange {
     }
 
     private boolean isRemoved(Offers.Offered offered) {
-        return !offered.isOpen() || unwanted.contains(offered.file());
+        return unwanted.contains(offered.file());
     }
 
     /** Registers a file that the user has uploaded and is about to offer. */
@@ -143,15 +149,33 @@ public final class FileExchange {
                 offered(added.item(), now);
             }
         }
+        // After the new offers, because an edit takes over the files of the parts that it deletes.
+        if (!withdrawn.isEmpty()) {
+            offers.all().stream()
+                    .filter(offered -> withdrawn.containsAll(offered.messages().keySet()))
+                    .forEach(offered -> holders.reportGone(offered.file()));
+            offers.drop(withdrawn::contains).forEach(this::remove);
+            withdrawn.clear();
+        }
         for (StoreWrite write : context.outbox.writes()) {
             if (write instanceof StoreWrite.FeedDropped dropped) {
-                offers.drop(dropped.author(), dropped.base()).forEach(this::remove);
+                offers.drop(id -> id instanceof MessageId.Group group
+                                && group.author().equals(dropped.author())
+                                && group.sequence() < dropped.base())
+                        .forEach(this::remove);
             }
         }
     }
 
+    /** Ends the offers of a deleted message with this step. */
+    public void withdraw(ConversationItem.Message message) {
+        if (message.text().contains(FileLink.SIGN)) {
+            withdrawn.add(message.id());
+        }
+    }
+
     private void offered(ConversationItem item, Moment now) {
-        offers.takeBack(item).forEach(this::gone);
+
         for (Offers.Offered offered : offers.add(item)) {
             holders.offered(offered, now);
             if (here.containsKey(offered.file())) {
@@ -165,7 +189,7 @@ public final class FileExchange {
     /** Starts or retries a download; returns why that is impossible, or an empty string. */
     public String want(FileId file, Moment now) {
         Offers.Offered offered = offers.get(file);
-        if (offered == null || !offered.isOpen()) {
+        if (offered == null) {
             return "no message offers this file any more";
         }
         unwanted.remove(file);
@@ -194,16 +218,12 @@ public final class FileExchange {
         boolean isThere = here.containsKey(file) || downloads.containsKey(file);
         if (isThere) {
             unwanted.add(file);
-            gone(file);
+            remove(file);
+            holders.reportGone(file);
+            holders.changed(file);
             work.add(new FileWork.Forget(file));
         }
         return isThere;
-    }
-
-    private void gone(FileId file) {
-        remove(file);
-        holders.reportGone(file);
-        holders.changed(file);
     }
 
     private void remove(FileId file) {

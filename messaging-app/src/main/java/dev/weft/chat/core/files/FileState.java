@@ -18,7 +18,7 @@ public record FileState(Kind kind, long here, String problem) {
         WAITING,
         /** Offered, but not requested. */
         OFFERED,
-        /** The user removed it, or its author took it back. */
+        /** The user removed it. */
         REMOVED,
         /** It cannot be downloaded at present. */
         FAILED;

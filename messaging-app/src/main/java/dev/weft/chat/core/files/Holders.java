@@ -45,7 +45,7 @@ final class Holders {
     void changed(FileId file) {
         Offers.Offered offered = offers.get(file);
         if (offered != null) {
-            offered.all().forEach(id -> context.outbox.notice(new Notice.FileMoved(id)));
+            offered.messages().keySet().forEach(id -> context.outbox.notice(new Notice.FileMoved(id)));
         }
     }
 
@@ -60,7 +60,7 @@ final class Holders {
     /** Reports removed files that the peer may believe are still here. */
     void reportGone(Connection connection, Collection<Offers.Offered> gone) {
         List<FileId> listed = gone.stream()
-                .filter(offered -> offers.wasFor(offered, connection.peer))
+                .filter(offered -> !offers.readBy(offered, connection.peer).isEmpty())
                 .map(Offers.Offered::file)
                 .limit(ChatLimits.MAX_FILES_PER_FRAME)
                 .toList();
@@ -74,7 +74,7 @@ final class Holders {
             Offers.Offered offered = offers.get(file);
             from.files.remove(file);
             if (offered != null) {
-                offered.all().stream()
+                offered.messages().keySet().stream()
                         .filter(message -> isHolder(message, file, from))
                         .forEach(message -> note(message, Evidence.What.FILE_REMOVED, file, from, now));
             }
@@ -90,7 +90,8 @@ final class Holders {
             Offers.Offered offered = offers.get(file);
             boolean isNew = from.files.size() < Offers.MAX_OFFERED && from.files.add(file);
             if (isNew && offered != null) {
-                offered.all().forEach(message -> stored(message, file, from, now));
+                // A peer that may not read a message has the file from elsewhere.
+                offers.readBy(offered, from.peer).forEach(message -> stored(message, file, from, now));
             }
         }
     }
@@ -98,7 +99,8 @@ final class Holders {
     /** Peers may have advertised the file before the message that offers it arrived. */
     void offered(Offers.Offered offered, Moment now) {
         for (Connection connection : connections.all()) {
-            if (connection.files.contains(offered.file())) {
+            if (connection.files.contains(offered.file())
+                    && offers.readBy(offered, connection.peer).contains(offered.newest())) {
                 stored(offered.newest(), offered.file(), connection, now);
             }
         }

@@ -46,7 +46,7 @@ public record Receipt(MessageId.Direct id, byte[] hash, NodeId from, NodeId to, 
         return id.equals(message.id())
                 && from.equals(message.from())
                 && to.equals(message.to())
-                && Arrays.equals(hash, Hashes.sha256(message.wire()))
+                && Arrays.equals(hash, message.wireHash())
                 && crypto.verify(receiver, signedBytes(network), signature);
     }
 

@@ -52,6 +52,31 @@ public record RoomMessage(
         return new RoomMessage(id, room, key, number, time, timeBefore, writtenAtMillis, text, newSignature);
     }
 
+    /** The {@link dev.weft.chat.conversation.Stubs stub} of a stored message, with this text field. */
+    public static byte[] stub(byte[] wire, String text) {
+        RoomMessage whole = ofStored(wire);
+        return new RoomMessage(
+                        whole.id,
+                        whole.room,
+                        whole.key,
+                        whole.number,
+                        whole.time,
+                        whole.timeBefore,
+                        whole.writtenAtMillis,
+                        text,
+                        new byte[Crypto.SIGNATURE_BYTES])
+                .encode();
+    }
+
+    /** Decodes a message that was validated before. */
+    public static RoomMessage ofStored(byte[] wire) {
+        try {
+            return decode(wire);
+        } catch (MalformedException e) {
+            throw new IllegalStateException("a stored message is malformed despite validation", e);
+        }
+    }
+
     public NodeId author() {
         return NodeId.of(key);
     }

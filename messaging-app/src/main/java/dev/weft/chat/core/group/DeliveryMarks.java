@@ -1,6 +1,7 @@
 package dev.weft.chat.core.group;
 
 import dev.weft.chat.conversation.Ranges;
+import dev.weft.chat.conversation.Stubs;
 import dev.weft.chat.core.frame.Frame;
 import dev.weft.chat.core.step.Connection;
 import dev.weft.chat.core.step.CoreContext;
@@ -42,7 +43,7 @@ public final class DeliveryMarks {
         AuthorFeed own = feeds.of(context.self);
         if (run.first() <= run.last()
                 && feeds.get(context.self, run.last())
-                        .filter(last -> last.shortHash() == run.lastShortHash())
+                        .filter(last -> Stubs.shortHash(last) == run.lastShortHash())
                         .isPresent()) {
             // With a gap or two histories here, the entries before the last one may not be its ancestors.
             boolean isChain = !own.isForked && own.held.containsAll(run.first(), run.last());
@@ -54,7 +55,7 @@ public final class DeliveryMarks {
     public void returned(Connection from, Entry entry) {
         feeds.get(context.self, entry.sequence()).ifPresent(here -> {
             from.compared.add(entry.sequence());
-            if (here.equals(entry)) {
+            if (Stubs.isSame(here, entry)) {
                 proven(from, entry.sequence(), entry.sequence());
             }
         });

@@ -118,6 +118,16 @@ public final class Feeds {
         }
     }
 
+    /** Puts a stub in the place of its entry. */
+    public void replace(Entry stub) {
+        recent.replace(stub.ref(), stub);
+        fresh.replace(stub.ref(), stub);
+        AuthorFeed feed = of(stub.author());
+        if (stub.sequence() == feed.held.last()) {
+            feed.head = stub;
+        }
+    }
+
     public boolean isForked(NodeId author) {
         AuthorFeed feed = byAuthor.get(author);
         return feed != null && feed.isForked;

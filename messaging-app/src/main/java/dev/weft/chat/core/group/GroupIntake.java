@@ -7,11 +7,14 @@ import dev.weft.chat.conversation.GroupBody;
 import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.conversation.Origin;
 import dev.weft.chat.conversation.Original;
+import dev.weft.chat.conversation.Stubs;
 import dev.weft.chat.core.step.Connection;
 import dev.weft.chat.core.step.CoreContext;
+import dev.weft.chat.core.step.Deletions;
 import dev.weft.chat.core.step.Notice;
 import dev.weft.chat.core.step.Peers;
 import dev.weft.chat.store.StoreWrite;
+import dev.weft.chat.text.Content;
 import dev.weft.chat.text.ContentCodec;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.feed.Entry;
@@ -29,6 +32,7 @@ public final class GroupIntake {
     private final Peers peers;
     private final Parents parents;
     private final Signatures signatures;
+    private final Deletions deletions;
 
     /** The outcome for an entry. */
     public enum Verdict {
@@ -39,16 +43,25 @@ public final class GroupIntake {
         MISFIT,
         /** Its author is unknown here. */
         NOBODYS,
+        /** A stub whose deletion is not here, or not yet. */
+        UNBACKED,
         /** Its signature is invalid, or it is malformed. */
         FORGED
     }
 
-    public GroupIntake(CoreContext context, Feeds feeds, Peers peers, Parents parents, Signatures signatures) {
+    public GroupIntake(
+            CoreContext context,
+            Feeds feeds,
+            Peers peers,
+            Parents parents,
+            Signatures signatures,
+            Deletions deletions) {
         this.context = context;
         this.feeds = feeds;
         this.peers = peers;
         this.parents = parents;
         this.signatures = signatures;
+        this.deletions = deletions;
     }
 
     /** Validates an entry received over a connection, and stores it if it passes. */
@@ -61,11 +74,15 @@ public final class GroupIntake {
             return refuse("entries.dropped-before", Verdict.KNOWN);
         }
         Optional<Entry> here = feeds.get(entry.author(), entry.sequence());
-        if (here.filter(entry::equals).isPresent()) {
+        if (here.filter(held -> Stubs.isSame(held, entry)).isPresent()) {
             return refuse("entries.repeated", Verdict.KNOWN);
         }
         GroupBody body = bodyOf(entry).orElse(null);
-        if (body == null || !signatures.isGood(entry)) {
+        boolean isStub = Stubs.isStub(entry.wire());
+        if (body != null && isStub && !isBacked(entry, body, from)) {
+            return refuse("entries.stub-unbacked", Verdict.UNBACKED);
+        }
+        if (body == null || (!isStub && !signatures.isGood(entry))) {
             return refuse(body == null ? "entries.malformed" : "entries.bad-signature", Verdict.FORGED);
         }
         if (here.isPresent()) {
@@ -99,6 +116,17 @@ public final class GroupIntake {
         }
     }
 
+    /** An operation of version 0.2 that has lost only its quote needs no deletion, if its author hands it over. */
+    private boolean isBacked(Entry stub, GroupBody body, Connection from) {
+        if (!Stubs.isErased(body.text())) {
+            return from.peer.equals(stub.author())
+                    && ContentCodec.decode(body.text()).kind() != Content.Kind.TEXT;
+        }
+        return !deletions
+                .backing(ConversationItem.Group.targetOf(stub, ""), stub.author(), body.text(), stub.wire(), from.peer)
+                .isEmpty();
+    }
+
     private Verdict refuse(String counter, Verdict verdict) {
         context.counters.count(counter);
         return verdict;
@@ -125,9 +153,9 @@ public final class GroupIntake {
     private boolean fitsNeighbours(Entry entry, AuthorFeed feed, Moment now) {
         Optional<Entry> before = feeds.get(entry.author(), feed.held.below(entry.sequence()));
         Optional<Entry> after = feeds.get(entry.author(), feed.held.above(entry.sequence()));
-        boolean isChained = before.map(other -> entry.follows(other) || !isNext(other, entry))
+        boolean isChained = before.map(other -> Stubs.follows(entry, other) || !isNext(other, entry))
                         .orElse(true)
-                && after.map(other -> other.follows(entry) || !isNext(entry, other))
+                && after.map(other -> Stubs.follows(other, entry) || !isNext(entry, other))
                         .orElse(true);
         if (!isChained) {
             prove(feed, entry, now);
@@ -149,7 +177,7 @@ public final class GroupIntake {
             return;
         }
         feed.isForked = true;
-        context.outbox.write(new StoreWrite.Forked(feed.author, other.sequence(), other.wire()));
+        context.outbox.write(new StoreWrite.Forked(feed.author, other.sequence(), Stubs.hash(other)));
         context.evidence(
                 new MessageId.Group(feed.author, Original.of(other).sequence()),
                 Evidence.What.CONTRADICTED,
@@ -182,7 +210,8 @@ public final class GroupIntake {
                 from.id,
                 !isDuplicate
                         && !context.isOwn(entry.author())
-                        && !ContentCodec.decode(body.text()).isAddition());
+                        && !ContentCodec.decode(body.text()).isAddition()
+                        && !Stubs.isErased(body.text()));
         context.outbox.write(new StoreWrite.ItemAdded(item));
         context.outbox.notice(new Notice.ItemAdded(item));
     }

@@ -2,6 +2,7 @@ package dev.weft.chat.core.group;
 
 import dev.weft.chat.conversation.ChatLimits;
 import dev.weft.chat.conversation.Ranges;
+import dev.weft.chat.conversation.Stubs;
 import dev.weft.chat.core.frame.Frame;
 import dev.weft.chat.core.step.Connection;
 import dev.weft.chat.core.step.Connections;
@@ -62,10 +63,10 @@ public final class Haves {
         connections.to(entry.author()).ifPresent(author -> {
             List<Frame.Stored> runs = author.unconfirmed;
             Entry before = author.lastStored;
-            boolean continues = !runs.isEmpty() && before != null && entry.follows(before);
+            boolean continues = !runs.isEmpty() && before != null && Stubs.follows(entry, before);
             long first = continues ? runs.remove(runs.size() - 1).first() : entry.sequence();
             if (runs.size() < MAX_RUNS) {
-                runs.add(new Frame.Stored(first, entry.sequence(), entry.shortHash()));
+                runs.add(new Frame.Stored(first, entry.sequence(), Stubs.shortHash(entry)));
                 author.lastStored = entry;
             }
         });

@@ -4,6 +4,7 @@ import dev.weft.chat.conversation.ConversationItem;
 import dev.weft.chat.conversation.Evidence;
 import dev.weft.chat.conversation.GroupBody;
 import dev.weft.chat.conversation.Origin;
+import dev.weft.chat.conversation.Stubs;
 import dev.weft.chat.core.frame.Frame;
 import dev.weft.chat.core.step.Connection;
 import dev.weft.chat.core.step.Connections;
@@ -140,7 +141,7 @@ public final class OwnFeed {
                 context.identity.signing(),
                 context.identity.key(),
                 head.map(Entry::sequence).orElse(0L) + 1,
-                head.map(Entry::hash).orElseGet(Entry::noPrevious),
+                head.map(Stubs::hash).orElseGet(Entry::noPrevious),
                 context.nextTime(now),
                 GroupBody.KIND,
                 body.encode());

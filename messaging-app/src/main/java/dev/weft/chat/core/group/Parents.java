@@ -4,6 +4,7 @@ import dev.weft.chat.conversation.ChatLimits;
 import dev.weft.chat.conversation.ConversationItem;
 import dev.weft.chat.conversation.GroupBody;
 import dev.weft.chat.conversation.Position;
+import dev.weft.chat.conversation.Stubs;
 import dev.weft.chat.core.step.CoreContext;
 import dev.weft.chat.core.step.Peers;
 import dev.weft.chat.store.StoreWrite;
@@ -45,7 +46,7 @@ public final class Parents {
     boolean areBefore(Entry entry, GroupBody body) {
         for (GroupBody.Parent parent : body.parents()) {
             Optional<Entry> here = feeds.get(parent.author(), parent.sequence());
-            if (here.isPresent() && here.get().shortHash() != parent.shortHash()) {
+            if (here.isPresent() && Stubs.shortHash(here.get()) != parent.shortHash()) {
                 context.counters.count("entries.parent-differs");
             } else if (here.isPresent() && here.get().time() >= entry.time()) {
                 return false;
@@ -82,7 +83,7 @@ public final class Parents {
         List<Entry> newest = new ArrayList<>(unnamed.values());
         newest.sort(Comparator.comparingLong(Entry::time).reversed());
         return newest.subList(0, Math.min(newest.size(), ChatLimits.MAX_PARENTS)).stream()
-                .map(entry -> new GroupBody.Parent(entry.author(), entry.sequence(), entry.shortHash()))
+                .map(entry -> new GroupBody.Parent(entry.author(), entry.sequence(), Stubs.shortHash(entry)))
                 .toList();
     }
 }

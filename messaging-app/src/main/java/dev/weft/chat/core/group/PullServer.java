@@ -1,6 +1,7 @@
 package dev.weft.chat.core.group;
 
 import dev.weft.chat.conversation.ChatLimits;
+import dev.weft.chat.conversation.Stubs;
 import dev.weft.chat.core.frame.Frame;
 import dev.weft.chat.core.step.Connection;
 import dev.weft.chat.core.step.CoreContext;
@@ -47,7 +48,10 @@ public final class PullServer {
             }
             wires.add(entry.wire());
         }
+        // Version 0.8 takes a stub for a forgery. It does not hold an omission against a peer whose base lies above it.
+        boolean isWithheld = !peers.erases(connection.peer) && wires.removeIf(Stubs::isStub);
+        long base = isWithheld ? Math.min(coveredTo + 1, ChatLimits.MAX_SEQUENCE) : feed.base;
         context.counters.count("pulls.given", wires.size());
-        context.send(connection, new Frame.Entries(pull.request(), feed.base, coveredTo, wires));
+        context.send(connection, new Frame.Entries(pull.request(), base, coveredTo, wires));
     }
 }

@@ -6,6 +6,7 @@ import dev.weft.chat.conversation.GroupBody;
 import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.conversation.Original;
 import dev.weft.chat.conversation.Ranges;
+import dev.weft.chat.conversation.Stubs;
 import dev.weft.chat.conversation.TextParts;
 import dev.weft.chat.core.step.CoreContext;
 import dev.weft.chat.text.Content;
@@ -105,6 +106,7 @@ public final class Resends {
         Original original = Original.of(entry);
         boolean isNeeded = displaced.contains(entry.sequence()) || (target != null && content.isAddition());
         if (!isNeeded
+                || Stubs.isErased(body.text())
                 || feeds.carriers(context.self, entry.sequence(), original.shortHash())
                                 .higher(entry.sequence())
                         != null) {

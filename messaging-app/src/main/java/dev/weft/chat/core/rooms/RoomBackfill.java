@@ -28,6 +28,7 @@ final class RoomBackfill {
     private final RoomLog log;
     private final RoomPulls pulls;
     private final RoomTransport post;
+    private final RoomReaders readers;
 
     /** The members that may have more, at most once for each connection and room. */
     private final Map<Source, Search> searches = new LinkedHashMap<>();
@@ -41,12 +42,19 @@ final class RoomBackfill {
         long held = -1;
     }
 
-    RoomBackfill(CoreContext context, Connections connections, RoomLog log, RoomPulls pulls, RoomTransport post) {
+    RoomBackfill(
+            CoreContext context,
+            Connections connections,
+            RoomLog log,
+            RoomPulls pulls,
+            RoomTransport post,
+            RoomReaders readers) {
         this.context = context;
         this.connections = connections;
         this.log = log;
         this.pulls = pulls;
         this.post = post;
+        this.readers = readers;
     }
 
     void begin(Connection with, NodeId room) {
@@ -101,7 +109,11 @@ final class RoomBackfill {
                 for (Ranges.Range range : numbers.list()) {
                     int limit = RoomFrameCodec.MAX_OFFERED - ids.size();
                     if (limit > 0) {
-                        ids.addAll(context.store.rooms().within(room.id(), author, range, times, limit));
+                        context.store.rooms().within(room.id(), author, range, times, limit).stream()
+                                .filter(id -> log.get(id)
+                                        .filter(message -> readers.isFor(member.peer, message))
+                                        .isPresent())
+                                .forEach(ids::add);
                     }
                 }
             });

@@ -1,6 +1,7 @@
 package dev.weft.chat.core.rooms;
 
 import dev.weft.chat.conversation.ChatLimits;
+import dev.weft.chat.conversation.ConversationItem;
 import dev.weft.chat.conversation.Evidence;
 import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.conversation.Room;
@@ -14,6 +15,8 @@ import dev.weft.chat.core.step.Connections;
 import dev.weft.chat.core.step.CoreContext;
 import dev.weft.chat.core.step.Notice;
 import dev.weft.chat.store.RoomStore;
+import dev.weft.chat.text.Content;
+import dev.weft.chat.text.ContentCodec;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.identity.Hashes;
 import dev.weft.controlplane.identity.NodeId;
@@ -23,8 +26,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Synchronizes rooms between their members. On connecting, and after each membership change, both sides send their
@@ -34,6 +37,9 @@ final class RoomExchange {
     /** Above this many ids, all of a room's marks are fetched in one query. */
     private static final int FEW = 16;
 
+    /** The newest deletions that are examined for a chat that has been out of a room. */
+    private static final int MAX_DELETIONS = 1_000;
+
     private final CoreContext context;
     private final Connections connections;
     private final RoomRegistry registry;
@@ -41,6 +47,7 @@ final class RoomExchange {
     private final RoomPulls pulls;
     private final RoomBackfill backfill;
     private final RoomTransport post;
+    private final RoomReaders readers;
 
     RoomExchange(
             CoreContext context,
@@ -49,7 +56,8 @@ final class RoomExchange {
             RoomLog log,
             RoomPulls pulls,
             RoomBackfill backfill,
-            RoomTransport post) {
+            RoomTransport post,
+            RoomReaders readers) {
         this.context = context;
         this.connections = connections;
         this.registry = registry;
@@ -57,6 +65,7 @@ final class RoomExchange {
         this.pulls = pulls;
         this.backfill = backfill;
         this.post = post;
+        this.readers = readers;
     }
 
     /** Starts comparing a room with one member, or responds to that member's comparison. */
@@ -124,7 +133,15 @@ final class RoomExchange {
             if (hash(ids) == said.messages()) {
                 mark(from, room.id(), ids, now);
             } else {
-                post.send(from, new RoomFrame.Has(room.id(), ids));
+                post.send(
+                        from,
+                        new RoomFrame.Has(
+                                room.id(),
+                                ids.stream()
+                                        .filter(id -> log.get(id)
+                                                .filter(message -> readers.isFor(from.peer, message))
+                                                .isPresent())
+                                        .toList()));
             }
         }
     }
@@ -199,16 +216,64 @@ final class RoomExchange {
             context.counters.count("rooms.asked-too-often");
             return;
         }
-        List<byte[]> given = ids.stream()
-                .map(log::get)
-                .flatMap(Optional::stream)
-                .filter(message -> message.isToRoom() && message.wire().length > 0)
-                .filter(message -> registry.mayRead(message.to(), from.peer, message.time()))
-                .map(StoredDirect::wire)
+        List<StoredDirect> given = ids.stream()
+                .flatMap(id -> log.get(id).stream())
+                .filter(message -> message.isToRoom() && readers.isFor(from.peer, message))
                 .toList();
-        if (!given.isEmpty()) {
-            post.send(from, new RoomFrame.Messages(given));
+        give(
+                from,
+                given.stream()
+                        .flatMap(message -> readers.backing(message).stream())
+                        .flatMap(id -> context.message(id).stream())
+                        .flatMap(RoomExchange::toRoom)
+                        .toList());
+        give(from, given);
+        given.forEach(message -> context.evidence(message.id(), Evidence.What.SENT, now, from.peer, from.id, ""));
+    }
+
+    private static Stream<StoredDirect> toRoom(ConversationItem item) {
+        return item instanceof ConversationItem.Direct direct
+                        && direct.message().isToRoom()
+                ? Stream.of(direct.message())
+                : Stream.empty();
+    }
+
+    private void give(Connection to, List<StoredDirect> messages) {
+        List<byte[]> wires = messages.stream().map(StoredDirect::wire).toList();
+        for (int first = 0; first < wires.size(); first += RoomFrameCodec.MAX_WIRES) {
+            post.send(
+                    to,
+                    new RoomFrame.Messages(
+                            wires.subList(first, Math.min(wires.size(), first + RoomFrameCodec.MAX_WIRES))));
         }
+    }
+
+    /** Gives a chat that has just connected the deletions that no comparison would bring it. */
+    void giveDeletions(Connection to) {
+        boolean wasOut = registry.all().stream()
+                .anyMatch(room -> registry.wasNamed(room.id(), to.peer)
+                        && room.stays().values().stream()
+                                .flatMap(List::stream)
+                                .anyMatch(stay -> stay.to() != Long.MAX_VALUE));
+        if (wasOut) {
+            give(
+                    to,
+                    context.store.containing(List.of(ContentCodec.deletionSign()), MAX_DELETIONS).stream()
+                            .flatMap(RoomExchange::toRoom)
+                            .filter(message -> isOwed(to, message))
+                            .toList());
+        }
+    }
+
+    private boolean isOwed(Connection to, StoredDirect message) {
+        return ContentCodec.decode(message.text()).kind() == Content.Kind.DELETION
+                && !to.peer.equals(message.from())
+                && registry.get(message.to())
+                        .filter(room -> areMembers(room, to.peer)
+                                && room.isIn(to.peer, message.time())
+                                && room.isIn(context.self, message.time()))
+                        .isEmpty()
+                && readers.isFor(to.peer, message);
     }
 
     private void message(Connection from, byte[] wire, Moment now) throws MalformedException {
@@ -220,16 +285,17 @@ final class RoomExchange {
             return;
         }
         // If the membership is not known here yet, both sides compare again as soon as it is.
-        boolean isFitting = registry.get(message.room())
-                .filter(room -> room.isIn(context.self, message.time()) && room.isIn(message.author(), message.time()))
-                .isPresent();
-        if (!isFitting || !message.isGenuine(context.crypto, context.config.network())) {
+        boolean isFitting = readers.isWanted(message, from.peer);
+        if (!isFitting || !readers.isGenuine(message, wire, from.peer)) {
             context.counters.count(isFitting ? "rooms.bad-signature" : "rooms.not-for-here");
             return;
         }
         context.witness(message.time());
         context.counters.count("rooms.received");
-        log.add(message, wire, now);
+        StoredDirect stored = log.add(message, wire, now).message();
+        connections.all().stream()
+                .filter(other -> !other.equals(from) && isOwed(other, stored))
+                .forEach(other -> give(other, List.of(stored)));
         context.evidence(message.id(), Evidence.What.RECEIVED, now, from.peer, from.id, "");
         post.stored(message, now);
         // A restored chat gets its own messages back, and their holders do not report them a second time.

@@ -67,7 +67,7 @@ final class RoomGaps {
      */
     private void missing(Room room, NodeId author, long before, long next, List<Gap> gaps, Moment now) {
         RoomLog.Start start = log.start(room.id(), author, next).orElse(null);
-        if (start == null || !room.isIn(context.self, start.timeBefore()) || !isKept(start.timeBefore(), now)) {
+        if (start == null || !wasIn(room, start) || !isKept(start.timeBefore(), now)) {
             return;
         }
         // Otherwise only the last message before the first stored one is known to have been meant for this chat.
@@ -80,6 +80,14 @@ final class RoomGaps {
         Outlook outlook = outlook(room, now);
         String reason = outlook.reason + (isCounted || first == 1 ? "" : "; earlier ones may be missing too");
         gaps.add(new Gap(Scope.with(room.id()), author, first, next - 1, outlook.state, reason, position));
+    }
+
+    /** Whether the predecessor was written during a stay of this chat, and was not only dated back into one. */
+    private boolean wasIn(Room room, RoomLog.Start start) {
+        return room.stays().getOrDefault(context.self, List.of()).stream()
+                .anyMatch(stay -> stay.from() < start.timeBefore()
+                        && start.time() <= stay.to()
+                        && (stay.to() == Long.MAX_VALUE || !start.isBackdated()));
     }
 
     private boolean isKept(long time, Moment now) {

@@ -5,13 +5,13 @@ import dev.weft.chat.conversation.DirectState;
 import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.conversation.Ranges;
 import dev.weft.chat.conversation.StoredDirect;
+import dev.weft.chat.conversation.Stubs;
 import dev.weft.chat.core.frame.RoomMessage;
 import dev.weft.chat.core.step.CoreContext;
 import dev.weft.chat.core.step.Notice;
 import dev.weft.chat.store.RoomStore;
 import dev.weft.chat.store.StoreWrite;
 import dev.weft.chat.text.ContentCodec;
-import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.time.Moment;
 import java.util.HashMap;
@@ -41,8 +41,15 @@ final class RoomLog {
         }
     }
 
-    /** The hybrid times of a message and of its predecessor. */
-    record Start(long time, long timeBefore) {}
+    /** The hybrid times of a message and of its predecessor. An edit or a deletion has that of its target. */
+    record Start(long time, long timeBefore, boolean isBackdated) {
+        static Start of(RoomMessage message) {
+            return new Start(
+                    message.time(),
+                    message.timeBefore(),
+                    ContentCodec.decode(message.text()).isChange());
+        }
+    }
 
     RoomLog(CoreContext context) {
         this.context = context;
@@ -87,16 +94,8 @@ final class RoomLog {
                                 .rooms()
                                 .message(room, author, number)
                                 .map(StoredDirect::wire)
-                                .map(RoomLog::start));
-    }
-
-    private static Start start(byte[] wire) {
-        try {
-            RoomMessage message = RoomMessage.decode(wire);
-            return new Start(message.time(), message.timeBefore());
-        } catch (MalformedException e) {
-            throw new IllegalStateException("a stored message is malformed despite validation", e);
-        }
+                                .map(RoomMessage::ofStored)
+                                .map(Start::of));
     }
 
     /** Stores and displays a verified message. */
@@ -108,7 +107,7 @@ final class RoomLog {
         if (message.number() == author.numbers.last()) {
             author.lastTime = message.time();
         }
-        author.starts.put(message.number(), Optional.of(new Start(message.time(), message.timeBefore())));
+        author.starts.put(message.number(), Optional.of(Start.of(message)));
         author.starts.keySet().removeIf(number -> author.numbers.contains(number - 1));
         StoredDirect stored = new StoredDirect(
                 message.id(),
@@ -129,7 +128,9 @@ final class RoomLog {
         ConversationItem.Direct item = new ConversationItem.Direct(
                 context.nextArrival(),
                 stored,
-                !context.isOwn(from) && !ContentCodec.decode(message.text()).isAddition());
+                !context.isOwn(from)
+                        && !ContentCodec.decode(message.text()).isAddition()
+                        && !Stubs.isErased(message.text()));
         context.outbox.write(new StoreWrite.ItemAdded(item));
         context.outbox.notice(new Notice.ItemAdded(item));
         return item;

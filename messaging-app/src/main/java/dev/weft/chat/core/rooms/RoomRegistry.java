@@ -60,6 +60,13 @@ final class RoomRegistry {
                 .isPresent();
     }
 
+    /** Whether any change names the chat as a member, even one that does not count. */
+    boolean wasNamed(NodeId id, NodeId chatId) {
+        return changes.getOrDefault(id, Map.of()).values().stream()
+                .anyMatch(change -> change.members().contains(chatId)
+                        || (change.kind() == Room.Kind.MADE && change.by().equals(chatId)));
+    }
+
     /** Signs and applies a change of this chat's own; returns the room's id. */
     NodeId sign(Room.Kind kind, NodeId id, long time, String name, Collection<NodeId> members, Moment now) {
         RoomChange change = RoomChange.sign(

@@ -17,6 +17,7 @@ import dev.weft.chat.core.people.PersonConversations;
 import dev.weft.chat.core.step.Connection;
 import dev.weft.chat.core.step.Connections;
 import dev.weft.chat.core.step.CoreContext;
+import dev.weft.chat.core.step.Deletions;
 import dev.weft.chat.core.step.Peers;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.identity.NodeId;
@@ -40,6 +41,7 @@ public final class Rooms {
     private final Connections connections;
     private final RoomRegistry registry;
     private final RoomLog log;
+    private final RoomReaders readers;
     private final RoomTransport post;
     private final RoomPulls pulls;
     private final RoomBackfill backfill;
@@ -52,7 +54,7 @@ public final class Rooms {
     private final Set<NodeId> touched = new TreeSet<>();
     private long compareAtMillis = Long.MAX_VALUE;
 
-    public Rooms(CoreContext context, Peers peers, Connections connections) {
+    public Rooms(CoreContext context, Peers peers, Connections connections, Deletions deletions) {
         this.context = context;
         this.peers = peers;
         this.connections = connections;
@@ -60,8 +62,9 @@ public final class Rooms {
         this.log = new RoomLog(context);
         this.post = new RoomTransport(context, peers, connections, registry);
         this.pulls = new RoomPulls(context, connections, post::send);
-        this.backfill = new RoomBackfill(context, connections, log, pulls, post);
-        this.exchange = new RoomExchange(context, connections, registry, log, pulls, backfill, post);
+        this.readers = new RoomReaders(context, peers, registry, deletions);
+        this.backfill = new RoomBackfill(context, connections, log, pulls, post, readers);
+        this.exchange = new RoomExchange(context, connections, registry, log, pulls, backfill, post, readers);
         this.gaps = new RoomGaps(context, peers, connections, registry, log, pulls, backfill);
         this.expulsions = new RoomExpulsions(context, peers, registry, log, exchange::changed);
     }
@@ -256,7 +259,7 @@ public final class Rooms {
         context.counters.count("rooms.written");
         context.evidence(message.id(), Evidence.What.WRITTEN, now, null, 0, "");
         for (Connection connection : connections.all()) {
-            if (mayRead(id, connection.peer, time)) {
+            if (readers.isFor(connection.peer, item.message())) {
                 post.send(connection, new RoomFrame.Messages(List.of(wire)));
                 context.evidence(message.id(), Evidence.What.SENT, now, connection.peer, connection.id, "");
             }
@@ -300,6 +303,7 @@ public final class Rooms {
         for (Connection connection : connections.all()) {
             if (!greeted.contains(connection.id)) {
                 greeted.add(connection.id);
+                exchange.giveDeletions(connection);
                 registry.all().stream()
                         .filter(room -> room.isMember(connection.peer))
                         .forEach(room -> exchange.compare(connection, room.id(), false));

@@ -46,6 +46,7 @@ public record ChatStep(
             case START_NUMBER,
                     PEER_KNOWN,
                     MEMBER_KNOWN,
+                    ERASED,
                     DIRECT_MOVED,
                     FEED_DROPPED,
                     FORKED,

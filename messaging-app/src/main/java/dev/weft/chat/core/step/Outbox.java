@@ -29,6 +29,19 @@ public final class Outbox {
         }
     }
 
+    /** Puts another form in the place of a message of this step. */
+    public void replace(Message message) {
+        Message before = added.put(message.id(), message);
+        writes.replaceAll(write ->
+                write instanceof StoreWrite.ItemAdded item && item.item().equals(before)
+                        ? new StoreWrite.ItemAdded(message)
+                        : write);
+        notices.replaceAll(
+                notice -> notice instanceof Notice.ItemAdded item && item.item().equals(before)
+                        ? new Notice.ItemAdded(message)
+                        : notice);
+    }
+
     /** The messages of this step, which are not in the store yet. */
     public Map<MessageId, Message> added() {
         return Collections.unmodifiableMap(added);

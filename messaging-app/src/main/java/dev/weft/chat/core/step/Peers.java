@@ -152,6 +152,11 @@ public final class Peers {
                                 && other.status().isPresent());
     }
 
+    /** Whether the chat is known to erase deleted messages. */
+    public boolean erases(NodeId chatId) {
+        return get(chatId).filter(StoreWrite.PeerKnown::erases).isPresent();
+    }
+
     public String nameOf(NodeId chatId) {
         return get(chatId).map(StoreWrite.PeerKnown::name).orElseGet(chatId::shortText);
     }
@@ -160,7 +165,14 @@ public final class Peers {
     public void sawStart(StoreWrite.PeerKnown peer, long start) {
         if (start > peer.highestStart()) {
             put(new StoreWrite.PeerKnown(
-                    peer.chatId(), peer.key(), peer.seal(), peer.member(), peer.name(), peer.isReplaced(), start));
+                    peer.chatId(),
+                    peer.key(),
+                    peer.seal(),
+                    peer.member(),
+                    peer.name(),
+                    peer.isReplaced(),
+                    start,
+                    peer.erases()));
         }
     }
 

@@ -95,6 +95,10 @@ final class DirectTable {
         sql.update("DELETE FROM direct_gone WHERE stored_at < ?", idsBeforeMillis);
     }
 
+    void erase(MessageId.Direct id, String text, byte[] wire) throws SQLException {
+        sql.update("UPDATE direct SET text = ?, wire = ? WHERE id = ?", text, wire, id.toBytes());
+    }
+
     void flag(MessageId.Direct id, boolean isUnread) throws SQLException {
         sql.update("UPDATE direct SET unread = ? WHERE id = ?", isUnread, id.toBytes());
     }

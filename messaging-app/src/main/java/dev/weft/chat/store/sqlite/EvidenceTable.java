@@ -69,6 +69,16 @@ final class EvidenceTable {
         sql.update("DELETE FROM evidence WHERE author = ? AND sequence < ?", author.toBytes(), base);
     }
 
+    /** These lines have the hashes of the message's files. */
+    void dropFiles(MessageId message) throws SQLException {
+        String lines = "DELETE FROM evidence WHERE what IN ('file_stored', 'file_removed') AND ";
+        if (message instanceof MessageId.Group group) {
+            sql.update(lines + "author = ? AND sequence = ?", group.author().toBytes(), group.sequence());
+        } else {
+            sql.update(lines + "direct = ?", (Object) ((MessageId.Direct) message).toBytes());
+        }
+    }
+
     List<Evidence> of(MessageId message) throws SQLException {
         Sql.Row<Evidence> read = row -> new Evidence(
                 message,

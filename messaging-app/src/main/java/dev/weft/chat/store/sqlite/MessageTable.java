@@ -91,7 +91,7 @@ final class MessageTable {
                         + " WHERE fork_wire IS NULL",
                 forked.author().toBytes(),
                 forked.sequence(),
-                forked.otherWire());
+                forked.otherHash());
     }
 
     void named(StoreWrite.HeadNamed head) throws SQLException {
@@ -101,6 +101,19 @@ final class MessageTable {
                 head.author().toBytes(),
                 head.sequence(),
                 Columns.position(head.at()));
+    }
+
+    void erase(MessageId.Group id, String text, byte[] wire) throws SQLException {
+        byte[] author = id.author().toBytes();
+        sql.update(
+                "UPDATE message SET text = ?, wire = ? WHERE author = ? AND sequence = ?",
+                text,
+                wire,
+                author,
+                id.sequence());
+        // Earlier versions kept a whole entry there, which may be a copy of this one.
+        sql.update(
+                "UPDATE feed SET fork_wire = x'' WHERE author = ? AND length(fork_wire) > ?", author, Entry.HASH_BYTES);
     }
 
     void flag(MessageId.Group id, boolean isUnread) throws SQLException {

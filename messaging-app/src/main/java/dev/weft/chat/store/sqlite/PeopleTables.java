@@ -15,6 +15,7 @@ import java.util.List;
 final class PeopleTables {
     private static final String CLAIM = "person.";
     private static final String REVOKED = "revoked.";
+    private static final String ERASES = "erases.";
 
     private final Sql sql;
 
@@ -32,6 +33,7 @@ final class PeopleTables {
                 peer.name(),
                 peer.isReplaced(),
                 peer.highestStart());
+        Schema.metaNumber(sql, ERASES + peer.chatId(), peer.erases() ? 1 : 0);
     }
 
     List<PeerKnown> peers() throws SQLException {
@@ -44,7 +46,8 @@ final class PeopleTables {
                         Columns.id(row, "member"),
                         row.getString("name"),
                         row.getBoolean("replaced"),
-                        row.getLong("highest_start")));
+                        row.getLong("highest_start"),
+                        Schema.metaNumber(sql, ERASES + Columns.id(row, "chat_id")) == 1));
     }
 
     void put(MemberKnown member) throws SQLException {

@@ -14,7 +14,7 @@ final class Schema {
     /** Marks a file as ours (SQLite's application_id): "wcht". */
     static final int APPLICATION_ID = 0x77636874;
 
-    static final int VERSION = 3;
+    static final int VERSION = 4;
 
     private static final String RUNNING_TIME = "running_time";
     private static final String MUTED = "muted";
@@ -131,7 +131,8 @@ final class Schema {
                     + ", but the keys next to it belong to " + self + ". Restore the keys, or move the store away.");
         }
         if (version < VERSION) {
-            migrate(sql, version == 1 ? List.of(FROM_VERSION_1, FROM_VERSION_2) : List.<String[]>of(FROM_VERSION_2));
+            // Version 3 had the same tables, but no stubs, which it would pass on as forgeries.
+            migrate(sql, List.of(FROM_VERSION_1, FROM_VERSION_2).subList((int) version - 1, 2));
         }
     }
 

@@ -82,6 +82,7 @@ public final class SqliteChatStore implements ChatStore {
         config.setJournalMode(JournalMode.WAL);
         config.setSynchronous(SynchronousMode.FULL);
         config.setBusyTimeout(2_000);
+        config.setPragma(SQLiteConfig.Pragma.SECURE_DELETE, "true");
         config.setGetGeneratedKeys(false); // else the driver runs a query after every insert
         config.setTempStore(SQLiteConfig.TempStore.MEMORY);
         Sql sql = null;
@@ -93,6 +94,7 @@ public final class SqliteChatStore implements ChatStore {
                 Schema.check(file, sql, network.toString(), self.toString());
             }
             SearchIndexMigration.renew(sql);
+            Scrubber.runIfDue(sql);
             return new SqliteChatStore(file, sql, self);
         } catch (SQLException | RuntimeException e) {
             Sql.closeQuietly(sql, e);
@@ -167,6 +169,7 @@ public final class SqliteChatStore implements ChatStore {
         long arrivalBefore = lastArrival;
         long timeBefore = lastTime;
         List<WordsTable.Text> waitingBefore = words.waiting();
+        boolean erases = has(writes, StoreWrite.Kind.ERASED);
         try {
             sql.transaction(isSynced, () -> {
                 List<Evidence> lines = new ArrayList<>();
@@ -174,6 +177,10 @@ public final class SqliteChatStore implements ChatStore {
                     write(write, lines);
                 }
                 evidence.add(lines);
+                if (erases) {
+                    words.compact();
+                    Scrubber.plan(sql);
+                }
                 if (writes.isEmpty()) {
                     Schema.touch(sql);
                 }
@@ -186,9 +193,16 @@ public final class SqliteChatStore implements ChatStore {
             lastArrival = arrivalBefore;
             lastTime = timeBefore;
             words.restore(waitingBefore);
-            throw new StoreException(
-                    "cannot write to " + file + ": " + e.getMessage() + ". Is the disk full or read-only?", e);
+            throw StoreErrors.toWrite(file, e);
         }
+        // Old messages are dropped every few minutes, which is often enough to try again.
+        if (erases || has(writes, StoreWrite.Kind.OLD_DROPPED)) {
+            Scrubber.runIfDue(sql);
+        }
+    }
+
+    private static boolean has(List<StoreWrite> writes, StoreWrite.Kind kind) {
+        return writes.stream().anyMatch(write -> write.kind() == kind);
     }
 
     /** @param lines buffered evidence, flushed before the next write of another kind */
@@ -202,6 +216,7 @@ public final class SqliteChatStore implements ChatStore {
             case PEER_KNOWN -> people.put((StoreWrite.PeerKnown) write);
             case MEMBER_KNOWN -> people.put((StoreWrite.MemberKnown) write);
             case ITEM_ADDED -> add(((StoreWrite.ItemAdded) write).item());
+            case ERASED -> erase((StoreWrite.Erased) write);
             case DIRECT_MOVED -> directs.move((StoreWrite.DirectMoved) write);
             case FEED_DROPPED -> drop((StoreWrite.FeedDropped) write);
             case FORKED -> messages.forked((StoreWrite.Forked) write);
@@ -247,6 +262,19 @@ public final class SqliteChatStore implements ChatStore {
             words.add(direct.arrival(), direct.message().text());
         } else if (item instanceof ConversationItem.Membership membership) {
             memberships.add(membership);
+        }
+    }
+
+    private void erase(StoreWrite.Erased erased) throws SQLException {
+        Optional<ConversationItem> item = item(erased.id());
+        if (item.isPresent()) {
+            words.replace(item.get().arrival(), erased.text());
+        }
+        evidence.dropFiles(erased.id());
+        if (erased.id() instanceof MessageId.Group group) {
+            messages.erase(group, erased.text(), erased.wire());
+        } else {
+            directs.erase((MessageId.Direct) erased.id(), erased.text(), erased.wire());
         }
     }
 

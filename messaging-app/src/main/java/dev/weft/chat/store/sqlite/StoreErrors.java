@@ -29,6 +29,15 @@ final class StoreErrors {
         return isDamage(e) ? damaged(file, String.valueOf(e.getMessage()), e) : unable(file, e);
     }
 
+    static StoreException toWrite(Path file, Exception e) {
+        return new StoreException(
+                "cannot write to " + file + ": "
+                        + (code(e) == SQLiteErrorCode.SQLITE_FULL
+                                ? "the disk is full. Free some space, and the chat goes on by itself."
+                                : e.getMessage() + ". Is the disk full or read-only?"),
+                e);
+    }
+
     private static boolean isBadQuery(Exception e) {
         return Set.of(SQLiteErrorCode.SQLITE_ERROR, SQLiteErrorCode.SQLITE_MISMATCH, SQLiteErrorCode.SQLITE_MISUSE)
                 .contains(code(e));

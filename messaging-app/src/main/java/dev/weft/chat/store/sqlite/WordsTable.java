@@ -57,6 +57,18 @@ final class WordsTable {
         waiting.clear();
     }
 
+    /** Indexes another text for a message. The former words stay in the file until {@link #compact}. */
+    void replace(long arrival, String text) throws SQLException {
+        index();
+        sql.update("DELETE FROM words WHERE rowid = ?", arrival);
+        sql.update("INSERT INTO words (rowid, text) VALUES (?, ?)", arrival, SearchWords.ofMessage(text));
+    }
+
+    /** Writes the index anew, without the words of texts that are gone. */
+    void compact() throws SQLException {
+        sql.update("INSERT INTO words (words) VALUES ('optimize')");
+    }
+
     /** Must be called before a query that uses {@link #MATCHING}. Writes nothing to the disk, which may be full. */
     void prepareSearch() throws SQLException {
         sql.update("DELETE FROM temp.newest_words");
