@@ -18,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * Replaces deleted messages by their {@link Stubs stubs}, with their copies and their edits, whichever of them and the
@@ -80,7 +79,7 @@ final class Eraser {
         for (Message message : came) {
             examine(message, due);
             if (message.content().kind() == Content.Kind.DELETION) {
-                affectedBy(message).forEach(affected -> due.putIfAbsent(affected.id(), affected));
+                carryOut(message, due);
             }
         }
         due.values().forEach(message -> erase(message, now));
@@ -92,23 +91,21 @@ final class Eraser {
         }
     }
 
-    private List<Message> affectedBy(Message deletion) {
-        Map<MessageId, Message> due = new LinkedHashMap<>();
-        Set<String> signs = new TreeSet<>(
-                Set.of(ContentCodec.targetSign(deletion.content().target().reference())));
+    private void carryOut(Message deletion, Map<MessageId, Message> due) {
+        Content.Target name = deletion.content().target();
+        parts.additions.editsOf(name).forEach(id -> context.message(id).ifPresent(edit -> examine(edit, due)));
         for (Message target :
                 parts.targets.of(deletion).map(parts.targets::withCopies).orElse(List.of())) {
-            examine(target, due);
-            signs.add(ContentCodec.targetSign(target.id().shortText()));
-            // Earlier versions deleted a long text by its first part.
-            if (due.containsKey(target.id()) && longTexts.first(target).id().equals(target.id())) {
-                longTexts.from(target).forEach(part -> due.put(part.id(), part));
+            if (target.isErased() || !isDeleted(target)) {
+                continue;
             }
+            // Earlier versions deleted a long text by its first part.
+            (longTexts.first(target).id().equals(target.id()) ? longTexts.from(target) : List.of(target))
+                    .forEach(part -> due.put(part.id(), part));
+            context.store
+                    .containing(List.of(ContentCodec.targetSign(target.id().shortText())), MAX_OPERATIONS)
+                    .forEach(operation -> examine((Message) operation, due));
         }
-        context.store
-                .containing(List.copyOf(signs), MAX_OPERATIONS)
-                .forEach(operation -> examine((Message) operation, due));
-        return List.copyOf(due.values());
     }
 
     private boolean isDeleted(Message message) {

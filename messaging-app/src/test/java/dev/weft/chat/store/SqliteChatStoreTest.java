@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.weft.chat.conversation.ConversationItem;
 import dev.weft.chat.conversation.DirectState;
 import dev.weft.chat.conversation.Scope;
+import dev.weft.chat.conversation.Stubs;
 import dev.weft.chat.store.sqlite.SqliteChatStore;
 import dev.weft.controlplane.feed.StoreException;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -231,6 +233,30 @@ class SqliteChatStoreTest {
                     .containsExactly(4L);
         }
         open().close();
+    }
+
+    @Test
+    void anErasureDuringABackupLeavesNoTraceOnceOldMessagesAreDropped() throws Exception {
+        ConversationItem.Direct direct = samples.direct(self, 1L << 40, DirectState.DELIVERED);
+        ConversationItem.Direct secret = new ConversationItem.Direct(
+                direct.arrival(), direct.message().erased("swordfish", new byte[] {1}), false);
+        try (SqliteChatStore store = open()) {
+            store.write(List.of(new StoreWrite.ItemAdded(secret)));
+            try (Connection backup = DriverManager.getConnection("jdbc:sqlite:" + file);
+                    Statement reading = backup.createStatement()) {
+                reading.execute("BEGIN");
+                reading.execute("SELECT COUNT(*) FROM direct");
+                store.write(List.of(new StoreWrite.Erased(secret.id(), Stubs.textFor("swordfish"), new byte[] {2})));
+            }
+            assertThat(bytesOnDisk()).contains("swordfish");
+            store.write(List.of(new StoreWrite.OldDropped(0, 0)));
+            assertThat(bytesOnDisk()).doesNotContain("swordfish");
+        }
+    }
+
+    private String bytesOnDisk() throws Exception {
+        return Files.readString(file, StandardCharsets.ISO_8859_1)
+                + Files.readString(Path.of(file + "-wal"), StandardCharsets.ISO_8859_1);
     }
 
     /** As version 2 was. */

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weft.chat.conversation.ChatRefusedException;
 import dev.weft.chat.conversation.ConversationItem.Message;
+import dev.weft.chat.conversation.Room;
 import dev.weft.chat.conversation.Scope;
 import dev.weft.chat.core.Composer;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -148,6 +150,25 @@ class DeletionTest {
 
         assertNobodyHas("swordfish");
         assertThat(texts(gamma)).anyMatch(text -> text.endsWith("oops"));
+    }
+
+    @Test
+    void whoWasAddedByARemovedMemberLearnsThatItIsNotInTheRoom() throws ChatRefusedException {
+        circle.join(alpha, beta);
+        NodeId room = done(alpha.core.rooms().make("vault", List.of(beta.id()), circle.time()))
+                .id();
+        circle.disconnect(alpha, beta);
+        done(alpha.core.rooms().remove(room, beta.id(), circle.time()));
+        circle.pass(1_000);
+        beta.core.rooms().add(room, List.of(gamma.id()), circle.time());
+        circle.carryOut(beta);
+        circle.join(beta, gamma);
+        circle.join(alpha, beta);
+
+        assertThat(gamma.core.rooms().all())
+                .singleElement()
+                .extracting(Room::members)
+                .isEqualTo(Set.of(alpha.id()));
     }
 
     @Test

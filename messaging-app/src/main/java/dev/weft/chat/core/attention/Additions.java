@@ -127,6 +127,14 @@ public final class Additions {
         return found;
     }
 
+    /** The edits that name a message in this way, whether or not it is here. */
+    public List<MessageId> editsOf(Content.Target name) {
+        return byTarget.getOrDefault(name.key(), List.of()).stream()
+                .filter(given -> given.content.isEdit())
+                .map(Given::id)
+                .toList();
+    }
+
     /** Drops the words of an edit that is being erased. */
     public void forget(Message edit) {
         byTarget.computeIfPresent(edit.content().target().key(), (key, all) -> {

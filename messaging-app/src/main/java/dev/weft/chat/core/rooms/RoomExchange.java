@@ -23,10 +23,12 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.time.Moment;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -98,7 +100,7 @@ final class RoomExchange {
     void take(Connection from, RoomFrame frame, Moment now) throws MalformedException {
         switch (frame.kind()) {
             case STATE -> state(from, (RoomFrame.State) frame, now);
-            case CHANGES -> changes(((RoomFrame.Changes) frame).wires());
+            case CHANGES -> changes(from, ((RoomFrame.Changes) frame).wires());
             case HAS -> has(from, (RoomFrame.Has) frame, now);
             case ASKED -> asked(from, ((RoomFrame.Asked) frame).ids(), now);
             case HOLDS -> holds(from, (RoomFrame.Holds) frame);
@@ -147,19 +149,31 @@ final class RoomExchange {
     }
 
     /** Accepts changes from any peer, since each change is signed. */
-    private void changes(List<byte[]> wires) throws MalformedException {
+    private void changes(Connection from, List<byte[]> wires) throws MalformedException {
         List<RoomChange> changes = new ArrayList<>();
         for (byte[] wire : wires) {
             changes.add(RoomChange.decode(wire));
         }
-        registry.take(changes).forEach(this::changed);
+        Map<NodeId, Room> before = new HashMap<>();
+        changes.forEach(change -> registry.get(change.room()).ifPresent(room -> before.put(room.id(), room)));
+        for (NodeId id : registry.take(changes)) {
+            // A change of the past may undo additions, and those who were added must hear of that.
+            Set<NodeId> former = before.containsKey(id) ? before.get(id).members() : Set.of();
+            changed(id, peer -> peer.equals(from.peer) || former.contains(peer));
+        }
     }
 
     /** Compares a changed room with all connected members, and with a member that was just removed. */
     void changed(NodeId id) {
+        changed(id, peer -> false);
+    }
+
+    private void changed(NodeId id, Predicate<NodeId> isConcerned) {
         registry.get(id)
                 .ifPresent(room -> connections.all().stream()
-                        .filter(connection -> room.isMember(connection.peer) || isJustRemoved(room, connection.peer))
+                        .filter(connection -> room.isMember(connection.peer)
+                                || isJustRemoved(room, connection.peer)
+                                || isConcerned.test(connection.peer))
                         .forEach(connection -> compare(connection, id, false)));
     }
 

@@ -97,6 +97,9 @@ final class RoomGaps {
     private record Outlook(Gap.State state, String reason) {}
 
     private Outlook outlook(Room room, Moment now) {
+        if (!room.isMember(context.self)) {
+            return new Outlook(Gap.State.UNAVAILABLE, "this machine is not in the room any more");
+        }
         List<String> away = new ArrayList<>();
         List<String> awaited = new ArrayList<>();
         for (NodeId member : room.members()) {

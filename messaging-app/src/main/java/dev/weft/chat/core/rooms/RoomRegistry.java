@@ -62,9 +62,16 @@ final class RoomRegistry {
 
     /** Whether any change names the chat as a member, even one that does not count. */
     boolean wasNamed(NodeId id, NodeId chatId) {
+        return lastNamed(id, chatId) > 0;
+    }
+
+    private long lastNamed(NodeId id, NodeId chatId) {
         return changes.getOrDefault(id, Map.of()).values().stream()
-                .anyMatch(change -> change.members().contains(chatId)
-                        || (change.kind() == Room.Kind.MADE && change.by().equals(chatId)));
+                .filter(change -> change.members().contains(chatId)
+                        || (change.kind() == Room.Kind.MADE && change.by().equals(chatId)))
+                .mapToLong(RoomChange::time)
+                .max()
+                .orElse(0);
     }
 
     /** Signs and applies a change of this chat's own; returns the room's id. */
@@ -89,11 +96,12 @@ final class RoomRegistry {
 
     /**
      * The room changes that a chat may see: all for a member, those up to its departure for a former member, otherwise
-     * none.
+     * none. One that was added by a member who had been removed sees those up to its addition, and so that it is not
+     * in.
      */
     Map<NodeId, RoomChange> visibleTo(NodeId chatId, NodeId id) {
         Room room = rooms.get(id);
-        long until = room == null ? 0 : room.lastStay(chatId).to();
+        long until = room == null ? 0 : Math.max(room.lastStay(chatId).to(), lastNamed(id, chatId));
         Map<NodeId, RoomChange> visible = new HashMap<>(changes.getOrDefault(id, Map.of()));
         visible.values().removeIf(change -> change.time() > until);
         return visible;
@@ -132,7 +140,7 @@ final class RoomRegistry {
         Map<NodeId, RoomChange> all = new HashMap<>(changes.getOrDefault(id, Map.of()));
         all.putAll(fresh);
         Room room = RoomReplay.of(id, all.values()).orElse(null);
-        if (room == null || !room.stays().containsKey(context.self)) {
+        if (room == null || !(room.stays().containsKey(context.self) || rooms.containsKey(id))) {
             context.counters.count("rooms.of-others");
             return false;
         }

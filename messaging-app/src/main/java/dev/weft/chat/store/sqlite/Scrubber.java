@@ -23,8 +23,14 @@ final class Scrubber {
     static void runIfDue(Sql sql) {
         try {
             if (Schema.metaNumber(sql, DUE) == 1 && emptyLog(sql)) {
-                sql.execute("VACUUM");
-                if (emptyLog(sql)) {
+                boolean isEmpty;
+                try {
+                    sql.execute("VACUUM");
+                } finally {
+                    // Also gives back the room that a failed attempt has taken.
+                    isEmpty = emptyLog(sql);
+                }
+                if (isEmpty) {
                     Schema.metaNumber(sql, DUE, 0);
                 }
             }
