@@ -28,8 +28,8 @@ final class ContentJson {
         this.names = names;
     }
 
-    /** @param readers the number of peers allowed to have the message's files */
-    void add(ObjectNode json, Message message, int readers) {
+    /** @param readers the message's recipients */
+    void add(ObjectNode json, Message message, List<NodeId> readers) {
         ShownMessage shown = new ShownMessage(chat, message);
         String words = shown.words();
         boolean isPlain = shown.content.kind() == Content.Kind.TEXT || shown.isDeleted();
@@ -52,7 +52,7 @@ final class ContentJson {
         if (!shown.isDeleted() && names.isYou(new Content(shown.content.kind(), shown.content.target(), words))) {
             json.put("mentionsYou", true);
         }
-        FilesJson.add(json, shown.files(), message.id(), chat, names, readers);
+        FilesJson.add(json, shown.files(), message, chat, names, readers);
         changes(json, shown);
         reactions(json, message);
     }

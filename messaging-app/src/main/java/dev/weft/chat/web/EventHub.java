@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * owner thread, so that no change is lost between a listener's reads and its events.
  */
 final class EventHub implements ChatListener {
-    /** Limit on the messages that are resent as events because of one report or change. */
+    /** If one report or change concerns more messages than this, listeners are told to load everything anew. */
     static final int MAX_MARKED = 100;
 
     private final String version;
@@ -45,6 +45,7 @@ final class EventHub implements ChatListener {
     private String members = "";
     private String roomList = "";
     private String status = "";
+    private boolean areManyChanged;
     private volatile boolean dirty;
     private volatile Consumer<String> notificationConsumer = json -> {};
 
@@ -107,6 +108,10 @@ final class EventHub implements ChatListener {
             history.skip();
             return;
         }
+        if (notices.stream().anyMatch(EventHub::isDeletion)) {
+            // The kept events hold the deleted text.
+            history.skip();
+        }
         ItemJson json = new ItemJson(chat);
         for (Notice notice : notices) {
             if (notice instanceof Notice.ItemAdded added) {
@@ -121,6 +126,12 @@ final class EventHub implements ChatListener {
                 marked(held, json, chat);
             } else if (notice instanceof Notice.MarkedRead read) {
                 emit("read", Json.text(read(read)));
+            } else if (notice instanceof Notice.Dropped dropped) {
+                emit(
+                        "expired",
+                        Json.text(Json.object()
+                                .put("author", dropped.author().toString())
+                                .put("below", dropped.base())));
             } else if (notice instanceof Notice.ViewChanged) {
                 gaps(json, chat);
                 rooms(chat);
@@ -130,8 +141,14 @@ final class EventHub implements ChatListener {
         dirty = true;
     }
 
+    private static boolean isDeletion(Notice notice) {
+        return notice instanceof Notice.ItemAdded added
+                && added.item() instanceof ConversationItem.Message message
+                && message.content().kind() == Content.Kind.DELETION;
+    }
+
     /** The later parts of messages that were just edited or deleted, and the replies that quote those messages. */
-    private static List<ConversationItem> affectedByChanges(List<Notice> notices, ChatAccess chat) {
+    private List<ConversationItem> affectedByChanges(List<Notice> notices, ChatAccess chat) {
         Map<String, ConversationItem.Message> changed = new LinkedHashMap<>();
         for (Notice notice : notices) {
             if (notice instanceof Notice.ItemAdded added
@@ -155,7 +172,9 @@ final class EventHub implements ChatListener {
                             .filter(part -> !changed.containsKey(
                                     ContentCodec.targetSign(part.id().shortText())))
                             .forEach(affected::add));
-            chat.store().containing(List.copyOf(changed.keySet()), MAX_MARKED).stream()
+            List<ConversationItem> naming = chat.store().containing(List.copyOf(changed.keySet()), MAX_MARKED);
+            areManyChanged |= Math.max(changed.size(), naming.size()) >= MAX_MARKED;
+            naming.stream()
                     .filter(item -> !chat.core().additions().isAddition(item))
                     .forEach(affected::add);
         }
@@ -170,6 +189,7 @@ final class EventHub implements ChatListener {
     }
 
     private void marked(Notice.HeldElsewhere held, ItemJson json, ChatAccess chat) {
+        areManyChanged |= held.last() - held.first() >= MAX_MARKED;
         for (long sequence = Math.max(held.first(), held.last() - MAX_MARKED + 1);
                 sequence <= held.last();
                 sequence++) {
@@ -230,6 +250,10 @@ final class EventHub implements ChatListener {
             return;
         }
         people(chat);
+        if (areManyChanged) {
+            areManyChanged = false;
+            emit("reset", "{\"reason\":\"many\"}");
+        }
         String newMembers = Json.text(PeopleJson.members(chat));
         if (!newMembers.equals(members)) {
             members = newMembers;

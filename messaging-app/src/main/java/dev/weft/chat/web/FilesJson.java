@@ -3,25 +3,31 @@ package dev.weft.chat.web;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weft.chat.ChatAccess;
+import dev.weft.chat.conversation.ConversationItem.Message;
 import dev.weft.chat.conversation.Evidence;
 import dev.weft.chat.conversation.FileId;
-import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.core.files.FileState;
 import dev.weft.chat.text.FileLink;
+import dev.weft.controlplane.identity.NodeId;
 import java.util.List;
 
 /** The files that a message offers, as JSON: each one's download progress, and the peers that report having it. */
 final class FilesJson {
     private FilesJson() {}
 
-    /** @param of the number of peers allowed to have the files */
-    static void add(ObjectNode json, List<FileLink> links, MessageId message, ChatAccess chat, Names names, int of) {
-
+    /** @param readers the message's recipients; any other peer that has a file got it from another message */
+    static void add(
+            ObjectNode json,
+            List<FileLink> links,
+            Message message,
+            ChatAccess chat,
+            Names names,
+            List<NodeId> readers) {
         if (links.isEmpty()) {
             return;
         }
         ArrayNode files = json.putArray("files");
-        List<Evidence> evidence = chat.store().evidence(message);
+        List<Evidence> evidence = chat.store().evidence(message.id());
         for (FileLink link : links) {
             FileState state = chat.core().files().state(new FileId(link.hash()));
             ObjectNode file = files.addObject()
@@ -31,9 +37,11 @@ final class FilesJson {
                     .put("state", state.kind().word())
                     .put("here", state.here())
                     .put("problem", state.problem())
-                    .put("of", of);
+                    .put("of", readers.size());
             ArrayNode holders = file.putArray("storedBy");
-            Evidence.holders(evidence, new FileId(link.hash())).forEach(peer -> holders.add(names.where(peer)));
+            Evidence.holders(evidence, new FileId(link.hash())).stream()
+                    .filter(peer -> readers.contains(peer) || peer.equals(message.author()))
+                    .forEach(peer -> holders.add(names.where(peer)));
         }
     }
 }

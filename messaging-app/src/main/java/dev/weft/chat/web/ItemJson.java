@@ -73,7 +73,11 @@ final class ItemJson {
         NodeId author = group.entry().author();
         json.put("kind", "message").put("at", Json.time(group.writtenAtMillis()));
         json.set("author", person(author));
-        content.add(json, group, names.others().size());
+        List<NodeId> readers = names.others().stream()
+                .map(MemberView::chatId)
+                .filter(Objects::nonNull)
+                .toList();
+        content.add(json, group, readers);
         json.put("sequence", group.entry().sequence());
         ArrayNode parents = json.putArray("parents");
         group.parents().forEach(parent -> parents.add(parent.toString()));
@@ -84,10 +88,7 @@ final class ItemJson {
             json.set(
                     "marks",
                     marks(
-                            names.others().stream()
-                                    .map(MemberView::chatId)
-                                    .filter(Objects::nonNull)
-                                    .toList(),
+                            readers,
                             store.heldElsewhere(group.entry().sequence()).stream()
                                     .map(StoreWrite.HeldElsewhere::peer)
                                     .collect(Collectors.toSet())));
@@ -144,7 +145,7 @@ final class ItemJson {
         json.put("kind", "direct").put("at", Json.time(message.writtenAtMillis()));
         json.set("author", person(message.from()));
         json.set("to", person(message.to()));
-        content.add(json, item, 1);
+        content.add(json, item, List.of(message.to()));
         if (message.isOutgoing()) {
             json.put("state", message.state().word()).put("stateReason", message.reason());
             List<Evidence> evidence = store.evidence(message.id());
@@ -172,7 +173,7 @@ final class ItemJson {
 
         Set<NodeId> holders = Evidence.storedBy(store.evidence(message.id()));
         List<NodeId> readers = room == null ? List.of() : view.readers(room, message.time(), holders);
-        content.add(json, item, readers.size());
+        content.add(json, item, readers);
         json.put("verified", true);
         if (message.isOutgoing()) {
             json.set("marks", marks(readers, holders));

@@ -101,9 +101,8 @@ final class ShownMessage {
                         : changes.get(changes.size() - 1).carriers().contains(id));
     }
 
-    /** A deleted message still lists its files, so that its author can see who has not removed them yet. */
     List<FileLink> files() {
-        return content.isAddition() ? List.of() : FileLink.in(isDeleted() ? content.words() : words());
+        return content.isAddition() ? List.of() : FileLink.in(words());
     }
 
     /** What an editor starts from: the words of this part and of all later ones, without links to files. */

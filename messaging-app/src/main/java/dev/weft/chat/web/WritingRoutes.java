@@ -14,6 +14,7 @@ import dev.weft.chat.conversation.Scope;
 import dev.weft.chat.core.Composer;
 import dev.weft.chat.core.people.PersonConversations;
 import dev.weft.chat.text.Content;
+import dev.weft.chat.text.FileLink;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.program.http.Problem;
 import io.javalin.config.RoutesConfig;
@@ -44,6 +45,11 @@ final class WritingRoutes {
         routes.post("/v1/messages/{id}/react", this::react);
         routes.post("/v1/messages/{id}/edit", context -> {
             String words = said(Routes.text(Routes.body(context), "text"));
+            if (byFiles(words).size() > 1) {
+                throw new Problem(
+                        400,
+                        "a message has at most " + FileLink.MAX_IN_A_TEXT + " files; send the others in a new one");
+            }
             operate(context, (composer, target) -> composer.edit(target, words));
         });
         routes.post("/v1/messages/{id}/delete", context -> operate(context, Composer::delete));
@@ -112,7 +118,7 @@ final class WritingRoutes {
     private static List<String> texts(JsonNode body) {
         JsonNode several = body.path("texts");
         if (several.isMissingNode()) {
-            return List.of(said(Routes.text(body, "text")));
+            return byFiles(said(Routes.text(body, "text")));
         }
         if (!several.isArray() || several.isEmpty() || several.size() > MAX_TEXTS || body.has("text")) {
             throw new Problem(400, "'texts' is a list of 1 to " + MAX_TEXTS + " texts, and takes the place of 'text'");
@@ -122,9 +128,31 @@ final class WritingRoutes {
             if (!each.isTextual()) {
                 throw new Problem(400, "'texts' may hold only texts");
             }
-            texts.add(said(each.asText()));
+            texts.addAll(byFiles(said(each.asText())));
         }
         return texts;
+    }
+
+    /** Cuts a text into as many as its files need, since one message offers only {@link FileLink#MAX_IN_A_TEXT}. */
+    private static List<String> byFiles(String text) {
+        List<String> texts = new ArrayList<>();
+        String rest = text;
+        while (true) {
+            int end = 0;
+            for (FileLink link : FileLink.in(rest)) {
+                end = rest.indexOf(
+                                ')',
+                                rest.indexOf(link.name() + FileLink.SIGN + link.hash(), end)
+                                        + link.name().length())
+                        + 1;
+            }
+            if (FileLink.in(rest.substring(end)).isEmpty()) {
+                texts.add(rest);
+                return texts;
+            }
+            texts.add(rest.substring(0, end));
+            rest = rest.substring(end).stripLeading();
+        }
     }
 
     private static String said(String text) {

@@ -14,6 +14,8 @@ export class Alerts {
   #choose;
   #failed;
   #preferences = {};
+  /** The newest notification of each conversation. */
+  #shown = new Map();
 
   /** `choose(whose)` when somebody clicks on a notification. */
   constructor(parts, { choose, failed }) {
@@ -40,14 +42,21 @@ export class Alerts {
   }
 
   /** New messages wait. Each conversation has one notification, and the next one takes its place. */
-  told({ title, text, with: whose }) {
+  told({ id, title, text, with: whose }) {
     if (!this.#isOnHere) return;
-    const notification = new Notification(title, { body: text, tag: `weft-chat-${whose}`, icon: '/assets/icon.svg' });
+    const notification = new Notification(title, { body: text, tag: `weft-chat-${whose}`, icon: '/assets/icon.svg', data: id });
+    this.#shown.set(whose, notification);
     notification.onclick = () => {
       window.focus();
       notification.close();
       this.#choose(whose);
     };
+  }
+
+  /** @param {{id: string, takenBack?: boolean}} item that has changed */
+  revise(item) {
+    if (!item.takenBack) return;
+    for (const notification of this.#shown.values()) if (notification.data === item.id) notification.close();
   }
 
   get #isOnHere() {

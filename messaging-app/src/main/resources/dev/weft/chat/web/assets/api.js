@@ -25,7 +25,7 @@ async function read(path, parameters = {}) {
 export const status = () => read('/v1/status?rules=true');
 export const members = () => read('/v1/members');
 export const conversation = (place) => read('/v1/conversation', place);
-export const search = (q, limit) => read('/v1/search', { q, limit });
+export const search = (q, before, limit) => read('/v1/search', { q, before, limit });
 export const explain = (id) => read(`/v1/messages/${encodeURIComponent(id)}/explain`);
 export const markRead = (upTo, whose) => request('POST', '/v1/read', { body: { upTo, with: whose } });
 

@@ -6,9 +6,8 @@ import { banners } from './banners.js';
 import { Composer } from './composer.js';
 import { GROUP, SIGN, otherEnd } from './conversation.js';
 import { byId, paced, say } from './dom.js';
-import { explain } from './explain.js';
-import { summary } from './files.js';
-import { Finder } from './finder.js';
+import { Details } from './explain.js';
+import { Finder, reveal } from './finder.js';
 import { Mention } from './mention.js';
 import { People, hasChat, isMuted, isThere, unreadOfGroup } from './people.js';
 import { PersonDialog } from './persons.js';
@@ -26,8 +25,9 @@ const state = { status: null, members: [], rooms: [], connected: true, problem: 
 let bannersShown = '';
 let alarm = null;
 
+const details = new Details(byId('explain'));
 const timeline = new Timeline(byId('items'), {
-  open: (item) => void explain(byId('explain'), item, addressOf(conversationOf(item), item.id)),
+  open: (item) => void details.show(item, addressOf(conversationOf(item), item.id)),
   answer: reply,
   edit: (item) => void edit(item).catch(couldNot('edit the message')),
   remove: (item) => confirm('Delete this message for everyone?') && void api.remove(item.id).catch(couldNot('delete the message')),
@@ -36,7 +36,7 @@ const timeline = new Timeline(byId('items'), {
   drop: (hash) => void api.dropFile(hash).catch(couldNot('remove the file')),
   lead: (id) => void api.explain(id).then(({ item }) => goTo(item)).catch(couldNot('show the message')),
 });
-const reader = new Reader({ log: byId('log'), newest: byId('newest'), timeline, failed });
+const reader = new Reader({ log: byId('log'), newest: byId('newest'), problem: byId('unloaded'), timeline, failed });
 const people = new People(byId('people'), (whose) => void choose(whose), {
   makeRoom: () => roomDialog.make(),
   own: () => personDialog.own(),
@@ -44,7 +44,11 @@ const people = new People(byId('people'), (whose) => void choose(whose), {
 const roomDialog = new RoomDialog(byId('room'), { members: () => state.members, choose: (room) => void changed(room) });
 const personDialog = new PersonDialog(byId('person'), { members: () => state.members, choose: (whose) => void choose(whose) });
 const finder = new Finder(byId('query'), byId('found'), {
-  choose: (item) => void goTo(item),
+  choose: async (item, hit) => {
+    await goTo(item);
+    const text = timeline.element(item.id)?.querySelector('.text');
+    if (text) reveal(text, hit);
+  },
   toggled: (open) => { byId('logbox').hidden = open; },
 });
 const composer = new Composer(
@@ -97,14 +101,14 @@ function couldNot(what) {
 function reply(item) {
   const machine = item.kind === 'direct' && reader.whose.startsWith(SIGN) ? otherEnd(item) : null;
   const only = machine ? ` (goes only to ${nameOf(machine)})` : '';
-  composer.reply({ id: item.id, to: machine?.chatId, label: `Reply to ${whoOf(item.author)}${only}: ${summary(item).split('\n')[0]}` });
+  composer.reply(item, `Reply to ${whoOf(item.author)}${only}`, machine?.chatId);
 }
 
 /** The first part of a long text has the words of all parts. */
 async function edit(item) {
   const { whose } = reader;
   const first = item.continues ? (await api.explain(item.continues)).item : item;
-  if (whose === reader.whose) composer.edit(first.id, first.words ?? first.replyTo?.answer ?? first.text);
+  if (whose === reader.whose) composer.edit(first);
 }
 
 // ---- what is shown -------------------------------------------------------------------------------
@@ -116,6 +120,7 @@ function draw() {
   say(byId('network'), status?.network?.name ?? '');
   say(byId('link'), state.connected ? '' : 'Disconnected');
   if (reader.whose !== null) drawTitle(whose, members);
+  timeline.close(byId('draft').disabled);
   drawBanners();
   drawUnread(whose);
   alerts.prefer(status?.preferences);
@@ -376,10 +381,21 @@ async function refresh() {
 }
 
 async function reload() {
+  finder.again();
+  for (const id of [...composer.subjects, ...details.subjects]) {
+    // A message that has expired is as gone as a deleted one.
+    api.explain(id).then(({ item }) => revise(item), (error) => (
+      error.status === 404 ? revise({ id, kind: 'message', text: '(not available)', takenBack: true }) : failed(error)));
+  }
   await refresh();
   if (reader.whose === null) await followAddress();
   else await reader.again();
   draw();
+}
+
+/** @param {{id: string}} item that is new or has changed; these parts show it outside of its conversation */
+function revise(item) {
+  for (const part of [composer, finder, details, alerts]) part.revise(item);
 }
 
 async function toggleMute() {
@@ -393,8 +409,11 @@ async function toggleMute() {
 }
 
 function told(name, data, isFirst) {
-  if (name === 'item') reader.item(data);
-  else if (name === 'item-gone') reader.gone(data.id);
+  if (name === 'item') {
+    reader.item(data);
+    revise(data);
+  } else if (name === 'item-gone') reader.gone(data.id);
+  else if (name === 'expired') reader.expired(data);
   else if (name === 'read') reader.read(data);
   else if (name === 'notification') {
     if (isFirst) alerts.told(data);

@@ -4,21 +4,24 @@ import * as api from './api.js';
 import { button, el, isolated } from './dom.js';
 import { size } from './files.js';
 import { keep, kept } from './kept.js';
+import { names } from './words.js';
 
-const MOST = 10;
+const MAX_FILES = 50;
 
 export class Attachments {
   #list;
   #draft;
   #changed;
+  #refuse;
   #byConversation = new Map();
   #whose = null;
 
-  /** `changed()` when something came, went, or is ready. */
-  constructor({ list, pick, input, drop, draft }, changed) {
+  /** `changed()` when something came, went, or is ready; `refuse(text)` when something is not taken. */
+  constructor({ list, pick, input, drop, draft }, { changed, refuse }) {
     this.#list = list;
     this.#draft = draft;
     this.#changed = changed;
+    this.#refuse = refuse;
     pick.addEventListener('click', () => input.click());
     input.addEventListener('change', () => {
       void this.add([...input.files]);
@@ -59,7 +62,9 @@ export class Attachments {
   /** Whether the daemon has all of them now. */
   async add(files) {
     const all = this.#of(this.#whose);
-    const taken = files.slice(0, MOST - all.length).map((file) => this.#give(file, all, this.#whose));
+    const taken = files.slice(0, MAX_FILES - all.length).map((file) => this.#give(file, all, this.#whose));
+    const left = files.slice(taken.length).map((file) => file.name);
+    if (left.length > 0) this.#refuse(`Not attached: ${names(left)}. At most ${MAX_FILES} files can be sent at once.`);
     this.#draw();
     this.#changed();
     return (await Promise.all(taken)).length === files.length && all.every((one) => one.link !== null);

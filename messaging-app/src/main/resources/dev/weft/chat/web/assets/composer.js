@@ -2,15 +2,20 @@
 
 import { Attachments } from './attachments.js';
 import { button, isolated, say } from './dom.js';
-import { keep, kept } from './kept.js';
+import { summary } from './files.js';
+import { keep, kept, keptUnder } from './kept.js';
 import { Outbox } from './outbox.js';
 import { MAX_PARTS, MAX_TEXT_BYTES, bytes } from './words.js';
 
 /** A text of that size always fits into as many messages as may go at once. */
 const MOST_BYTES = MAX_PARTS * MAX_TEXT_BYTES / 2;
 const COMMAND = /^\s*(\/[a-z]+)(\s|$)/i;
-/** `reply` is { id, label, to }, and `edit` is { id, label, text }. */
+/** `reply` is { id, to, heading, quote }, and `edit` is { id, text, quote }. */
 const EMPTY = { text: '', reply: null, edit: null };
+const KEY = 'composer-';
+
+/** @param {object} item @returns {string} */
+const quoteOf = (item) => summary(item).split('\n')[0];
 
 export class Composer {
   #parts;
@@ -24,7 +29,7 @@ export class Composer {
   /** `send(message)` returns a promise; see Outbox. */
   constructor(parts, send) {
     this.#parts = parts;
-    this.#attached = new Attachments(parts.attached, () => this.#changed());
+    this.#attached = new Attachments(parts.attached, { changed: () => this.#changed(), refuse: (text) => this.refuse(text) });
     this.#outbox = new Outbox(parts.outbox, { send, takeBack: (message) => this.#takeBack(message) });
     parts.form.addEventListener('submit', (event) => {
       event.preventDefault();
@@ -78,15 +83,36 @@ export class Composer {
     this.#parts.draft.focus();
   }
 
-  /** The next message in this conversation is a reply. */
-  reply(reply) {
-    this.#update({ reply, edit: null });
+  /** The next message in this conversation is a reply to `item`; `to` is its recipient if that is not the conversation. */
+  reply(item, heading, to) {
+    this.#update({ reply: { id: item.id, to, heading, quote: quoteOf(item) }, edit: null });
     this.focus();
   }
 
-  edit(id, text) {
-    this.#update({ edit: { id, label: `Edit: ${text.split('\n')[0]}`, text } });
+  edit(item) {
+    this.#update({ edit: { id: item.id, text: item.words ?? item.replyTo?.answer ?? item.text, quote: quoteOf(item) } });
     this.focus();
+  }
+
+  /** @returns {string[]} the ids of the messages that are being answered or edited, in any conversation */
+  get subjects() {
+    const drafts = keptUnder(KEY).map((whose) => this.#draft(whose));
+    return [...drafts.flatMap(({ reply, edit }) => [reply?.id, edit?.id]), ...this.#outbox.edited].filter(Boolean);
+  }
+
+  /**
+   * A message has changed. A reply to a deleted one stays a reply, or it could go to other recipients.
+   * @param {{id: string, takenBack?: boolean}} item
+   */
+  revise(item) {
+    if (item.takenBack) this.#outbox.dropEditsOf(item.id);
+    for (const whose of keptUnder(KEY)) {
+      const { reply, edit } = this.#draft(whose);
+      if (reply?.id === item.id) this.#update({ reply: { id: reply.id, to: reply.to, heading: reply.heading, quote: quoteOf(item) } }, whose);
+      if (edit?.id !== item.id) continue;
+      this.#update({ edit: item.takenBack ? null : { ...edit, quote: quoteOf(item) } }, whose);
+      if (item.takenBack && whose === this.#whose) this.refuse('The message that you were editing was deleted.');
+    }
   }
 
   /** Ends the edit, which brings the draft back; or else the reply. */
@@ -102,17 +128,17 @@ export class Composer {
   }
 
   #draft(whose = this.#whose) {
-    return kept(`composer-${whose}`, EMPTY);
+    return kept(KEY + whose, EMPTY);
   }
 
   #update(changes, whose = this.#whose) {
     const { text, reply, edit } = { ...this.#draft(whose), ...changes };
-    keep(`composer-${whose}`, text === '' && !reply && !edit ? null : { text, reply, edit });
+    keep(KEY + whose, text === '' && !reply && !edit ? null : { text, reply, edit });
     if (whose !== this.#whose) return;
     const { draft, answering, answeringWhat, send } = this.#parts;
     if (draft.value !== (edit?.text ?? text)) draft.value = edit?.text ?? text;
-    answering.hidden = !edit && !reply;
-    say(answeringWhat, (edit ?? reply)?.label ?? '');
+    answering.hidden = (!edit && !reply) || draft.disabled;
+    say(answeringWhat, answering.hidden ? '' : `${edit ? 'Edit' : reply.heading ?? 'Reply'}: ${(edit ?? reply).quote ?? '…'}`);
     say(send, edit ? 'Save' : 'Send');
     this.#parts.form.classList.toggle('editing', edit !== null);
     this.#changed();

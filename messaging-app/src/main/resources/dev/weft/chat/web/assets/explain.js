@@ -6,31 +6,60 @@ import { button, el, isolated } from './dom.js';
 import { summary } from './files.js';
 import * as words from './words.js';
 
-/** `link` is the address of a message. */
-export async function explain(dialog, item, link) {
-  // Only messages have a record; of other items, all that is known is in the item.
-  const isTalk = words.isTalk(item);
-  const record = el('div', '', isTalk ? el('p', 'why', 'Loading …') : null);
-  const main = el('div', '', facts(item));
-  const title = el('h2', '', isTalk ? 'Message details' : item.kind === 'gap' ? 'Missing messages' : 'Event details');
-  title.id = 'explain-title';
-  const close = el('button', 'send', 'Close');
-  const copier = isTalk ? button('choice', () => copy(link, copier, 'Copy link'), 'Copy link') : null;
-  const technical = list([['Signature', item.verified === undefined ? '' : item.verified ? 'Verified' : 'Not verified'],
-    ['Entry', item.entry], ['ID', item.id]]);
-  const form = el('form', '', title, main, el('details', '', el('summary', '', 'Technical details'), technical, record),
-    el('p', 'actions', copier, close));
-  form.method = 'dialog';
-  dialog.replaceChildren(form);
-  if (!dialog.open) dialog.showModal();
-  close.focus();
-  if (!isTalk) return;
-  try {
-    const told = await api.explain(item.id);
-    main.replaceChildren(facts(told.item ?? item));
-    record.replaceChildren(chain(told.events ?? []));
-  } catch (error) {
-    record.replaceChildren(el('p', 'refused', `Could not load the record: ${api.reasonOf(error)}`));
+export class Details {
+  #dialog;
+  #id = null;
+  #facts = el('div');
+
+  /** @param {HTMLDialogElement} dialog */
+  constructor(dialog) {
+    this.#dialog = dialog;
+    dialog.addEventListener('close', () => {
+      if (dialog.open) return;
+      this.#id = null;
+      this.#facts.replaceChildren();
+    });
+  }
+
+  /** @returns {string[]} the id of the item that is shown, if any */
+  get subjects() {
+    return this.#id === null ? [] : [this.#id];
+  }
+
+  /** @param {{id: string}} item that is new or has changed */
+  revise(item) {
+    if (item.id === this.#id) this.#facts.replaceChildren(facts(item));
+  }
+
+  /** `link` is the address of a message. */
+  async show(item, link) {
+    // Only messages have a record; of other items, all that is known is in the item.
+    const isTalk = words.isTalk(item);
+    const record = el('div', '', isTalk ? el('p', 'why', 'Loading …') : null);
+    const title = el('h2', '', isTalk ? 'Message details' : item.kind === 'gap' ? 'Missing messages' : 'Event details');
+    title.id = 'explain-title';
+    const close = el('button', 'send', 'Close');
+    const copier = isTalk ? button('choice', () => copy(link, copier, 'Copy link'), 'Copy link') : null;
+    const technical = list([['Signature', item.verified === undefined ? '' : item.verified ? 'Verified' : 'Not verified'],
+      ['Entry', item.entry], ['ID', item.id]]);
+    const form = el('form', '', title, this.#facts, el('details', '', el('summary', '', 'Technical details'), technical, record),
+      el('p', 'actions', copier, close));
+    form.method = 'dialog';
+    this.#id = item.id;
+    this.revise(item);
+    this.#dialog.replaceChildren(form);
+    if (!this.#dialog.open) this.#dialog.showModal();
+    close.focus();
+    if (!isTalk) return;
+    const drawn = this.#facts.firstChild;
+    try {
+      const told = await api.explain(item.id);
+      // What the stream has told meanwhile may be newer than this answer.
+      if (drawn.isConnected) this.revise(told.item ?? item);
+      record.replaceChildren(chain(told.events ?? []));
+    } catch (error) {
+      record.replaceChildren(el('p', 'refused', `Could not load the record: ${api.reasonOf(error)}`));
+    }
   }
 }
 

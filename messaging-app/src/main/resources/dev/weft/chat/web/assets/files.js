@@ -33,7 +33,7 @@ export function size(bytes) {
 
 /** Elements for all files of a message; `want(hash)` when one is to come, `drop(hash)` when it is to go from this machine. */
 export function files(item, { want, drop }) {
-  return (item.files ?? []).map((file) => one({ ...file, name: defused(file.name) }, item.author?.self === true, item.takenBack ? null : want, drop));
+  return (item.files ?? []).map((file) => one({ ...file, name: defused(file.name) }, item.author?.self === true, want, drop));
 }
 
 function one(file, own, want, drop) {
@@ -55,7 +55,7 @@ function one(file, own, want, drop) {
 function state(file, own) {
   const percent = Math.floor((100 * file.here) / Math.max(1, file.size));
   const words = {
-    here: '', coming: `downloading, ${percent}%`, waiting: 'waiting for a machine that has it', offered: 'not downloaded', removed: 'removed here', failed: file.problem,
+    here: '', coming: `downloading, ${percent}%`, waiting: `${file.here > 0 ? `interrupted at ${percent}%, ` : ''}waiting for a machine that has it`, offered: 'not downloaded', removed: 'removed here', failed: file.problem,
   }[file.state] ?? file.state;
   const holders = own ? holding(file) : '';
   return [size(file.size), words, holders].filter(Boolean).join(' · ');
@@ -84,7 +84,7 @@ function action(file, want) {
     void api.fileAddress(file).then((address) => { save.href = address; });
     return save;
   }
-  if (file.state === 'coming' || !want) return null;
+  if (file.state === 'coming') return null;
   return button('choice', () => want(file.hash), ['offered', 'removed'].includes(file.state) ? 'Download' : 'Retry');
 }
 

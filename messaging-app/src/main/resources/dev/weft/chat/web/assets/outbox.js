@@ -38,6 +38,16 @@ export class Outbox {
     void this.#drain();
   }
 
+  /** @returns {string[]} the ids of the messages whose edits wait here */
+  get edited() {
+    return this.#messages.flatMap(({ editOf }) => editOf?.id ?? []);
+  }
+
+  /** @param {string} id of a deleted message, whose text its edits repeat */
+  dropEditsOf(id) {
+    for (const message of this.#messages) if (message.editOf?.id === id) this.#remove(message);
+  }
+
   async #drain() {
     this.#changed();
     if (this.#isBusy) return;
@@ -51,6 +61,7 @@ export class Outbox {
         await this.#actions.send(next);
         this.#remove(next);
       } catch (error) {
+        if (!this.#messages.includes(next)) continue;
         // Those behind it must not overtake it.
         for (const message of this.#messages) message.problem ||= 'Not sent: an earlier message failed.';
         next.problem = error instanceof Refused ? `Not sent: ${error.message}` : `Unconfirmed: ${reasonOf(error)}. ${UNCERTAIN}`;

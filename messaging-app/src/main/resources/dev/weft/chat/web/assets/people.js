@@ -36,7 +36,7 @@ export class People {
       parts.push(title === OWN ? this.#heading(title, 'Your machines', this.#actions.own) : el('h2', '', title), list);
     }
     const left = rooms.filter((room) => room.left);
-    if (left.length > 0) parts.push(...this.#rooms('Rooms you left', left, current));
+    if (left.length > 0) parts.push(...this.#rooms('Former rooms', left, current));
     this.#nav.replaceChildren(...parts);
     if (focused) this.#nav.querySelector(`[data-whose="${CSS.escape(focused)}"]`)?.focus({ preventScroll: true });
   }

@@ -2,7 +2,7 @@
 
 import * as api from './api.js';
 import { Conversation, belongs } from './conversation.js';
-import { paced } from './dom.js';
+import { button, isolated, paced } from './dom.js';
 import { count, isTalk } from './words.js';
 
 const PAGE_ITEMS = 60;
@@ -23,6 +23,7 @@ const READ_PAUSE_MILLIS = 300;
 export class Reader {
   #log;
   #newest;
+  #problem;
   #timeline;
   #failed;
   #conversation = null;
@@ -41,9 +42,10 @@ export class Reader {
   /** While something is being loaded there is nothing to draw yet. */
   #drawSoon = paced(DRAW_PAUSE_MILLIS, () => this.#loading === 0 && this.#draw());
 
-  constructor({ log, newest, timeline, failed }) {
+  constructor({ log, newest, problem, timeline, failed }) {
     this.#log = log;
     this.#newest = newest;
+    this.#problem = problem;
     this.#timeline = timeline;
     this.#failed = failed;
     log.addEventListener('scroll', () => this.#scrolled(), { passive: true });
@@ -178,6 +180,11 @@ export class Reader {
     this.#draw();
   }
 
+  /** @param {{author: string, below: number}} which of the messages to everyone are no longer kept */
+  expired({ author, below }) {
+    if (this.#conversation?.items.some((item) => item.author?.chatId === author && item.sequence < below)) void this.again();
+  }
+
   /** An own message as it was when it was taken; what came of it since may have been told already. */
   async sent(item) {
     if (!this.#atBottom && this.#missed > 0) this.#leftAt ??= this.#lastVisible();
@@ -224,11 +231,18 @@ export class Reader {
 
   /** While a page is on its way, what the stream tells waits: the page may be older than it. */
   async #load(fetchPage) {
+    const conversation = this.#conversation;
     this.#loading++;
+    this.#problem.hidden = true;
     try {
       await fetchPage();
     } catch (error) {
       this.#failed(error);
+      if (conversation === this.#conversation) {
+        const what = conversation.items.length > 0 ? 'more messages' : 'this conversation';
+        this.#problem.replaceChildren(isolated(`Could not load ${what}: ${api.reasonOf(error)}. `), button('choice', () => void this.again(), 'Retry'));
+        this.#problem.hidden = false;
+      }
     } finally {
       this.#loading--;
       if (this.#loading === 0) {
@@ -329,7 +343,7 @@ export class Reader {
     this.#atBottom = fromBottom < (isUpwards ? 1.5 : AT_BOTTOM_PIXELS) && !this.#conversation?.moreNewer;
     this.#maybeRead();
     this.#pill();
-    if (this.#loading > 0 || !this.#conversation) return;
+    if (this.#loading > 0 || !this.#conversation || !this.#problem.hidden) return;
     if (scrollTop < NEAR_PIXELS && this.#conversation.moreOlder) void this.#older();
     else if (fromBottom < NEAR_PIXELS && this.#conversation.moreNewer) void this.#newer();
   }

@@ -34,8 +34,15 @@ export class RoomDialog extends FormDialog {
     const name = nameField(room.name);
     name.ariaLabel = 'Name';
     const rename = button('choice', () => void this.#do(() => api.renameRoom(room.id, name.value)), 'Rename');
+    // Enter would submit the form, which adds members.
+    name.addEventListener('keydown', (event) => {
+      if (event.key !== 'Enter' || event.isComposing) return;
+      event.preventDefault();
+      rename.click();
+    });
     const inside = room.members.map((member) => member.chatId);
-    const leave = button('choice', () => void this.#do(() => api.leaveRoom(room.id)), 'Leave room');
+    const leave = button('choice', () => confirm(`Leave ${roomName(room)}? Only its members can add you again.`)
+      && void this.#do(() => api.leaveRoom(room.id)), 'Leave room');
     leave.classList.add('leave');
     const more = [list, el('p', 'naming', name, rename), el('h3', '', 'Add'), this.#choices(inside),
       el('p', 'why', 'New members see only messages sent after they join. Removed members keep the earlier messages.')];

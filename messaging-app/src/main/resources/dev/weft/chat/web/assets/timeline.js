@@ -20,6 +20,7 @@ export class Timeline {
   #drawn = new Map();
   #unfolded = new Set();
   #again = () => {};
+  #isClosed = false;
 
   /** `open(item)` when somebody wants to know what became of an item; `answer(item)` to answer it; `lead(id)` to what it answers. */
   constructor(list, actions) {
@@ -52,10 +53,17 @@ export class Timeline {
       if (run?.[0] === item) {
         wanted.push([`run ${run.at(-1).id}`, JSON.stringify(run) + isOpen, () => this.#run(run, isOpen)]);
       }
-      if (!run || isOpen) wanted.push([`item ${item.id}`, JSON.stringify(item) + follows + inCode,
+      if (!run || isOpen) wanted.push([`item ${item.id}`, JSON.stringify(item) + follows + inCode + this.#isClosed,
           () => this.#item(item, follows, goesOnInCode)]);
     }
     this.#place(wanted);
+  }
+
+  /** @param {boolean} isClosed whether nothing can be written in this conversation, so that its messages offer no tools */
+  close(isClosed) {
+    if (isClosed === this.#isClosed) return;
+    this.#isClosed = isClosed;
+    this.#again();
   }
 
   /** The line above the first new one, if it is drawn. */
@@ -111,7 +119,7 @@ export class Timeline {
 
   #item(item, follows, inCode) {
     const make = { message: written, direct: written, room: written, gap, membership }[item.kind] ?? note;
-    const element = make(item, follows, () => this.#actions.open(item), inCode, this.#actions);
+    const element = make(item, follows, () => this.#actions.open(item), inCode, { ...this.#actions, isClosed: this.#isClosed });
     element.tabIndex = -1;
     element.dataset.id = item.id;
     element.dataset.order = item.order;
@@ -159,7 +167,7 @@ function separated(key, kind, text) {
   return [key, text, () => el('li', `separator ${kind}`, el('span', '', text))];
 }
 
-function written(item, follows, open, inCode, { answer, lead, want, drop, react, edit, remove }) {
+function written(item, follows, open, inCode, { answer, lead, want, drop, react, edit, remove, isClosed }) {
   const name = words.whoOf(item.author);
   const isHere = item.author?.self === true;
   const own = isHere || item.author?.yours === true;
@@ -171,13 +179,12 @@ function written(item, follows, open, inCode, { answer, lead, want, drop, react,
   body.dir = 'auto';
   if (item.edited) head.append(button('stamp', open, 'edited'));
   const element = el('li', `item written ${item.takenBack ? 'back ' : ''}${own ? 'own' : 'other'}${follows && ` ${follows}`}${item.mentionsYou && !own ? ' calls' : ''}`);
-  const isChangeable = isHere && !item.takenBack;
-  const tools = item.takenBack ? null : el('div', 'tools',
+  const tools = item.takenBack || isClosed ? null : el('div', 'tools',
     tool('react', '☺', 'React', '+', () => pick(bubble, (emoji) => react(item, emoji))),
     tool('answer', '↩', 'Reply', 'R', () => answer(item)),
-    isChangeable ? tool('edit', '✎', 'Edit', 'E', () => edit(item)) : null,
-    isChangeable ? tool('delete', '✕', 'Delete', 'Delete', () => remove(item)) : null);
-  const bubble = el('div', 'bubble', head, item.replyTo && answered(item.replyTo, lead), body, reactions(item, react), ...foot(item, isHere, open), tools);
+    isHere ? tool('edit', '✎', 'Edit', 'E', () => edit(item)) : null,
+    isHere ? tool('delete', '✕', 'Delete', 'Delete', () => remove(item)) : null);
+  const bubble = el('div', 'bubble', head, item.replyTo && answered(item.replyTo, lead), body, reactions(item, react, isClosed), ...foot(item, isHere, open), tools);
   element.append(avatar(item.author), bubble);
   return element;
 }
@@ -192,12 +199,13 @@ function tool(kind, sign, name, key, act) {
 }
 
 /** Who reacted, and how; a click does the same, or takes it back. */
-function reactions(item, react) {
+function reactions(item, react, isClosed) {
   if (!item.reactions) return null;
   return el('p', 'reactions', ...item.reactions.map(({ emoji, by, yours }) => {
     const chip = button('reaction', () => react(item, emoji), emoji, by.length > 1 ? ` ${by.length}` : '', aside(` by ${words.names(by, 9)}`));
     chip.title = words.names(by, 9);
     chip.ariaPressed = `${yours}`;
+    chip.disabled = isClosed;
     return chip;
   }));
 }
