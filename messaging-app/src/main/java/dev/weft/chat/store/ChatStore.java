@@ -58,7 +58,12 @@ public interface ChatStore extends AutoCloseable {
     List<ConversationItem> arrivedAfter(long arrival, int limit);
 
     /** Messages with these words, the newest first. */
-    List<ConversationItem> search(String words, int limit);
+    default List<ConversationItem> search(String words, int limit) {
+        return search(words, null, limit);
+    }
+
+    /** The same for those before a position, exclusive. */
+    List<ConversationItem> search(String words, @Nullable Position before, int limit);
 
     /** What happened to a message, in order. */
     List<Evidence> evidence(MessageId message);
@@ -74,8 +79,8 @@ public interface ChatStore extends AutoCloseable {
     /** The newest messages whose text contains any of {@code parts}, sorted oldest first. */
     List<ConversationItem> containing(List<String> parts, int limit);
 
-    /** Unread group messages, newest first. */
-    List<ConversationItem.Group> newestUnread(int limit);
+    /** The newest unread messages from others, sorted oldest first. */
+    List<ConversationItem.Message> newestUnread(int limit);
 
     /** The position of the first unread message. */
     Optional<Position> firstUnread(Scope scope);

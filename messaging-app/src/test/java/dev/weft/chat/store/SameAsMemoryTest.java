@@ -116,7 +116,9 @@ class SameAsMemoryTest {
                     case 1 -> Scope.GROUP;
                     default -> Scope.with(author.id);
                 };
-                return new StoreWrite.MarkedRead(scope, anyPosition(samples));
+                return samples.random.nextBoolean()
+                        ? new StoreWrite.MarkedRead(scope, anyPosition(samples))
+                        : new StoreWrite.Flagged(anyId(samples), samples.random.nextBoolean());
             }
             case 12 -> {
                 return new StoreWrite.PeerKnown(
@@ -249,6 +251,8 @@ class SameAsMemoryTest {
                     .containsExactlyInAnyOrderElementsOf(memory.heldElsewhere(sequence));
         }
         same(memory.search("gamma", 10_000), disk.search("gamma", 10_000), when);
+        Position before = anyPosition(samples);
+        same(memory.search("gamma", before, 5), disk.search("gamma", before, 5), when);
     }
 
     private static void compareRooms(RoomStore memory, RoomStore disk, Samples samples, String when) {

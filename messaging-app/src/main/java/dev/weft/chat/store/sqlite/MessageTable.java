@@ -103,6 +103,14 @@ final class MessageTable {
                 Columns.position(head.at()));
     }
 
+    void flag(MessageId.Group id, boolean isUnread) throws SQLException {
+        sql.update(
+                "UPDATE message SET unread = ? WHERE author = ? AND sequence = ?",
+                isUnread,
+                id.author().toBytes(),
+                id.sequence());
+    }
+
     void markRead(Position upTo) throws SQLException {
         sql.update("UPDATE message SET unread = 0 WHERE unread = 1 AND position <= ?", Columns.position(upTo));
     }
@@ -178,12 +186,13 @@ final class MessageTable {
         return sql.query(COLUMNS + "WHERE arrival > ? ORDER BY arrival LIMIT ?", MessageTable::read, arrival, limit);
     }
 
-    List<Group> search(String match, int limit) throws SQLException {
+    List<Group> search(String match, byte[] before, int limit) throws SQLException {
         return sql.query(
-                COLUMNS + WordsTable.MATCHING + "ORDER BY position DESC LIMIT ?",
+                COLUMNS + WordsTable.MATCHING + "AND position < ? ORDER BY position DESC LIMIT ?",
                 MessageTable::read,
                 match,
                 match,
+                before,
                 limit);
     }
 
